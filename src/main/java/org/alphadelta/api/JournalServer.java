@@ -1,7 +1,5 @@
 package org.alphadelta.api;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,8 +37,7 @@ public final class JournalServer {
     routes.addAll(new ConsoleFiles(ConsoleFiles.Mode.JOURNAL).endpoints());
     for (int segments = 1; segments <= MAX_SEGMENTS; segments++) {
       routes.add(
-          HttpOperation.get(
-                  "/{any}".repeat(segments), "Any other", call -> completedFuture(noNode()))
+          HttpOperation.get("/{any}".repeat(segments), "Any other", call -> noNode())
               .withAnyQuery());
     }
     HttpGateway gateway = new HttpGateway(new RouteTable(routes), new LocalHostOnly());

@@ -97,7 +97,7 @@ public final class RestServer {
     all.addAll(new SupplyRoutes(client).endpoints());
     all.addAll(new GovernanceRoutes(client).endpoints());
     all.addAll(new ValidatorRoutes(client).endpoints());
-    all.addAll(new NodeRoutes(client).endpoints());
+    all.addAll(new NodeRoutes(node).endpoints());
     all.addAll(new JournalRoutes(node, codecs).endpoints());
     var verifier = new JournalVerifier(codecs, Ed25519.verifier(), checks);
     all.addAll(new BrowsingRoutes(new LiveJournal(node, codecs, verifier)).endpoints());

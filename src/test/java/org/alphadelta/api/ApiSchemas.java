@@ -33,7 +33,7 @@ final class ApiSchemas {
     this.operations = operations;
     Call call =
         new Call("GET", List.of(), Map.of(), Map.of(), "", Bytes.EMPTY, Optional.empty(), false);
-    Bytes body = operations.getLast().handler().handle(call).toCompletableFuture().join().body();
+    Bytes body = operations.getLast().handler().handle(call).body();
     this.document = Json.parse(body.utf8());
   }
 

@@ -66,7 +66,7 @@ class EventTopicsTest {
   private Answer batch(Map<String, String> query, String lastId) {
     Call call =
         new Call("GET", List.of(), Map.of(), query, "", Bytes.EMPTY, Optional.of(lastId), false);
-    return route.handler().handle(call).toCompletableFuture().join();
+    return route.handler().handle(call);
   }
 
   private String position(String topics) {

@@ -10,7 +10,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.CommandResult;
@@ -168,16 +167,14 @@ public final class FakeNode implements NodePort {
   }
 
   @Override
-  public <T> CompletionStage<Optional<T>> read(
-      PairSelector pair, ChainKind kind, Function<LedgerView, T> question) {
+  public CompletionStage<Optional<LedgerView>> view(PairSelector pair, ChainKind kind) {
     boolean here =
         pair.network().filter(named -> named != network()).isEmpty()
             && pair.generation().filter(number -> number != 0).isEmpty();
     return CompletableFuture.completedFuture(
-            genesisAccepted && here
-                ? ledger.or(() -> Optional.of(view(kind)))
-                : Optional.<LedgerView>empty())
-        .thenApply(view -> view.map(question));
+        genesisAccepted && here
+            ? ledger.or(() -> Optional.of(view(kind)))
+            : Optional.<LedgerView>empty());
   }
 
   @Override

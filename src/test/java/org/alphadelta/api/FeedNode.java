@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.alphadelta.Records;
 import org.alphadelta.actor.chain.ChainLedger;
@@ -88,12 +87,8 @@ final class FeedNode implements AutoCloseable {
   private HttpOperation lying(HttpOperation route) {
     HttpOperation.Handler changed =
         call ->
-            route
-                .handler()
-                .handle(call)
-                .thenApply(
-                    answer ->
-                        Answer.ok(lie.apply(Json.read(answer.body().utf8(), FeedJson.class))));
+            Answer.ok(
+                lie.apply(Json.read(route.handler().handle(call).body().utf8(), FeedJson.class)));
     return route.contract().id().equals("listTransfers")
         ? Records.with(route, "handler", changed)
         : route;
@@ -156,14 +151,12 @@ final class FeedNode implements AutoCloseable {
         });
   }
 
-  @SuppressWarnings("unchecked")
   private Object answer(Method method, Object[] arguments) throws ReflectiveOperationException {
     return switch (method.getName()) {
       case "pairs" -> CompletableFuture.completedFuture(Json.list(pairs, GenesisPair::id));
-      case "read" ->
+      case "view" ->
           CompletableFuture.completedFuture(
-                  view((PairSelector) arguments[0], (ChainKind) arguments[1]))
-              .thenApply(view -> view.map((Function<LedgerView, ?>) arguments[2]));
+              view((PairSelector) arguments[0], (ChainKind) arguments[1]));
       case "genesis" ->
           CompletableFuture.completedFuture(
               Optional.of(

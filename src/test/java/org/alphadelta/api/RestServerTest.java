@@ -395,7 +395,7 @@ class RestServerTest {
             BatchBody.encode(List.of(world.transfer, world.transfer)),
             Optional.empty(),
             false);
-    assertThat(route.handle(call)).isCompletedWithValue(HttpOperation.InTurns.UNFINISHED);
+    assertThat(route.handle(call)).isEqualTo(HttpOperation.InTurns.UNFINISHED);
     assertThat(servers.node.commands).hasSize(1);
   }
 

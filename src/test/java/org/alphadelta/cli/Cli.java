@@ -83,6 +83,10 @@ public final class Cli {
   }
 
   public CommandLine root(PrintWriter out, PrintWriter err) {
+    return Commands.root(context(out, err), List.of());
+  }
+
+  private CliContext context(PrintWriter out, PrintWriter err) {
     Shell shell =
         new Shell(
             out,
@@ -91,16 +95,19 @@ public final class Cli {
             answer.map(a -> new BufferedReader(new StringReader(a + "\n"))),
             new SecureRandom());
     BuildInfo info = new BuildInfo(build, "1.2.3", List.of(new BuildInfo.Module("extras", false)));
-    return Commands.root(
-        new CliContext(shell, info, List.of(), codecs, List.of(), JournaledActors.start()),
-        List.of());
+    return new CliContext(shell, info, List.of(), codecs, List.of(), JournaledActors.start());
   }
 
   public Outcome run(Object... arguments) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     String[] texts = Stream.of(arguments).map(Object::toString).toArray(String[]::new);
-    int exitCode = root(new PrintWriter(out, true), new PrintWriter(err, true)).execute(texts);
+    CliContext context = context(new PrintWriter(out, true), new PrintWriter(err, true));
+    // As in Main, because building all commands takes longer than most of them run.
+    int exitCode =
+        Commands.named(context, texts.length == 0 ? "" : texts[0])
+            .orElseGet(() -> Commands.root(context, List.of()))
+            .execute(texts);
     return new Outcome(exitCode, out.toString(), err.toString());
   }
 

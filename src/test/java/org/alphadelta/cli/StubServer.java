@@ -15,6 +15,11 @@ import org.alphadelta.api.json.Json;
 
 /** An HTTP server that returns the responses that a test has set, and records the requests. */
 public final class StubServer implements AutoCloseable {
+  static {
+    // Otherwise each response waits 40 ms for the acknowledgement of its headers.
+    System.setProperty("sun.net.httpserver.nodelay", "true");
+  }
+
   private final HttpServer server;
   private final Map<String, Reply> replies = new ConcurrentHashMap<>();
   private final Map<String, Runnable> actions = new ConcurrentHashMap<>();

@@ -108,14 +108,12 @@ public final class LiveNode implements NodePort {
   }
 
   @Override
-  public <T> CompletionStage<Optional<T>> read(
-      PairSelector pair, ChainKind kind, java.util.function.Function<LedgerView, T> question) {
+  public CompletionStage<Optional<LedgerView>> view(PairSelector pair, ChainKind kind) {
     CompletionStage<Optional<LedgerView>> view =
         ask(replyTo -> new NodeQueries.AskView(pair, kind, replyTo));
-    if (pair.network().filter(network()::isLaterThan).isPresent()) {
-      view = view.thenApplyAsync(found -> found.or(() -> archive.view(pair, kind)), blocking());
-    }
-    return view.thenApply(found -> found.map(question));
+    return pair.network().filter(network()::isLaterThan).isPresent()
+        ? view.thenApplyAsync(found -> found.or(() -> archive.view(pair, kind)), blocking())
+        : view;
   }
 
   @Override

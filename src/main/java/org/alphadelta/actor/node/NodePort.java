@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.chain.LedgerView;
@@ -50,13 +49,12 @@ public interface NodePort extends ValidatorPort {
   ValidatorNames names();
 
   /**
-   * Applies the pure function {@code question} to a read-only view of a chain's current blocks and
-   * state. The result is empty if the node does not have the chain or has not opened it yet.
+   * Returns a read-only view of a chain's current blocks and state, or empty if the node does not
+   * have the chain or has not opened it yet.
    */
-  <T> CompletionStage<Optional<T>> read(
-      PairSelector pair, ChainKind kind, Function<LedgerView, T> question);
+  CompletionStage<Optional<LedgerView>> view(PairSelector pair, ChainKind kind);
 
-  /** Returns the pairs that {@link #read} can find: the running one, and then ever earlier ones. */
+  /** Returns the pairs that {@link #view} can find: the running one, and then ever earlier ones. */
   CompletionStage<List<GenesisPairId>> pairs();
 
   /** Returns whether the operator has dropped the chains that {@code pair} selects. */

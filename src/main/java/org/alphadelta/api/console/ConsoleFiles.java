@@ -1,7 +1,5 @@
 package org.alphadelta.api.console;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -68,14 +66,12 @@ public final class ConsoleFiles {
   public List<HttpOperation> endpoints() {
     Answer modeFile = Answer.immutable(Map.of("mode", mode.name().toLowerCase(Locale.ROOT)));
     List<HttpOperation> all = new ArrayList<>();
-    all.add(
-        HttpOperation.get("/", "The web console", call -> completedFuture(page())).withAnyQuery());
-    all.add(HttpOperation.get("/console/mode.json", "Its mode", call -> completedFuture(modeFile)));
+    all.add(HttpOperation.get("/", "The web console", call -> page()).withAnyQuery());
+    all.add(HttpOperation.get("/console/mode.json", "Its mode", call -> modeFile));
     StringBuilder template = new StringBuilder("/console");
     for (int depth = 1; depth <= MAX_DEPTH; depth++) {
       template.append("/{name").append(depth).append('}');
-      all.add(
-          HttpOperation.get(template.toString(), "A file", call -> completedFuture(file(call))));
+      all.add(HttpOperation.get(template.toString(), "A file", call -> file(call)));
     }
     return all;
   }

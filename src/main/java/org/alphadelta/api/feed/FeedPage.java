@@ -1,5 +1,7 @@
 package org.alphadelta.api.feed;
 
+import static org.alphadelta.api.http.RouteTable.await;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -42,7 +44,7 @@ final class FeedPage {
   FeedPage(NodePort node, Scope scope) {
     this.node = node;
     this.scope = scope;
-    this.pairs = node.pairs().toCompletableFuture().join();
+    this.pairs = await(node.pairs());
     if (pairs.isEmpty()) {
       throw FeedProblems.notOpen(ChainKind.ALPHA);
     }
@@ -233,6 +235,6 @@ final class FeedPage {
   }
 
   private Optional<LedgerView> view(GenesisPairId pair, ChainKind kind) {
-    return node.read(PairSelector.of(pair), kind, view -> view).toCompletableFuture().join();
+    return await(node.view(PairSelector.of(pair), kind));
   }
 }

@@ -1,8 +1,6 @@
 package org.alphadelta.api.feed;
 
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.api.feed.FeedCursor.Scope;
@@ -37,13 +35,13 @@ public record FeedRoutes(NodePort node) {
             .with("proof", "If true, transfers and balances come with proofs."));
   }
 
-  private CompletionStage<Answer> transfers(Call call) {
+  private Answer transfers(Call call) {
     Scope scope = new Scope(owner(call), call.chainQuery(), isNewestFirst(call));
     int limit = (int) call.number("limit", DEFAULT_ENTRIES, 1, MAX_ENTRIES);
     FeedPage page = new FeedPage(node, scope);
     FeedCursor from =
         call.text("cursor").map(text -> cursor(text, scope, page)).orElseGet(page::start);
-    return CompletableFuture.completedFuture(Answer.ok(page.read(from, limit, call.flag("proof"))));
+    return Answer.ok(page.read(from, limit, call.flag("proof")));
   }
 
   private static FeedCursor cursor(String text, Scope scope, FeedPage page) {

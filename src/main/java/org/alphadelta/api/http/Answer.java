@@ -39,6 +39,10 @@ public record Answer(
     return of(Status.OK, JSON, Json.write(json));
   }
 
+  public static Answer accepted(Object json) {
+    return of(Status.ACCEPTED, JSON, Json.write(json));
+  }
+
   /**
    * Returns a JSON response for a resource that never changes, with a hash of the body as its ETag.
    */

@@ -6,7 +6,6 @@ import java.net.InetAddress;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -110,8 +109,7 @@ public final class HttpGateway {
    *
    * @param headers returns the value of a request header by its name
    */
-  public Answer answerUnlimited(Call call, Function<String, Optional<String>> headers)
-      throws InterruptedException {
+  public Answer answerUnlimited(Call call, Function<String, Optional<String>> headers) {
     Optional<Answer> refused = gate.refuse(headers.apply(gate.header()));
     if (refused.isPresent()) {
       return refused.get();
@@ -122,7 +120,7 @@ public final class HttpGateway {
     HttpOperation operation = route.operation().forOneRequest();
     Answer answer;
     do {
-      answer = result(operation, call.at(route.parameters()));
+      answer = routes.answer(operation, call.at(route.parameters()));
     } while (answer.equals(HttpOperation.InTurns.UNFINISHED));
     return answer;
   }
@@ -289,7 +287,7 @@ public final class HttpGateway {
     try (ClientTimeShare.Permit permit =
         (operation.isVital() ? vital : working).take(exchange.connection().client())) {
       if (operation.isVital()) {
-        return result(operation, whole);
+        return routes.answer(operation, whole);
       }
       return operation.body().maxBytes() > 0
           ? submit(operation, whole, exchange)
@@ -316,20 +314,12 @@ public final class HttpGateway {
     }
     try {
       exchange.connection().now(Activity.SERVED);
-      Answer answer = result(operation, whole);
+      Answer answer = routes.answer(operation, whole);
       return answer.body().length() <= LargeAnswers.BYTES || large.begin(exchange)
           ? answer
           : busy();
     } finally {
       served.release();
-    }
-  }
-
-  private Answer result(HttpOperation operation, Call call) throws InterruptedException {
-    try {
-      return routes.answer(operation, call).toCompletableFuture().get();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("the route table must turn every failure into a response", e);
     }
   }
 

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.alphadelta.core.Bytes;
 
@@ -66,9 +65,10 @@ public record HttpOperation(
     static final Contract NONE = new Contract("", Optional.empty(), List.of(), Optional.empty());
   }
 
+  /** Answers on the request's own thread, which may block. */
   @FunctionalInterface
   public interface Handler {
-    CompletionStage<Answer> handle(Call call);
+    Answer handle(Call call);
   }
 
   /**
@@ -81,7 +81,7 @@ public record HttpOperation(
 
     /** Takes the first turn only. */
     @Override
-    public CompletionStage<Answer> handle(Call call) {
+    public Answer handle(Call call) {
       return perRequest.get().handle(call);
     }
   }

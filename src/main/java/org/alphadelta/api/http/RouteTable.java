@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
@@ -20,7 +20,7 @@ import org.alphadelta.store.disk.StoreDamage;
  */
 public final class RouteTable {
 
-  /** A request that takes longer than this fails with the code {@code node-silent}. */
+  /** A request that waits longer for the node fails with the code {@code node-silent}. */
   private static final long ANSWER_SECONDS = 10;
 
   private final List<HttpOperation> operations;
@@ -74,19 +74,25 @@ public final class RouteTable {
         .answer();
   }
 
-  /** Runs an operation. The returned stage never fails, because failures become error responses. */
-  CompletionStage<Answer> answer(HttpOperation operation, Call call) {
+  /** Runs an operation. A failure becomes an error response. */
+  Answer answer(HttpOperation operation, Call call) {
     try {
       checkQueries(operation, call);
-      return operation
-          .handler()
-          .handle(call)
-          .thenApply(answer -> answer)
-          .toCompletableFuture()
-          .orTimeout(ANSWER_SECONDS, TimeUnit.SECONDS)
-          .exceptionally(failure -> answer(call, failure));
+      return operation.handler().handle(call);
     } catch (RuntimeException e) {
-      return CompletableFuture.completedFuture(answer(call, e));
+      return answer(call, e);
+    }
+  }
+
+  /** Waits for the node on a handler's thread. Closing the connection ends the wait. */
+  public static <T> T await(CompletionStage<T> reply) {
+    try {
+      return reply.toCompletableFuture().orTimeout(ANSWER_SECONDS, TimeUnit.SECONDS).get();
+    } catch (ExecutionException e) {
+      throw new CompletionException(e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw Problem.of(Status.UNAVAILABLE, "busy", "The connection was closed.").exception();
     }
   }
 

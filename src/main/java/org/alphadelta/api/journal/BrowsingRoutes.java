@@ -2,7 +2,6 @@ package org.alphadelta.api.journal;
 
 import java.util.List;
 import java.util.SortedMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
@@ -68,8 +67,7 @@ public final class BrowsingRoutes {
   }
 
   private static HttpOperation get(String template, String summary, Function<Call, Record> json) {
-    return HttpOperation.get(
-        template, summary, call -> CompletableFuture.completedFuture(Answer.ok(json.apply(call))));
+    return HttpOperation.get(template, summary, call -> Answer.ok(json.apply(call)));
   }
 
   private JournalSummaryJson summary() {

@@ -1,6 +1,7 @@
 package org.alphadelta.api.json;
 
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+import static java.util.Optional.empty;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
@@ -331,10 +332,10 @@ public interface ChainApi {
           Optional.of(block),
           Optional.of(index),
           Optional.of(transaction),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty());
+          empty(),
+          empty(),
+          empty(),
+          empty());
     }
 
     public static TransactionStatusJson pruned(long height, Optional<Hash> block) {
@@ -342,25 +343,25 @@ public interface ChainApi {
           TransactionStatus.PRUNED,
           Optional.of(height),
           block,
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty());
+          empty(),
+          empty(),
+          empty(),
+          empty(),
+          empty(),
+          empty());
     }
 
     public static TransactionStatusJson pending(TransactionJson transaction, long expiresInMs) {
       return new TransactionStatusJson(
           TransactionStatus.PENDING,
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
+          empty(),
+          empty(),
+          empty(),
           Optional.of(transaction),
           Optional.of(expiresInMs),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty());
+          empty(),
+          empty(),
+          empty());
     }
 
     public static TransactionStatusJson dropped(Rejection reason) {
@@ -378,14 +379,14 @@ public interface ChainApi {
                   "Only this node has dropped the transaction. Another node may still include it until its sequence number is used.");
       return new TransactionStatusJson(
           TransactionStatus.DROPPED,
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
+          empty(),
+          empty(),
+          empty(),
+          empty(),
+          empty(),
           Optional.of(drop),
-          Optional.empty(),
-          Optional.empty());
+          empty(),
+          empty());
     }
   }
 

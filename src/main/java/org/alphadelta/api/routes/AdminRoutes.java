@@ -1,8 +1,9 @@
 package org.alphadelta.api.routes;
 
+import static org.alphadelta.api.http.RouteTable.await;
+
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -119,7 +120,7 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
       HttpOperation.Body body,
       Function<Call, CompletionStage<CommandResult>> command) {
     HttpOperation.Handler handler =
-        call -> command.apply(call).thenApply(result -> ChainRoutes.verdict(result, any -> false));
+        call -> ChainRoutes.verdict(await(command.apply(call)), any -> false);
     return HttpOperation.post("/v1/admin" + path, summary, body, handler)
         .named(id, AcceptedJson.class);
   }
@@ -146,21 +147,24 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
         ChainKind.ALPHA, Draft.of(new Payload.WithdrawProposal(call.hash("proposal"))));
   }
 
-  private CompletionStage<Answer> transfer(Call call) {
+  private Answer transfer(Call call) {
     TransferRequestJson transfer = call.json(TransferRequestJson.class);
     Optional<PublicKey> sender =
         transfer.from().map(text -> Call.key("from", node.network(), text));
     Optional<Long> sequence = transfer.sequence().map(number -> atLeast(0, "sequence", number));
     TransferPublic terms = payload(transfer);
-    CompletionStage<Optional<Long>> maxFee =
-        transfer.maxFee().isPresent()
-            ? CompletableFuture.completedFuture(transfer.maxFee())
-            : node.read(PairSelector.RUNNING, transfer.chain(), view -> fee(terms, view));
-    return maxFee
-        .thenApply(credits -> credits.map(terms::withMaxFee).orElse(terms))
-        .thenApply(payload -> new Draft(transfer.genesisHash(), sender, sequence, payload))
-        .thenCompose(draft -> validator.submit(transfer.chain(), draft))
-        .thenApply(result -> ChainRoutes.verdict(result, id -> missedSplit(transfer.chain(), id)));
+    Optional<Long> maxFee =
+        transfer
+            .maxFee()
+            .or(
+                () ->
+                    await(node.view(PairSelector.RUNNING, transfer.chain()))
+                        .map(view -> fee(terms, view)));
+    Draft draft =
+        new Draft(
+            transfer.genesisHash(), sender, sequence, maxFee.map(terms::withMaxFee).orElse(terms));
+    return ChainRoutes.verdict(
+        await(validator.submit(transfer.chain(), draft)), id -> missedSplit(transfer.chain(), id));
   }
 
   private static long fee(TransferPublic transfer, LedgerView view) {
@@ -202,24 +206,22 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
     return Call.number(name, Long.toString(value), least, Long.MAX_VALUE);
   }
 
-  private CompletionStage<Answer> status(Call call) {
-    return node.status().thenApply(NodeResponses::adminStatus).thenApply(Answer::ok);
+  private Answer status(Call call) {
+    return Answer.ok(NodeResponses.adminStatus(await(node.status())));
   }
 
-  private CompletionStage<Answer> peers(Call call) {
-    return node.status().thenApply(NodeResponses::peersWithAddresses).thenApply(Answer::ok);
+  private Answer peers(Call call) {
+    return Answer.ok(NodeResponses.peersWithAddresses(await(node.status())));
   }
 
-  private CompletionStage<Answer> streams(Call call) {
-    return node.journalStreams().thenApply(StreamsJson::new).thenApply(Answer::ok);
+  private Answer streams(Call call) {
+    return Answer.ok(new StreamsJson(await(node.journalStreams())));
   }
 
-  private CompletionStage<Answer> records(Call call) {
-    return JournalPage.read(node, call)
-        .thenApply(
-            p ->
-                new RecordsJson(
-                    p.stream(), p.next(), Json.list(p.records(), JournalRecord::canonical)))
-        .thenApply(Answer::ok);
+  private Answer records(Call call) {
+    JournalPage page = JournalPage.read(node, call);
+    return Answer.ok(
+        new RecordsJson(
+            page.stream(), page.next(), Json.list(page.records(), JournalRecord::canonical)));
   }
 }

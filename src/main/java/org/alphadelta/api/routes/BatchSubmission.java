@@ -3,7 +3,6 @@ package org.alphadelta.api.routes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.api.http.Answer;
@@ -12,7 +11,6 @@ import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.ProblemException;
 import org.alphadelta.api.http.Refusals;
-import org.alphadelta.api.http.Status;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.RequestApi.BatchJson;
 import org.alphadelta.api.json.RequestApi.BatchRequestJson;
@@ -38,7 +36,7 @@ final class BatchSubmission implements HttpOperation.Handler {
   }
 
   @Override
-  public CompletionStage<Answer> handle(Call call) {
+  public Answer handle(Call call) {
     if (items.isEmpty()) {
       client.requireNetwork(call);
       items = items(call);
@@ -55,10 +53,9 @@ final class BatchSubmission implements HttpOperation.Handler {
       }
     }
     submit(decoded, call.isLocal());
-    return CompletableFuture.completedFuture(
-        end < items.size()
-            ? HttpOperation.InTurns.UNFINISHED
-            : Answer.of(Status.ACCEPTED, Answer.JSON, Json.write(new BatchJson(results))));
+    return end < items.size()
+        ? HttpOperation.InTurns.UNFINISHED
+        : Answer.accepted(new BatchJson(results));
   }
 
   private static List<Bytes> items(Call call) {

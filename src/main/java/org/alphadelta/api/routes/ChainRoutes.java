@@ -1,9 +1,9 @@
 package org.alphadelta.api.routes;
 
+import static org.alphadelta.api.http.RouteTable.await;
+
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
@@ -34,8 +34,6 @@ import org.alphadelta.api.json.StateApi.AvailableJson;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.AncestorProof;
-import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.ledger.Account;
@@ -111,46 +109,41 @@ public record ChainRoutes(NodeClient client) {
             .accepting(BatchRequestJson.class));
   }
 
-  private CompletionStage<Answer> block(Call call) {
+  private Answer block(Call call) {
     String which = call.pathParam("block");
     boolean canonical = call.flag("canonical");
     if (which.equals(LATEST)) {
-      return client.chainOf(
-          call,
-          view -> {
-            CommittedBlock latest = latestBlock(view);
-            return canonical
-                ? Answer.of(Status.OK, BINARY, latest.canonical())
-                : Answer.ok(json(view, latest));
-          });
+      LedgerView view = client.chain(call);
+      CommittedBlock latest = latestBlock(view);
+      return canonical
+          ? Answer.of(Status.OK, BINARY, latest.canonical())
+          : Answer.ok(json(view, latest));
     }
     if (which.length() == 2 * Hash.LENGTH) {
       Hash hash = call.hash("block");
-      return client.chainOf(
-          call, view -> fixed(view, present(executed(view, hash), hash.hex()), canonical));
+      LedgerView view = client.chain(call);
+      CommittedBlock found = executed(view, hash);
+      return canonical
+          ? Answer.immutable(BINARY, found.canonical())
+          : Answer.immutable(json(view, found));
     }
     long height = Call.number("height", which, 1, Long.MAX_VALUE);
-    return client.chainOf(
-        call,
-        view ->
-            canonical
-                ? Answer.immutable(BINARY, present(view, view.encoded(height), height))
-                : fixed(view, present(view, view.block(height), height), false));
+    LedgerView view = client.chain(call);
+    return canonical
+        ? Answer.immutable(BINARY, present(view, view.encoded(height), height))
+        : Answer.immutable(json(view, present(view, view.block(height), height)));
   }
 
   /** A view also finds blocks that were stored later, but cannot tell whether they count. */
-  private static Optional<CommittedBlock> executed(LedgerView view, Hash hash) {
-    return view.block(hash).filter(found -> found.block().height() <= view.height());
+  private static CommittedBlock executed(LedgerView view, Hash hash) {
+    return view.block(hash)
+        .filter(found -> found.block().height() <= view.height())
+        .orElseThrow(
+            () -> NodeClient.unknown("block", hash.hex(), "the hash of a block on this chain"));
   }
 
   private static BlockJson json(LedgerView view, CommittedBlock committed) {
     return BlockJson.of(committed, view.isAfterSplit(committed.block().height()));
-  }
-
-  private static Answer fixed(LedgerView view, CommittedBlock block, boolean canonical) {
-    return canonical
-        ? Answer.immutable(BINARY, block.canonical())
-        : Answer.immutable(json(view, block));
   }
 
   private static CommittedBlock latestBlock(LedgerView view) {
@@ -162,28 +155,19 @@ public record ChainRoutes(NodeClient client) {
                     .exception());
   }
 
-  private static <T> T present(Optional<T> found, String name) {
-    return found.orElseThrow(
-        () -> NodeClient.unknown("block", name, "the hash of a block on this chain"));
-  }
-
   private static <T> T present(LedgerView view, Optional<T> found, long height) {
     return found.orElseThrow(
         () -> NodeClient.noHeight(view, height, "block", "adn.ledger.keep-blocks"));
   }
 
-  private CompletionStage<Answer> ancestor(Call call) {
+  private Answer ancestor(Call call) {
     long height = Call.number("height", call.pathParam("height"), 1, Long.MAX_VALUE - 1);
     Optional<Long> wanted =
         call.text("under").map(text -> Call.number("under", text, height + 1, Long.MAX_VALUE));
-    return client.chainOf(
-        call,
-        view -> {
-          long under = wanted.orElseGet(() -> Math.max(height + 1, nextCheckpoint(view, height)));
-          long missing = under > view.height() ? under : height;
-          AncestorProof proof = present(view, view.prove(height, under), missing);
-          return Answer.ok(AncestorProofJson.of(proof));
-        });
+    LedgerView view = client.chain(call);
+    long under = wanted.orElseGet(() -> Math.max(height + 1, nextCheckpoint(view, height)));
+    long missing = under > view.height() ? under : height;
+    return Answer.ok(AncestorProofJson.of(present(view, view.prove(height, under), missing)));
   }
 
   /** Returns the height of the next block that changes the committee, or else of the latest. */
@@ -196,35 +180,26 @@ public record ChainRoutes(NodeClient client) {
         .orElse(view.height());
   }
 
-  private CompletionStage<Answer> latest(Call call) {
-    return client.chainOf(
-        call,
-        v ->
-            Answer.ok(
-                new HeadJson(
-                    ChainIdJson.of(v.chain()),
-                    v.height(),
-                    v.headHash(),
-                    Json.flag(v.isAfterSplit(v.height())))));
+  private Answer latest(Call call) {
+    LedgerView view = client.chain(call);
+    Optional<Boolean> afterSplit = Json.flag(view.isAfterSplit(view.height()));
+    return Answer.ok(
+        new HeadJson(ChainIdJson.of(view.chain()), view.height(), view.headHash(), afterSplit));
   }
 
-  private CompletionStage<Answer> committee(Call call) {
+  private Answer committee(Call call) {
     String which = call.pathParam("height");
     boolean latest = which.equals(LATEST);
     long wanted = latest ? 0 : Call.number("height", which, 1, Long.MAX_VALUE);
-    return client.chainOf(
-        call,
-        view -> {
-          long next = view.height() + 1;
-          long height = latest ? next : wanted;
-          Committee committee =
-              height == next ? view.nextCommittee() : present(view, past(view, height), height);
-          CommitteeJson members = CommitteeJson.of(view.chain().network(), committee);
-          var json =
-              new CommitteeAtJson(
-                  ChainIdJson.of(view.chain()), height, members, committee.canonical());
-          return latest ? Answer.ok(json) : Answer.immutable(json);
-        });
+    LedgerView view = client.chain(call);
+    long next = view.height() + 1;
+    long height = latest ? next : wanted;
+    Committee committee =
+        height == next ? view.nextCommittee() : present(view, past(view, height), height);
+    CommitteeJson members = CommitteeJson.of(view.chain().network(), committee);
+    var json =
+        new CommitteeAtJson(ChainIdJson.of(view.chain()), height, members, committee.canonical());
+    return latest ? Answer.ok(json) : Answer.immutable(json);
   }
 
   private static Optional<Committee> past(LedgerView view, long height) {
@@ -235,40 +210,30 @@ public record ChainRoutes(NodeClient client) {
 
   /**
    * Looks in the chain, then in the mempool, and then in the chain again and in its predecessors,
-   * because a block may have taken the transaction out of the mempool in between. Blocking is
-   * simpler here, and the request's thread waits anyway.
+   * because a block may have taken the transaction out of the mempool in between.
    */
-  private CompletionStage<Answer> transaction(Call call) {
+  private Answer transaction(Call call) {
     Hash id = call.hash("id");
     boolean withProof = call.flag("proof");
     Function<LedgerView, Optional<Answer>> lookup = view -> inChain(view, id, withProof);
-    Optional<Answer> found =
-        lookup.apply(client.chainOf(call, view -> view).toCompletableFuture().join());
-    if (found.isEmpty()) {
-      Optional<TransactionStatusJson> unconfirmed = inMempool(call, id);
-      found =
-          unconfirmed
-              .filter(status -> status.dropped().isEmpty())
-              .map(Answer::ok)
-              .or(() -> client.generations(call).map(lookup).flatMap(Optional::stream).findFirst())
-              .or(() -> unconfirmed.map(Answer::ok));
+    Optional<Answer> found = lookup.apply(client.chain(call));
+    if (found.isPresent()) {
+      return found.get();
     }
-    return CompletableFuture.completedFuture(found.orElseThrow(() -> unknownTransaction(id)));
+    Optional<TransactionStatusJson> unconfirmed =
+        await(client.node().fate(call.chain(), id)).flatMap(this::unconfirmed);
+    return unconfirmed
+        .filter(status -> status.dropped().isEmpty())
+        .map(Answer::ok)
+        .or(() -> client.generations(call).map(lookup).flatMap(Optional::stream).findFirst())
+        .or(() -> unconfirmed.map(Answer::ok))
+        .orElseThrow(() -> unknownTransaction(id));
   }
 
   private static Optional<Answer> inChain(LedgerView view, Hash id, boolean withProof) {
     return view.heightOf(id)
         .filter(height -> height <= view.height())
         .map(height -> inBlock(view, height, id, withProof));
-  }
-
-  private Optional<TransactionStatusJson> inMempool(Call call, Hash id) {
-    return client
-        .node()
-        .fate(call.chain(), id)
-        .toCompletableFuture()
-        .join()
-        .flatMap(this::unconfirmed);
   }
 
   private Optional<TransactionStatusJson> unconfirmed(TransactionFate fate) {
@@ -321,34 +286,16 @@ public record ChainRoutes(NodeClient client) {
     return TransactionStatusJson.included(block.height(), block.hash(), index, transaction);
   }
 
-  private CompletionStage<Answer> available(Call call) {
-    record Stored(ChainId chain, PublicKey owner, Account account, boolean hasSplit) {
-      Answer answer(Account after) {
-        return Answer.ok(
-            new AvailableJson(after.balance(), after.nextSequence(), Json.flag(hasSplit)));
-      }
-    }
-    return client
-        .chainOf(
-            call,
-            view -> {
-              PublicKey owner =
-                  Call.key("address", view.chain().network(), call.pathParam("address"));
-              return new Stored(
-                  view.chain(),
-                  owner,
-                  view.state().account(owner),
-                  view.isAfterSplit(view.height() + 1));
-            })
-        .thenCompose(
-            stored ->
-                client
-                    .node()
-                    .available(stored.chain(), stored.owner())
-                    .thenApply(pooled -> stored.answer(pooled.orElse(stored.account()))));
+  private Answer available(Call call) {
+    LedgerView view = client.chain(call);
+    PublicKey owner = Call.key("address", view.chain().network(), call.pathParam("address"));
+    Account stored = view.state().account(owner);
+    Account after = await(client.node().available(view.chain(), owner)).orElse(stored);
+    boolean hasSplit = view.isAfterSplit(view.height() + 1);
+    return Answer.ok(new AvailableJson(after.balance(), after.nextSequence(), Json.flag(hasSplit)));
   }
 
-  private CompletionStage<Answer> broadcast(Call call) {
+  private Answer broadcast(Call call) {
     MempoolMetrics metrics = client.node().metrics().mempool();
     SignedTransaction transaction;
     try {
@@ -358,16 +305,14 @@ public record ChainRoutes(NodeClient client) {
       throw e;
     }
     client.requireNetwork(call);
-    // Blocking is cheaper here: the request's thread waits anyway, and a callback would wake two
-    // more threads and start a timer.
+    // The node's own timeout suffices, and await() would start a second timer for each transaction.
     CommandResult result =
         client.node().broadcast(transaction, call.isLocal()).toCompletableFuture().join();
     if (result instanceof CommandResult.Refused refused) {
       metrics.rejected(
           transaction.transaction().chain().kind(), MempoolMetrics.Origin.CLIENT, refused.code());
     }
-    return CompletableFuture.completedFuture(
-        verdict(result, id -> client.missedSplit(transaction)));
+    return verdict(result, id -> client.missedSplit(transaction));
   }
 
   private static SignedTransaction posted(Call call) {
@@ -393,10 +338,7 @@ public record ChainRoutes(NodeClient client) {
   static Answer verdict(CommandResult result, Predicate<Hash> missedSplit) {
     return switch (result) {
       case CommandResult.Accepted(Hash id) ->
-          Answer.of(
-              Status.ACCEPTED,
-              Answer.JSON,
-              Json.write(new AcceptedJson(id, Json.flag(missedSplit.test(id)))));
+          Answer.accepted(new AcceptedJson(id, Json.flag(missedSplit.test(id))));
       case CommandResult.Refused refused ->
           Problem.of(Refusals.status(refused.code()), refused).answer();
     };

@@ -26,7 +26,6 @@ import org.alphadelta.governance.ValidatorChanges;
 
 /**
  * Alpha's committee and changes at one height, with the validators that this node has seen lately.
- * The factories wait for the node, so they must run on a request's thread.
  */
 record CommitteeView(LedgerView alpha, Set<PublicKey> seen, List<NodeStatus.ChainProgress> chains) {
   /** Whoever signed one of this many newest blocks is running, even if its messages are not. */
@@ -34,8 +33,7 @@ record CommitteeView(LedgerView alpha, Set<PublicKey> seen, List<NodeStatus.Chai
 
   /** Returns the view of the Alpha chain that a request names. */
   static CommitteeView read(NodeClient client, Call call) {
-    return of(
-        client, client.chain(call, ChainKind.ALPHA, view -> view).toCompletableFuture().join());
+    return of(client, client.chain(call, ChainKind.ALPHA));
   }
 
   /**
@@ -44,7 +42,7 @@ record CommitteeView(LedgerView alpha, Set<PublicKey> seen, List<NodeStatus.Chai
    * consensus messages have stopped does not count merely because it is connected.
    */
   static CommitteeView of(NodeClient client, LedgerView alpha) {
-    NodeStatus status = client.node().status().toCompletableFuture().join();
+    NodeStatus status = client.status();
     Map<PublicKey, Long> signed = client.summaries().lastSeen(alpha);
     Set<PublicKey> seen = new TreeSet<>(signed.keySet());
     status.peers().forEach(peer -> peer.validator().ifPresent(seen::add));

@@ -4,8 +4,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.actor.node.NodePort;
@@ -53,7 +51,7 @@ public final class EventRoutes {
    * Returns the events after the request's {@code Last-Event-ID}. Without that header, the batch is
    * one {@code position} event.
    */
-  private CompletionStage<Answer> follow(Call call) {
+  private Answer follow(Call call) {
     Set<Topic> topics = call.text("topics").map(EventRoutes::topics).orElse(Set.of(Topic.values()));
     List<EventSource> chosen =
         sources.stream().filter(source -> !Collections.disjoint(source.topics(), topics)).toList();
@@ -74,8 +72,7 @@ public final class EventRoutes {
     var sequel =
         new EventStream.Sequel(
             cursor.toString(), () -> chosen.stream().anyMatch(source -> source.hasNews(cursor)));
-    return CompletableFuture.completedFuture(
-        Answer.of(Status.OK, EventStream.MEDIA_TYPE, batch.bytes()).followedBy(sequel));
+    return Answer.of(Status.OK, EventStream.MEDIA_TYPE, batch.bytes()).followedBy(sequel);
   }
 
   private static EventCursor cursor(String id) {

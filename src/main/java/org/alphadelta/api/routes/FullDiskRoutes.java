@@ -1,7 +1,5 @@
 package org.alphadelta.api.routes;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -26,13 +24,9 @@ public final class FullDiskRoutes {
     List<HttpOperation> all = new ArrayList<>();
     all.add(
         HttpOperation.get(
-            "/metrics",
-            "The full disk",
-            call -> completedFuture(Metrics.ofFullDisk(freeBytes.getAsLong()))));
+            "/metrics", "The full disk", call -> Metrics.ofFullDisk(freeBytes.getAsLong())));
     for (int segments = 1; segments <= MAX_SEGMENTS; segments++) {
-      all.add(
-          HttpOperation.get(
-              "/{any}".repeat(segments), "Any other query", call -> completedFuture(refusal())));
+      all.add(HttpOperation.get("/{any}".repeat(segments), "Any other query", call -> refusal()));
     }
     return all;
   }

@@ -7,11 +7,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import org.alphadelta.actor.chain.LedgerView;
-import org.alphadelta.actor.node.PairSelector;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.HttpOperation;
@@ -66,12 +63,11 @@ public final class GovernanceRoutes {
             .named("listVotes", VotesJson.class),
         ofProposal("/tally", "Get a proposal's tally and approval rules", this::tally)
             .named("getTally", TallyJson.class),
-        HttpOperation.get(
-                "/v1/proposals/{proposal}/changes",
+        ofProposal(
+                "/changes",
                 "Compare a proposal's target chains with its source chains",
                 this::changes)
-            .named("getProposalChanges", ChangesJson.class)
-            .ofPair(),
+            .named("getProposalChanges", ChangesJson.class),
         HttpOperation.get(
                 "/v1/proposals/{proposal}/parameters/{chain}",
                 "Get one of a proposal's two parameter files",
@@ -80,12 +76,10 @@ public final class GovernanceRoutes {
             .ofPair());
   }
 
-  private CompletionStage<Answer> proposals(Call call) {
+  private Answer proposals(Call call) {
     long skip = call.number("skip", 0, 0, Integer.MAX_VALUE);
-    return client.chain(
-        call,
-        ChainKind.ALPHA,
-        view -> Answer.ok(page(view.state().governance(), view.height(), skip)));
+    LedgerView alpha = client.chain(call, ChainKind.ALPHA);
+    return Answer.ok(page(alpha.state().governance(), alpha.height(), skip));
   }
 
   /** Returns the page of proposals that leaves out the {@code skip} most recently closed ones. */
@@ -105,17 +99,13 @@ public final class GovernanceRoutes {
     return new ProposalsJson(height, Json.list(page.values(), ProposalJson::of), next);
   }
 
-  /**
-   * Creates a GET route below {@code /v1/proposals/{proposal}}. The route looks up the proposal
-   * named in the path and passes it to {@code response}.
-   */
   private HttpOperation ofProposal(
       String suffix, String summary, BiFunction<LedgerView, Proposal, Record> response) {
     HttpOperation.Handler handler =
         call -> {
           Hash id = call.hash("proposal");
-          return client.chain(
-              call, ChainKind.ALPHA, view -> Answer.ok(response.apply(view, proposal(view, id))));
+          LedgerView alpha = client.chain(call, ChainKind.ALPHA);
+          return Answer.ok(response.apply(alpha, proposal(alpha, id)));
         };
     return HttpOperation.get("/v1/proposals/{proposal}" + suffix, summary, handler).ofPair();
   }
@@ -131,42 +121,27 @@ public final class GovernanceRoutes {
                 .exception());
   }
 
-  /** Reads the files on the request's thread, so that no thread of the actors is held up. */
-  private CompletionStage<Answer> changes(Call call) {
-    Hash id = call.hash("proposal");
-    LedgerView alpha = client.chain(call, ChainKind.ALPHA, v -> v).toCompletableFuture().join();
-    Proposal proposal = proposal(alpha, id);
-    PairSelector pair =
-        new PairSelector(
-            Optional.of(alpha.chain().network()), Optional.of(alpha.chain().generation()));
+  private ChangesJson changes(LedgerView alpha, Proposal proposal) {
     Optional<Genesis> delta =
-        client.node().read(pair, ChainKind.DELTA, LedgerView::genesis).toCompletableFuture().join();
-    return CompletableFuture.completedFuture(
-        Answer.ok(changes.of(proposal, electorate(alpha, proposal), alpha.genesis(), delta)));
+        client.beside(alpha.chain(), ChainKind.DELTA).map(LedgerView::genesis);
+    return changes.of(proposal, electorate(alpha, proposal), alpha.genesis(), delta);
   }
 
-  /** Reads the file on the request's thread, so that no thread of the actors is held up. */
-  private CompletionStage<Answer> parameters(Call call) {
+  private Answer parameters(Call call) {
     Hash id = call.hash("proposal");
     ChainKind kind = call.chain();
-    ProposalTerms terms =
-        client
-            .chain(call, ChainKind.ALPHA, view -> proposal(view, id).terms())
-            .toCompletableFuture()
-            .join();
+    ProposalTerms terms = proposal(client.chain(call, ChainKind.ALPHA), id).terms();
     Cid cid = kind == ChainKind.ALPHA ? terms.alphaParams() : terms.deltaParams();
-    return CompletableFuture.completedFuture(
-        client
-            .node()
-            .parameterFile(cid)
-            .map(content -> Answer.immutable(new ParameterFileJson(cid.toString(), content)))
-            .orElseGet(
-                () ->
-                    Problem.of(
-                            Status.NOT_FOUND, "parameters-missing", cid.toString(), "a stored file")
-                        .withDetail("This node does not have the parameter file " + cid + ".")
-                        .withHint("A node fetches the files of a proposal while it is open.")
-                        .answer()));
+    return client
+        .node()
+        .parameterFile(cid)
+        .map(content -> Answer.immutable(new ParameterFileJson(cid.toString(), content)))
+        .orElseGet(
+            () ->
+                Problem.of(Status.NOT_FOUND, "parameters-missing", cid.toString(), "a stored file")
+                    .withDetail("This node does not have the parameter file " + cid + ".")
+                    .withHint("A node fetches the files of a proposal while it is open.")
+                    .answer());
   }
 
   private static VotesJson votes(LedgerView view, Proposal proposal) {

@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.alphadelta.actor.chain.LedgerView;
@@ -68,16 +66,13 @@ public record HistoryRoutes(NodeClient client) {
                 "before", "A height, or the value of 'next' in the previous page. Default: all."));
   }
 
-  /** The page is made on the request's thread, so that no thread of the actors is held up. */
   private HttpOperation get(
       String name, String summary, BiFunction<Call, LedgerView, Record> page) {
-    return HttpOperation.get("/{network}/{chain}/" + name, summary, call -> answer(call, page))
+    return HttpOperation.get(
+            "/{network}/{chain}/" + name,
+            summary,
+            call -> Answer.ok(page.apply(call, client.chain(call))))
         .ofGeneration();
-  }
-
-  private CompletionStage<Answer> answer(Call call, BiFunction<Call, LedgerView, Record> page) {
-    LedgerView view = client.chainOf(call, open -> open).toCompletableFuture().join();
-    return CompletableFuture.completedFuture(Answer.ok(page.apply(call, view)));
   }
 
   private BlocksJson blocks(Call call, LedgerView view) {

@@ -1,12 +1,12 @@
 package org.alphadelta.api.routes;
 
+import static org.alphadelta.api.http.RouteTable.await;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.alphadelta.actor.node.NodeFeed;
 import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.api.json.EventApi.ProposalEventJson;
@@ -39,8 +39,6 @@ import org.alphadelta.journal.Streams;
 record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
   /** The number of records in one batch. */
   private static final int MAX_RECORDS = 25;
-
-  private static final long TIMEOUT_SECONDS = 10;
 
   @Override
   public List<Topic> topics() {
@@ -79,10 +77,6 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
         return;
       }
     }
-  }
-
-  private static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
   }
 
   private List<GenesisPairId> pairs() {

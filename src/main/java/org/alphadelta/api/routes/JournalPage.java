@@ -1,9 +1,9 @@
 package org.alphadelta.api.routes;
 
 import static com.google.common.base.Strings.lenientFormat;
+import static org.alphadelta.api.http.RouteTable.await;
 
 import java.util.List;
-import java.util.concurrent.CompletionStage;
 import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.HttpOperation;
@@ -38,19 +38,15 @@ record JournalPage(String stream, long from, List<JournalRecord> records) {
   }
 
   /** Reads the requested page. Fails with a 404 problem if the stream does not exist. */
-  static CompletionStage<JournalPage> read(NodePort node, Call call) {
+  static JournalPage read(NodePort node, Call call) {
     String stream = call.pathParam("stream");
     long from = call.number("from", 1, 1, Long.MAX_VALUE);
     int limit = (int) call.number("limit", DEFAULT_RECORDS, 1, MAX_RECORDS);
-    return node.journalStreams()
-        .thenCompose(
-            streams -> {
-              if (!streams.contains(stream)) {
-                throw NodeClient.unknown("stream", stream, "one of " + String.join(", ", streams));
-              }
-              return node.journalRecords(stream, from, limit);
-            })
-        .thenApply(records -> new JournalPage(stream, from, bounded(records)));
+    List<String> streams = await(node.journalStreams());
+    if (!streams.contains(stream)) {
+      throw NodeClient.unknown("stream", stream, "one of " + String.join(", ", streams));
+    }
+    return new JournalPage(stream, from, bounded(await(node.journalRecords(stream, from, limit))));
   }
 
   /** Returns as many leading records as stay within {@link #MAX_BYTES}, but at least one. */

@@ -1,10 +1,10 @@
 package org.alphadelta.api.routes;
 
+import static org.alphadelta.api.http.RouteTable.await;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.node.NodePort;
@@ -54,19 +54,17 @@ public final class JournalRoutes {
             .named("getJournalState", StreamStatesJson.class));
   }
 
-  private CompletionStage<Answer> streams(Call call) {
-    return node.journalStreams().thenApply(StreamsJson::new).thenApply(Answer::ok);
+  private Answer streams(Call call) {
+    return Answer.ok(new StreamsJson(await(node.journalStreams())));
   }
 
-  private CompletionStage<Answer> events(Call call) {
+  private Answer events(Call call) {
     // Descriptions name validators by address, and an address depends on the network.
     EventCodecs named = codecs.on(node.network());
-    return JournalPage.read(node, call)
-        .thenApply(
-            p ->
-                new EventsJson(
-                    p.stream(), p.next(), Json.list(p.records(), r -> event(named, r, false))))
-        .thenApply(Answer::ok);
+    JournalPage page = JournalPage.read(node, call);
+    return Answer.ok(
+        new EventsJson(
+            page.stream(), page.next(), Json.list(page.records(), r -> event(named, r, false))));
   }
 
   static EventJson event(EventCodecs named, JournalRecord record, boolean withStream) {
@@ -92,9 +90,9 @@ public final class JournalRoutes {
         withStream ? Optional.of(record.stream()) : Optional.empty());
   }
 
-  private CompletionStage<Answer> state(Call call) {
+  private Answer state(Call call) {
     var json = new StreamStatesJson(Json.list(node.journalStates(), this::state));
-    return CompletableFuture.completedFuture(Answer.ok(json));
+    return Answer.ok(json);
   }
 
   private StreamStateJson state(Journaled<?, ?> journaled) {

@@ -1,6 +1,7 @@
 package org.alphadelta.api.routes;
 
 import static com.google.common.base.Strings.lenientFormat;
+import static org.alphadelta.api.http.RouteTable.await;
 
 import java.util.List;
 import java.util.Optional;
@@ -8,7 +9,6 @@ import java.util.stream.Stream;
 import org.alphadelta.actor.chain.Activity;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.genesis.ServedGenesis;
-import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.actor.node.NodeStatus;
 import org.alphadelta.actor.node.PairSelector;
 import org.alphadelta.api.json.Json;
@@ -41,28 +41,20 @@ record KeyNeeds(
     Optional<ServedGenesis> genesis,
     boolean isBehind) {
 
-  /** Waits for the node, so it must run on a request's thread. */
-  static KeyNeeds read(NodePort node, LedgerView alpha, List<PublicKey> own) {
-    NodeStatus status = node.status().toCompletableFuture().join();
-    List<NodeStatus.ChainProgress> live =
+  static KeyNeeds read(NodeClient client, LedgerView alpha, List<PublicKey> own) {
+    NodeStatus status = client.status();
+    List<LedgerView> followed =
         status.chains().stream()
             .filter(chain -> !chain.concluded() && chain.activity() != Activity.ARCHIVED)
+            .flatMap(chain -> client.view(PairSelector.of(chain.pair()), chain.kind()).stream())
             .toList();
     return new KeyNeeds(
         own,
         alpha,
-        open(node, alpha.chain(), ChainKind.DELTA),
-        live.stream()
-            .flatMap(one -> open(node, one.pair().chain(one.kind()), one.kind()).stream())
-            .toList(),
-        node.genesis().toCompletableFuture().join(),
+        client.beside(alpha.chain(), ChainKind.DELTA),
+        followed,
+        await(client.node().genesis()),
         status.conditions().stream().anyMatch(one -> one.code() == ConditionCode.NODE_BEHIND));
-  }
-
-  private static Optional<LedgerView> open(NodePort node, ChainId ofPair, ChainKind kind) {
-    PairSelector pair =
-        new PairSelector(Optional.of(ofPair.network()), Optional.of(ofPair.generation()));
-    return node.read(pair, kind, view -> view).toCompletableFuture().join();
   }
 
   OwnKeysJson json() {

@@ -1,13 +1,10 @@
 package org.alphadelta.api.routes;
 
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Problem;
-import org.alphadelta.api.http.Status;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.LogApi.LogLevelJson;
 import org.alphadelta.api.json.LogApi.LogLevelsJson;
@@ -24,28 +21,22 @@ record LogRoutes(LogLevels levels) {
 
   List<HttpOperation> endpoints() {
     return List.of(
-        HttpOperation.get(
-                PATH,
-                "List the log levels",
-                call -> CompletableFuture.completedFuture(Answer.ok(all())))
+        HttpOperation.get(PATH, "List the log levels", call -> Answer.ok(all()))
             .named("listLogLevels", LogLevelsJson.class),
         HttpOperation.post(PATH, "Set a log level until the node's process exits", SMALL, this::set)
             .named("setLogLevel", LogLevelsJson.class)
             .accepting(LogLevelJson.class));
   }
 
-  private CompletionStage<Answer> set(Call call) {
-    return CompletableFuture.completedFuture(set(call.json(LogLevelJson.class)));
-  }
-
-  private Answer set(LogLevelJson wanted) {
+  private Answer set(Call call) {
+    LogLevelJson wanted = call.json(LogLevelJson.class);
     if (!LogLevels.LEVELS.contains(wanted.level())) {
       return Problem.malformed(
               "level", wanted.level(), "one of " + String.join(", ", LogLevels.LEVELS))
           .answer();
     }
     return levels.set(wanted.logger(), wanted.level())
-        ? Answer.of(Status.ACCEPTED, Answer.JSON, Json.write(all()))
+        ? Answer.accepted(all())
         : Problem.malformed(
                 "logger",
                 wanted.logger(),

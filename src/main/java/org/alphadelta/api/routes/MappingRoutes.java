@@ -3,7 +3,6 @@ package org.alphadelta.api.routes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
@@ -58,11 +57,10 @@ public record MappingRoutes(NodeClient client) {
             .ofGeneration());
   }
 
-  private CompletionStage<Answer> changes(Call call) {
-    long from =
-        call.text("from").map(text -> Call.number("from", text, 0, Integer.MAX_VALUE)).orElse(0L);
-    return client.chainOf(
-        call, view -> Answer.ok(ChangeProofsJson.of(view.chain(), (int) from, page(view, from))));
+  private Answer changes(Call call) {
+    long from = call.number("from", 0, 0, Integer.MAX_VALUE);
+    LedgerView view = client.chain(call);
+    return Answer.ok(ChangeProofsJson.of(view.chain(), (int) from, page(view, from)));
   }
 
   private static List<CommitteeChange> page(LedgerView view, long from) {
@@ -77,7 +75,7 @@ public record MappingRoutes(NodeClient client) {
     return page;
   }
 
-  private CompletionStage<Answer> value(Call call) {
+  private Answer value(Call call) {
     ChainKind kind = chain(call.pathParam("program"));
     String name = call.pathParam("name");
     if (!Mappings.of(kind).contains(name)) {
@@ -86,18 +84,14 @@ public record MappingRoutes(NodeClient client) {
     boolean proof = call.flag("proof");
     Optional<Long> wanted =
         call.text("height").map(found -> Call.number("height", found, 1, Long.MAX_VALUE));
-    return client.chain(
-        call,
-        kind,
-        view -> {
-          long height = wanted.orElse(view.height());
-          try {
-            return answer(view, height, stateKey(view.chain(), name, call.pathParam("key")), proof);
-          } catch (IllegalArgumentException unreadable) {
-            // A new block may have pruned this state while it was being read.
-            throw view.state(height).isEmpty() ? notKept(view, height) : unreadable;
-          }
-        });
+    LedgerView view = client.chain(call, kind);
+    long height = wanted.orElse(view.height());
+    try {
+      return answer(view, height, stateKey(view.chain(), name, call.pathParam("key")), proof);
+    } catch (IllegalArgumentException unreadable) {
+      // A new block may have pruned this state while it was being read.
+      throw view.state(height).isEmpty() ? notKept(view, height) : unreadable;
+    }
   }
 
   private static ProblemException notKept(LedgerView view, long height) {

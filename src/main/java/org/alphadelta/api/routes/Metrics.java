@@ -1,5 +1,6 @@
 package org.alphadelta.api.routes;
 
+import com.google.common.collect.Lists;
 import io.prometheus.metrics.config.EscapingScheme;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
@@ -9,14 +10,16 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapsho
 import io.prometheus.metrics.model.snapshots.InfoSnapshot;
 import io.prometheus.metrics.model.snapshots.InfoSnapshot.InfoDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import org.alphadelta.actor.UpgradeStep;
@@ -27,7 +30,7 @@ import org.alphadelta.actor.node.SeatStatus;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Status;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Labeled;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
@@ -176,77 +179,92 @@ final class Metrics {
 
   private static MetricSnapshots snapshots(
       NodeStatus status, ValidatorNames names, MetricSnapshots recorded) {
-    MetricSnapshots.Builder all = MetricSnapshots.builder();
-    all.metricSnapshot(build(status));
-    all.metricSnapshot(names(status.network(), names));
-    recorded.forEach(all::metricSnapshot);
+    NetworkId network = status.network();
+    List<MetricSnapshot> all = Lists.newArrayList(recorded);
+    all.add(
+        info(
+            "adn_build",
+            "Build, version and network of this node",
+            List.of(
+                Labels.of(
+                    "build",
+                    status.build(),
+                    "version",
+                    status.version(),
+                    "network",
+                    network.label()))));
+    all.add(
+        info(
+            "adn_validator_name",
+            "Name of each validator that has one, alone and beside its short address",
+            names(network, names)));
     status
         .identity()
+        .map(id -> List.of(labels(network, id)))
         .ifPresent(
-            id -> all.metricSnapshot(validator(new Address(status.network(), id.firstKey()))));
-    all.metricSnapshot(
-        oneOf("adn_phase", "phase", List.of(NodePhase.values()), Optional.of(status.phase()))
-            .help("1 for the node's current phase, 0 for the others")
-            .build());
-    all.metricSnapshot(
-        oneOf(
-                "adn_upgrade_step",
-                "step",
-                List.of(UpgradeStep.values()),
-                status.upgrade().map(NodeStatus.UpgradeProgress::step))
-            .help("1 for the step that the latest upgrade has reached, 0 for the others")
-            .build());
-    all.metricSnapshot(
-        conditions(code -> status.conditions().stream().anyMatch(one -> one.code() == code)));
-    all.metricSnapshot(divergent(status));
+            own ->
+                all.add(
+                    info(
+                        "adn_validator",
+                        "Identity (first address) of the validator for which this node signs",
+                        own)));
+    all.add(
+        gauge(
+            "adn_phase",
+            "1 for the node's current phase, 0 for the others",
+            List.of(NodePhase.values()),
+            phase -> Labels.of("phase", phase.label()),
+            phase -> phase == status.phase() ? 1 : 0));
+    all.add(
+        gauge(
+            "adn_upgrade_step",
+            "1 for the step that the latest upgrade has reached, 0 for the others",
+            List.of(UpgradeStep.values()),
+            step -> Labels.of("step", step.label()),
+            step -> status.upgrade().filter(latest -> latest.step() == step).isPresent() ? 1 : 0));
+    all.add(conditions(code -> status.conditions().stream().anyMatch(one -> one.code() == code)));
+    all.add(
+        gauge(
+            "adn_readiness_divergent",
+            "1 for each Yes voter whose computed genesis differs from an open proposal's",
+            status.divergent(),
+            voter -> labels(network, voter),
+            voter -> 1));
     for (PerNode metric : PER_NODE) {
-      all.metricSnapshot(gauge(metric.name(), metric.help(), metric.value().applyAsDouble(status)));
+      all.add(gauge(metric.name(), metric.help(), metric.value().applyAsDouble(status)));
     }
-    chains(status, all);
-    status.seat().ifPresent(seat -> seat(seat, all));
-    return all.build();
+    for (PerChain metric : PER_CHAIN) {
+      all.add(
+          gauge(metric.name(), metric.help(), status.chains(), Metrics::labels, metric.value()));
+    }
+    status.seat().map(Metrics::seat).ifPresent(all::addAll);
+    return new MetricSnapshots(all);
   }
 
-  private static void seat(SeatStatus seat, MetricSnapshots.Builder all) {
-    all.metricSnapshot(
+  private static List<MetricSnapshot> seat(SeatStatus seat) {
+    return List.of(
         gauge(
             "adn_seat_epoch",
             "Number of times the seat (the right to sign) was acquired or released",
-            seat.epoch()));
-    all.metricSnapshot(
-        gauge("adn_seat_held", "1 if this machine signs for the validator", seat.held() ? 1 : 0));
-    all.metricSnapshot(
+            seat.epoch()),
+        gauge("adn_seat_held", "1 if this machine signs for the validator", seat.held() ? 1 : 0),
         CounterSnapshot.builder()
             .name("adn_seat_takeovers")
             .help("Number of times this process acquired the right to sign")
             .dataPoint(CounterDataPointSnapshot.builder().value(seat.takeovers()).build())
-            .build());
-    all.metricSnapshot(
+            .build(),
         gauge(
             "adn_database_in_order",
             "1 if the validator's database responds and allows signing",
-            seat.trouble().isEmpty() ? 1 : 0));
-    all.metricSnapshot(
+            seat.trouble().isEmpty() ? 1 : 0),
         gauge(
             "adn_database_answer_seconds",
             "Latency of the latest database request",
-            seat.answerMillis() / 1000.0));
-    all.metricSnapshot(
+            seat.answerMillis() / 1000.0),
         gauge(
             "adn_database_machines",
             "Number of the validator's machines that are running",
             seat.machines()));
-  }
-
-  private static void chains(NodeStatus status, MetricSnapshots.Builder all) {
-    for (PerChain metric : PER_CHAIN) {
-      // The status can briefly list a chain twice, but Prometheus forbids duplicate label sets.
-      Map<Labels, Double> points = new LinkedHashMap<>();
-      status.chains().forEach(c -> points.put(labels(c), metric.value().applyAsDouble(c)));
-      GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(metric.name()).help(metric.help());
-      points.forEach((labels, value) -> gauge.dataPoint(point(labels, value)));
-      all.metricSnapshot(gauge.build());
-    }
   }
 
   private static Labels labels(ChainProgress chain) {
@@ -257,110 +275,57 @@ final class Metrics {
         "genesis", chain.genesis().brief());
   }
 
-  private static InfoSnapshot build(NodeStatus status) {
-    return InfoSnapshot.builder()
-        .name("adn_build")
-        .help("Build, version and network of this node")
-        .dataPoint(
-            InfoDataPointSnapshot.builder()
-                .labels(
-                    Labels.of(
-                        "build", status.build(),
-                        "version", status.version(),
-                        "network", status.network().label()))
-                .build())
-        .build();
+  private static Labels labels(NetworkId network, ValidatorId validator) {
+    return Labels.of("validator", new Address(network, validator.firstKey()).toString());
   }
 
   /** Other metrics have only the identity, so that their series outlive a new key or name. */
-  private static InfoSnapshot names(NetworkId network, ValidatorNames known) {
-    InfoSnapshot.Builder info =
-        InfoSnapshot.builder()
-            .name("adn_validator_name")
-            .help("Name of each validator that has one, alone and beside its short address");
+  private static List<Labels> names(NetworkId network, ValidatorNames known) {
     ValidatorNames unmarked = known.withOwn(List.of());
-    known
-        .names()
-        .forEach(
-            (key, name) -> {
-              if (!known.replaced().contains(key)) {
-                Labels labels =
-                    Labels.of(
-                        "validator",
-                        new Address(network, known.id(key).firstKey()).toString(),
-                        "name",
-                        name.text(),
-                        "display",
-                        unmarked.of(new Address(network, key)));
-                info.dataPoint(InfoDataPointSnapshot.builder().labels(labels).build());
-              }
-            });
-    return info.build();
-  }
-
-  private static InfoSnapshot validator(Address address) {
-    return InfoSnapshot.builder()
-        .name("adn_validator")
-        .help("Identity (first address) of the validator for which this node signs")
-        .dataPoint(
-            InfoDataPointSnapshot.builder()
-                .labels(Labels.of("validator", address.toString()))
-                .build())
-        .build();
-  }
-
-  /** Starts a gauge that has a series for each state, and is 1 for the current state. */
-  private static <T extends Labeled> GaugeSnapshot.Builder oneOf(
-      String name, String label, List<T> states, Optional<T> current) {
-    GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(name);
-    for (T state : states) {
-      gauge.dataPoint(
-          point(Labels.of(label, state.label()), current.equals(Optional.of(state)) ? 1 : 0));
-    }
-    return gauge;
+    return known.names().entrySet().stream()
+        .filter(named -> !known.replaced().contains(named.getKey()))
+        .map(
+            named ->
+                labels(network, known.id(named.getKey()))
+                    .add("name", named.getValue().text())
+                    .add("display", unmarked.of(new Address(network, named.getKey()))))
+        .toList();
   }
 
   private static GaugeSnapshot conditions(Predicate<ConditionCode> isActive) {
-    GaugeSnapshot.Builder gauge =
-        GaugeSnapshot.builder()
-            .name("adn_condition")
-            .help("1 for each active condition, 0 for the others");
-    for (ConditionCode code : ConditionCode.values()) {
-      gauge.dataPoint(
-          point(
-              Labels.of("code", code.label(), "severity", code.severity().label()),
-              isActive.test(code) ? 1 : 0));
-    }
-    return gauge.build();
+    return gauge(
+        "adn_condition",
+        "1 for each active condition, 0 for the others",
+        List.of(ConditionCode.values()),
+        code -> Labels.of("code", code.label(), "severity", code.severity().label()),
+        code -> isActive.test(code) ? 1 : 0);
   }
 
-  private static GaugeSnapshot divergent(NodeStatus status) {
-    GaugeSnapshot.Builder gauge =
-        GaugeSnapshot.builder()
-            .name("adn_readiness_divergent")
-            .help("1 for each Yes voter whose computed genesis differs from an open proposal's");
-    status
-        .divergent()
-        .forEach(
-            voter ->
-                gauge.dataPoint(
-                    point(
-                        Labels.of(
-                            "validator",
-                            new Address(status.network(), voter.firstKey()).toString()),
-                        1)));
-    return gauge.build();
+  private static InfoSnapshot info(String name, String help, List<Labels> series) {
+    InfoSnapshot.Builder info = InfoSnapshot.builder().name(name).help(help);
+    series.forEach(
+        labels -> info.dataPoint(InfoDataPointSnapshot.builder().labels(labels).build()));
+    return info.build();
   }
 
   private static GaugeSnapshot gauge(String name, String help, double value) {
-    return GaugeSnapshot.builder()
-        .name(name)
-        .help(help)
-        .dataPoint(point(Labels.EMPTY, value))
-        .build();
+    return gauge(name, help, List.of(value), only -> Labels.EMPTY, only -> only);
   }
 
-  private static GaugeDataPointSnapshot point(Labels labels, double value) {
-    return GaugeDataPointSnapshot.builder().labels(labels).value(value).build();
+  /** Returns a gauge with one series for each item. */
+  private static <T> GaugeSnapshot gauge(
+      String name,
+      String help,
+      Collection<T> items,
+      Function<T, Labels> labels,
+      ToDoubleFunction<T> value) {
+    // The status can briefly list a chain twice, but Prometheus forbids duplicate label sets.
+    Map<Labels, Double> points = new LinkedHashMap<>();
+    items.forEach(item -> points.put(labels.apply(item), value.applyAsDouble(item)));
+    GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(name).help(help);
+    points.forEach(
+        (at, point) ->
+            gauge.dataPoint(GaugeDataPointSnapshot.builder().labels(at).value(point).build()));
+    return gauge.build();
   }
 }

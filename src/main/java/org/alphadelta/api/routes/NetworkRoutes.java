@@ -3,8 +3,6 @@ package org.alphadelta.api.routes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
-import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
@@ -55,49 +53,45 @@ public record NetworkRoutes(NodeClient client) {
         HttpOperation.get(
                 "/network/genesis/certificate",
                 "Get the governors' attestations and all upgrade certificates",
-                call -> client.genesis().thenApply(NetworkRoutes::certificate))
+                call -> certificate(client.genesis()))
             .named("getGenesisCertificate", GenesisCertificateJson.class)
             .with("chain", IGNORED),
         HttpOperation.get(
                 "/network/governors",
                 "List the governors of the current generation",
-                call -> client.genesis().thenApply(NetworkRoutes::governors))
+                call -> governors(client.genesis()))
             .named("listGovernors", GovernorsJson.class)
             .with("chain", IGNORED));
   }
 
-  private CompletionStage<Answer> genesis(Call call) {
+  private Answer genesis(Call call) {
     Optional<ChainKind> kind = call.chainQuery();
-    if (call.flag("canonical")) {
-      return pair(call)
-          .thenApply(pair -> kind.isPresent() ? pair.of(kind.get()).canonical() : pair.canonical())
-          .thenApply(bytes -> Answer.immutable(ChainRoutes.BINARY, bytes));
+    boolean canonical = call.flag("canonical");
+    GenesisPair pair = pair(call);
+    if (canonical) {
+      return Answer.immutable(
+          ChainRoutes.BINARY,
+          kind.isPresent() ? pair.of(kind.get()).canonical() : pair.canonical());
     }
-    return pair(call)
-        .thenApply(
-            pair ->
-                kind.isPresent() ? GenesisJson.of(pair.of(kind.get())) : GenesisPairJson.of(pair))
-        .thenApply(Tagged::of)
-        .thenApply(Answer::immutable);
+    return Answer.immutable(
+        Tagged.of(
+            kind.isPresent() ? GenesisJson.of(pair.of(kind.get())) : GenesisPairJson.of(pair)));
   }
 
-  private CompletionStage<GenesisPair> pair(Call call) {
+  private GenesisPair pair(Call call) {
     if (call.network().isEmpty() && call.text("generation").isEmpty()) {
-      return client.genesis().thenApply(ServedGenesis::pair);
+      return client.genesis().pair();
     }
-    return client
-        .chain(call, ChainKind.ALPHA, LedgerView::genesis)
-        .thenCombine(client.chain(call, ChainKind.DELTA, LedgerView::genesis), GenesisPair::new);
+    return new GenesisPair(
+        client.chain(call, ChainKind.ALPHA).genesis(),
+        client.chain(call, ChainKind.DELTA).genesis());
   }
 
-  private CompletionStage<Answer> hash(Call call) {
+  private Answer hash(Call call) {
     Optional<ChainKind> kind = call.chainQuery();
-    return client
-        .genesis()
-        .thenApply(served -> served.pair().id())
-        .thenApply(id -> kind.isPresent() ? ChainIdJson.of(id.chain(kind.get())) : PairJson.of(id))
-        .thenApply(Tagged::of)
-        .thenApply(Answer::immutable);
+    GenesisPairId id = client.genesis().pair().id();
+    return Answer.immutable(
+        Tagged.of(kind.isPresent() ? ChainIdJson.of(id.chain(kind.get())) : PairJson.of(id)));
   }
 
   private static Answer certificate(ServedGenesis served) {

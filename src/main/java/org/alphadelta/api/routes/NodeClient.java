@@ -1,10 +1,9 @@
 package org.alphadelta.api.routes;
 
 import static com.google.common.base.Strings.lenientFormat;
+import static org.alphadelta.api.http.RouteTable.await;
 
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.genesis.ServedGenesis;
@@ -15,13 +14,14 @@ import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.ProblemException;
 import org.alphadelta.api.http.Status;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
- * Queries the node on behalf of the HTTP routes. If a request names a chain that is unknown or not
- * started yet, the query fails with an HTTP error response.
+ * Queries the node for the HTTP routes, and waits on the request's thread. If a request names a
+ * chain that is unknown or not started yet, the query fails with an HTTP error response.
  */
 public final class NodeClient {
   /**
@@ -77,28 +77,36 @@ public final class NodeClient {
         .exception();
   }
 
-  /**
-   * Runs a query on the ledger of the chain, Alpha or Delta, that the HTTP request names. The
-   * request may also select a chain that the node ran before an upgrade.
-   */
-  <T> CompletionStage<T> chainOf(Call call, Function<LedgerView, T> query) {
-    return chain(call, call.chain(), query);
+  NodeStatus status() {
+    return await(node.status());
+  }
+
+  Optional<LedgerView> view(PairSelector pair, ChainKind kind) {
+    return await(node.view(pair, kind));
   }
 
   /**
-   * Runs a query on the Alpha or Delta chain ({@code kind}). The node's current chain is used,
-   * unless the HTTP request selects one from before an upgrade. Fails with an error response if the
-   * node does not have that chain open.
+   * Returns a chain of the same network and generation as {@code chain}, if the node has it open.
    */
-  <T> CompletionStage<T> chain(Call call, ChainKind kind, Function<LedgerView, T> query) {
+  Optional<LedgerView> beside(ChainId chain, ChainKind kind) {
+    return view(
+        new PairSelector(Optional.of(chain.network()), Optional.of(chain.generation())), kind);
+  }
+
+  /** Like {@link #chain(Call, ChainKind)}, for the chain that the request's path names. */
+  LedgerView chain(Call call) {
+    return chain(call, call.chain());
+  }
+
+  /**
+   * Returns the node's current chain, unless the request selects one from before an upgrade. Fails
+   * with an error response if the node does not have that chain open.
+   */
+  LedgerView chain(Call call, ChainKind kind) {
     PairSelector pair = pair(call);
-    return node.read(pair, kind, query)
-        .thenApply(
-            found ->
-                found.orElseThrow(
-                    () ->
-                        (pair.equals(PairSelector.RUNNING) ? notOpen(kind) : notHere(pair))
-                            .exception()));
+    return view(pair, kind)
+        .orElseThrow(
+            () -> (pair.equals(PairSelector.RUNNING) ? notOpen(kind) : notHere(pair)).exception());
   }
 
   /** Returns {@link LedgerView#missedSplit} of a transaction's own chain. It asks no actor. */
@@ -111,7 +119,7 @@ public final class NodeClient {
 
   /**
    * Returns the request's chain in each stored pair that the request does not rule out, the newest
-   * first. Blocks.
+   * first.
    */
   Stream<LedgerView> generations(Call call) {
     PairSelector named = pair(call);
@@ -119,11 +127,10 @@ public final class NodeClient {
     Stream<PairSelector> pairs =
         named.generation().isPresent()
             ? Stream.of(named)
-            : node.pairs().toCompletableFuture().join().stream()
+            : await(node.pairs()).stream()
                 .filter(pair -> network.equals(ANY) || network.equals(pair.network().label()))
                 .map(PairSelector::of);
-    return pairs.flatMap(
-        pair -> node.read(pair, call.chain(), view -> view).toCompletableFuture().join().stream());
+    return pairs.flatMap(pair -> view(pair, call.chain()).stream());
   }
 
   private static Problem notOpen(ChainKind kind) {
@@ -164,10 +171,8 @@ public final class NodeClient {
    * Returns the genesis that the node has verified and accepted. Fails with status 503 if the node
    * has no such genesis yet.
    */
-  CompletionStage<ServedGenesis> genesis() {
-    return node.genesis()
-        .thenCombine(
-            node.status(), (found, status) -> found.orElseThrow(() -> noGenesis(status.genesis())));
+  ServedGenesis genesis() {
+    return await(node.genesis()).orElseThrow(() -> noGenesis(status().genesis()));
   }
 
   private static ProblemException noGenesis(NodeStatus.GenesisProgress progress) {

@@ -1,7 +1,8 @@
 package org.alphadelta.api.routes;
 
+import static org.alphadelta.api.http.RouteTable.await;
+
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.alphadelta.actor.node.NodePort;
@@ -22,12 +23,7 @@ import org.alphadelta.api.json.NodeApi.VersionJson;
 import org.alphadelta.core.Hash;
 
 /** Routes that describe the node itself: identity, status, upgrades, health and metrics. */
-public final class NodeRoutes {
-  private final NodePort node;
-
-  public NodeRoutes(NodeClient client) {
-    this.node = client.node();
-  }
+public record NodeRoutes(NodePort node) {
 
   public List<HttpOperation> endpoints() {
     return List.of(
@@ -66,41 +62,34 @@ public final class NodeRoutes {
 
   private HttpOperation status(String template, String summary, Function<NodeStatus, Record> view) {
     return HttpOperation.get(
-        template, summary, call -> node.status().thenApply(view).thenApply(Answer::ok));
+        template, summary, call -> Answer.ok(view.apply(await(node.status()))));
   }
 
-  private CompletionStage<Answer> evidence(Call call) {
-    return node.evidence().thenApply(all -> Answer.ok(NodeResponses.evidence(node.network(), all)));
+  private Answer evidence(Call call) {
+    return Answer.ok(NodeResponses.evidence(node.network(), await(node.evidence())));
   }
 
-  private CompletionStage<Answer> upgrade(Call call) {
+  private Answer upgrade(Call call) {
     Hash proposal = call.hash("proposal");
-    return node.status().thenApply(status -> Answer.ok(upgrade(status, proposal)));
-  }
-
-  private static UpgradeJson upgrade(NodeStatus status, Hash proposal) {
-    for (NodeStatus.UpgradeProgress upgrade : status.upgrades()) {
+    for (NodeStatus.UpgradeProgress upgrade : await(node.status()).upgrades()) {
       if (upgrade.proposal().equals(proposal)) {
-        return NodeResponses.upgrade(upgrade);
+        return Answer.ok(NodeResponses.upgrade(upgrade));
       }
     }
     throw NodeClient.unknown("upgrade", proposal.hex(), "a proposal id from GET /v1/upgrades");
   }
 
-  private static CompletionStage<Answer> live(Call call) {
-    return CompletableFuture.completedFuture(Answer.ok(new LiveJson(true)));
+  private static Answer live(Call call) {
+    return Answer.ok(new LiveJson(true));
   }
 
-  private CompletionStage<Answer> ready(Call call) {
+  private Answer ready(Call call) {
     boolean verbose = call.flag("verbose");
     CompletionStage<Boolean> journal = node.journalStreams().handle((all, error) -> error == null);
-    return node.status().thenCombine(journal, (status, ok) -> Health.answer(status, ok, verbose));
+    return Health.answer(await(node.status()), await(journal), verbose);
   }
 
-  private CompletionStage<Answer> metrics(Call call) {
-    // Waits for the status, so that the text is not rendered on a thread of the actors.
-    NodeStatus status = node.status().toCompletableFuture().join();
-    return CompletableFuture.completedFuture(
-        Metrics.text(status, node.names(), node.metrics().scrape()));
+  private Answer metrics(Call call) {
+    return Metrics.text(await(node.status()), node.names(), node.metrics().scrape());
   }
 }

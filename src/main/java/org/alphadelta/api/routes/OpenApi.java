@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.CompletableFuture;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.EventStream;
 import org.alphadelta.api.http.HttpOperation;
@@ -26,10 +25,7 @@ public final class OpenApi {
     this.isAdmin = isAdmin;
     this.operations = new ArrayList<>(others);
     operations.add(
-        HttpOperation.get(
-                path,
-                "Get this OpenAPI document",
-                call -> CompletableFuture.completedFuture(answer()))
+        HttpOperation.get(path, "Get this OpenAPI document", call -> answer())
             .named("getOpenApi")
             .producing(Answer.JSON));
   }

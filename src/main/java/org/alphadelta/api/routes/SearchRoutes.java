@@ -1,10 +1,10 @@
 package org.alphadelta.api.routes;
 
+import static org.alphadelta.api.http.RouteTable.await;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.actor.chain.LedgerView;
@@ -38,15 +38,13 @@ public record SearchRoutes(NodePort node) {
             .with("q", "A height, a hash, an id, an address or a public key."));
   }
 
-  /** Reads on the request's thread, so that no thread of the actors is held up. */
-  private CompletionStage<Answer> search(Call call) {
+  private Answer search(Call call) {
     String text = Call.brief(call.text("q").orElse(""));
-    List<GenesisPairId> pairs = node.pairs().toCompletableFuture().join();
+    List<GenesisPairId> pairs = await(node.pairs());
     List<MatchJson> matches = new ArrayList<>();
     for (GenesisPairId pair : pairs.reversed()) {
       for (ChainKind kind : ChainKind.values()) {
-        Optional<LedgerView> view =
-            node.read(PairSelector.of(pair), kind, open -> open).toCompletableFuture().join();
+        Optional<LedgerView> view = await(node.view(PairSelector.of(pair), kind));
         view.ifPresent(
             open -> readings(open, text).forEach(one -> matches.addAll(inChain(open, one))));
         if (matches.isEmpty() && pair.equals(pairs.getFirst())) {
@@ -54,7 +52,7 @@ public record SearchRoutes(NodePort node) {
         }
       }
     }
-    return CompletableFuture.completedFuture(Answer.ok(new MatchesJson(matches)));
+    return Answer.ok(new MatchesJson(matches));
   }
 
   /** Returns the text itself, and the hashes that it may abbreviate. */
@@ -99,7 +97,7 @@ public record SearchRoutes(NodePort node) {
 
   private Optional<MatchJson> inMempool(LedgerView view, String text) {
     return parsed(() -> Hash.ofHex(text))
-        .flatMap(id -> node.fate(view.chain().kind(), id).toCompletableFuture().join())
+        .flatMap(id -> await(node.fate(view.chain().kind(), id)))
         .map(fate -> match("transaction", view, fate.id().hex(), view.missedSplit(fate.id())));
   }
 

@@ -3,8 +3,6 @@ package org.alphadelta.api.routes;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
@@ -40,16 +38,14 @@ public final class SupplyRoutes {
             .ofGeneration());
   }
 
-  /** Counts on the request's thread, so that no thread of the actors is held up. */
-  private CompletionStage<Answer> supply(Call call) {
-    LedgerView view = client.chainOf(call, open -> open).toCompletableFuture().join();
-    return CompletableFuture.completedFuture(
-        chains
-            .asMap()
-            .computeIfAbsent(view.chain(), chain -> new ChainSupply(NODES_PER_REQUEST))
-            .step(view)
-            .map(Answer::ok)
-            .orElseGet(SupplyRoutes::stillCounting));
+  private Answer supply(Call call) {
+    LedgerView view = client.chain(call);
+    return chains
+        .asMap()
+        .computeIfAbsent(view.chain(), chain -> new ChainSupply(NODES_PER_REQUEST))
+        .step(view)
+        .map(Answer::ok)
+        .orElseGet(SupplyRoutes::stillCounting);
   }
 
   private static Answer stillCounting() {

@@ -2,8 +2,6 @@ package org.alphadelta.api.routes;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.alphadelta.actor.CommandResult;
@@ -16,7 +14,6 @@ import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.ProblemException;
 import org.alphadelta.api.http.Refusals;
-import org.alphadelta.api.http.Status;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.ValidatorApi.ApplicationJson;
@@ -53,7 +50,7 @@ import org.alphadelta.ledger.Transaction;
 
 /**
  * The admin routes that change the validators. They add this node's quorum check to the chain's
- * rules, and pass the chain's rejections on unchanged. Handlers wait on the request's thread.
+ * rules, and pass the chain's rejections on unchanged.
  */
 record ValidatorAdminRoutes(NodeClient client, ValidatorPort validator) {
   private static final String PATH = "/v1/admin/validators";
@@ -98,8 +95,7 @@ record ValidatorAdminRoutes(NodeClient client, ValidatorPort validator) {
         body,
         call -> {
           try {
-            return CompletableFuture.completedFuture(
-                Answer.of(Status.ACCEPTED, Answer.JSON, Json.write(command.apply(call))));
+            return Answer.accepted(command.apply(call));
           } catch (SignerRefused e) {
             throw refused(e.rejection());
           } catch (SignerUnavailable e) {
@@ -108,12 +104,10 @@ record ValidatorAdminRoutes(NodeClient client, ValidatorPort validator) {
         });
   }
 
-  private CompletionStage<Answer> ownKeys(Call call) {
+  private Answer ownKeys(Call call) {
     List<PublicKey> own = Json.list(keys().all(), Signer::publicKey);
-    LedgerView alpha =
-        client.chain(call, ChainKind.ALPHA, view -> view).toCompletableFuture().join();
-    return CompletableFuture.completedFuture(
-        Answer.ok(KeyNeeds.read(client.node(), alpha, own).json()));
+    LedgerView alpha = client.chain(call, ChainKind.ALPHA);
+    return Answer.ok(KeyNeeds.read(client, alpha, own).json());
   }
 
   private ApplicationJson apply(Call call) {

@@ -3,9 +3,6 @@ package org.alphadelta.api.routes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.node.PairSelector;
 import org.alphadelta.api.http.Answer;
@@ -26,6 +23,7 @@ import org.alphadelta.api.json.ValidatorApi.NamesJson;
 import org.alphadelta.api.json.ValidatorApi.OutlookJson;
 import org.alphadelta.api.json.ValidatorApi.ValidatorsJson;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
@@ -68,26 +66,27 @@ public record ValidatorRoutes(NodeClient client) {
             .ofPair());
   }
 
-  private CompletionStage<Answer> validators(Call call) {
+  private Answer validators(Call call) {
     Optional<CommitteeView> alpha =
-        open(PairSelector.RUNNING, ChainKind.ALPHA).map(view -> CommitteeView.of(client, view));
+        client
+            .view(PairSelector.RUNNING, ChainKind.ALPHA)
+            .map(view -> CommitteeView.of(client, view));
     NetworkId network = client.node().network();
     ValidatorChanges changes = alpha.map(CommitteeView::changes).orElse(ValidatorChanges.EMPTY);
-    return CompletableFuture.completedFuture(
-        Answer.ok(
-            new ValidatorsJson(
-                alpha.map(view -> members(view.alpha(), view)),
-                alpha.flatMap(
-                    view ->
-                        open(PairSelector.RUNNING, ChainKind.DELTA)
-                            .map(delta -> members(delta, view))),
-                changes.scheduled().map(one -> ChangeJson.of(network, one)),
-                Json.list(changes.open(), one -> ChangeJson.of(network, one)))));
+    return Answer.ok(
+        new ValidatorsJson(
+            alpha.map(view -> members(view.alpha(), view)),
+            alpha.flatMap(
+                view ->
+                    client
+                        .view(PairSelector.RUNNING, ChainKind.DELTA)
+                        .map(delta -> members(delta, view))),
+            changes.scheduled().map(one -> ChangeJson.of(network, one)),
+            Json.list(changes.open(), one -> ChangeJson.of(network, one))));
   }
 
-  private CompletionStage<Answer> names(Call call) {
-    return CompletableFuture.completedFuture(
-        Answer.ok(NamesJson.of(client.node().network(), client.node().names())));
+  private Answer names(Call call) {
+    return Answer.ok(NamesJson.of(client.node().network(), client.node().names()));
   }
 
   private List<Address> namesakes(ChangeProposal proposal, NetworkId network) {
@@ -95,10 +94,6 @@ public record ValidatorRoutes(NodeClient client) {
         .flatMap(name -> client.node().names().keys(name::resembles).stream())
         .map(key -> new Address(network, key))
         .toList();
-  }
-
-  private Optional<LedgerView> open(PairSelector pair, ChainKind kind) {
-    return client.node().read(pair, kind, view -> view).toCompletableFuture().join();
   }
 
   private ChainValidatorsJson members(LedgerView chain, CommitteeView view) {
@@ -128,11 +123,10 @@ public record ValidatorRoutes(NodeClient client) {
         ParametersJson.of(chain.parameters()));
   }
 
-  private CompletionStage<Answer> changes(Call call) {
+  private Answer changes(Call call) {
     long skip = call.number("skip", 0, 0, Integer.MAX_VALUE);
     Optional<ChangeStatus> status = call.text("status").map(ValidatorRoutes::status);
-    LedgerView alpha =
-        client.chain(call, ChainKind.ALPHA, view -> view).toCompletableFuture().join();
+    LedgerView alpha = client.chain(call, ChainKind.ALPHA);
     List<ChangeJson> found =
         alpha
             .state()
@@ -143,46 +137,40 @@ public record ValidatorRoutes(NodeClient client) {
             .limit(PAGE + 1)
             .map(one -> ChangeJson.of(alpha.chain().network(), one))
             .toList();
-    return CompletableFuture.completedFuture(
-        Answer.ok(
-            new ChangeListJson(
-                alpha.height(),
-                found.subList(0, Math.min(PAGE, found.size())),
-                Optional.of(skip + PAGE).filter(next -> found.size() > PAGE))));
+    return Answer.ok(
+        new ChangeListJson(
+            alpha.height(),
+            found.subList(0, Math.min(PAGE, found.size())),
+            Optional.of(skip + PAGE).filter(next -> found.size() > PAGE)));
   }
 
   private static ChangeStatus status(String text) {
-    return Stream.of(ChangeStatus.values())
-        .filter(status -> status.label().equals(text))
-        .findFirst()
+    return Labeled.of(ChangeStatus.class, text)
         .orElseThrow(
             () ->
                 Problem.malformed("status", Call.brief(text), Json.describe(ChangeStatus.class))
                     .exception());
   }
 
-  private CompletionStage<Answer> change(Call call) {
+  private Answer change(Call call) {
     Hash id = call.hash("change");
     CommitteeView view = CommitteeView.read(client, call);
     ChangeProposal proposal = view.change(id);
     ChainId chain = view.alpha().chain();
-    PairSelector pair =
-        new PairSelector(Optional.of(chain.network()), Optional.of(chain.generation()));
-    Optional<LedgerView> delta = open(pair, ChainKind.DELTA);
-    return CompletableFuture.completedFuture(
-        Answer.ok(
-            new ChangeDetailJson(
-                view.alpha().height(),
-                ChangeJson.of(chain.network(), proposal),
-                Optional.of(proposal)
-                    .filter(one -> one.status() == ChangeStatus.OPEN && !one.change().isRequest())
-                    .map(one -> ChangeTallyJson.of(chain.network(), one, view.committee())),
-                view.outlook(proposal).map(outlook -> OutlookJson.of(chain.network(), outlook)),
-                namesakes(proposal, chain.network()),
-                delta.flatMap(one -> ownParameters(one, proposal, view)),
-                delta
-                    .flatMap(one -> view.changes().deltaClosingHeight(proposal, one.committees()))
-                    .map(closing -> closing + 1))));
+    Optional<LedgerView> delta = client.beside(chain, ChainKind.DELTA);
+    return Answer.ok(
+        new ChangeDetailJson(
+            view.alpha().height(),
+            ChangeJson.of(chain.network(), proposal),
+            Optional.of(proposal)
+                .filter(one -> one.status() == ChangeStatus.OPEN && !one.change().isRequest())
+                .map(one -> ChangeTallyJson.of(chain.network(), one, view.committee())),
+            view.outlook(proposal).map(outlook -> OutlookJson.of(chain.network(), outlook)),
+            namesakes(proposal, chain.network()),
+            delta.flatMap(one -> ownParameters(one, proposal, view)),
+            delta
+                .flatMap(one -> view.changes().deltaClosingHeight(proposal, one.committees()))
+                .map(closing -> closing + 1)));
   }
 
   /** Only a genesis that was made by hand gives Delta parameters of its own. */

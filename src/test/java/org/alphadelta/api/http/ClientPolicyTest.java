@@ -44,11 +44,10 @@ class ClientPolicyTest {
   private final RouteTable routes =
       new RouteTable(
           List.of(
-              HttpOperation.get("/livez", "", call -> CompletableFuture.completedFuture(DONE))
-                  .vital(),
-              HttpOperation.get("/quick", "", call -> CompletableFuture.completedFuture(DONE)),
-              HttpOperation.get("/held", "", call -> held),
-              HttpOperation.get("/stream", "", call -> CompletableFuture.completedFuture(STREAM))));
+              HttpOperation.get("/livez", "", call -> DONE).vital(),
+              HttpOperation.get("/quick", "", call -> DONE),
+              HttpOperation.get("/held", "", call -> RouteTable.await(held.copy())),
+              HttpOperation.get("/stream", "", call -> STREAM)));
   private final ClientPolicy policy =
       new ClientPolicy(
           new TrustedProxies(List.of(AddressBlock.parse(PROXY).orElseThrow()), ClientHeader.EITHER),

@@ -9,7 +9,6 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.alphadelta.log.LogAppender;
 import org.alphadelta.log.LogCode;
 
@@ -27,11 +26,7 @@ public final class ExhaustedHttpPort {
                 0,
                 new HttpGateway(
                     new RouteTable(
-                        List.of(
-                            HttpOperation.get(
-                                "/livez",
-                                "",
-                                call -> CompletableFuture.completedFuture(Answer.ok(Map.of()))))),
+                        List.of(HttpOperation.get("/livez", "", call -> Answer.ok(Map.of())))),
                     authorization -> Optional.empty()),
                 new ConnectionEviction(20, 20))
             .serve();

@@ -33,7 +33,7 @@ class HttpServerTest {
       "POST /body HTTP/1.1\r\nHost: x\r\nContent-Type: text/plain\r\n";
   private static final String TOKEN = "secret";
   private static final int LARGE = 8 << 20;
-  private static final CompletableFuture<Answer> LARGE_ANSWER = done("x".repeat(LARGE));
+  private static final Answer LARGE_ANSWER = done("x".repeat(LARGE));
 
   private final CompletableFuture<Answer> never = new CompletableFuture<>();
   private final List<Socket> clients = new ArrayList<>();
@@ -45,12 +45,12 @@ class HttpServerTest {
                   HttpOperation.get("/small", "", call -> done("small")),
                   HttpOperation.get("/echo/{a}/{b}", "", call -> done(call.segments().toString())),
                   HttpOperation.get("/large", "", call -> LARGE_ANSWER),
-                  HttpOperation.get("/never", "", call -> never),
+                  HttpOperation.get("/never", "", call -> RouteTable.await(never.copy())),
                   HttpOperation.post(
                       "/never",
                       "",
                       new HttpOperation.Body(List.of("text/plain"), 100),
-                      call -> never),
+                      call -> RouteTable.await(never.copy())),
                   HttpOperation.post(
                       "/body",
                       "",
@@ -60,13 +60,13 @@ class HttpServerTest {
   private final HttpServer server =
       HttpServer.listen("127.0.0.1", 0, gateway, new ConnectionEviction(40, 30), DEADLINES).serve();
 
-  private static CompletableFuture<Answer> done(String text) {
-    return CompletableFuture.completedFuture(Answer.of(Status.OK, "text/plain", Bytes.utf8(text)));
+  private static Answer done(String text) {
+    return Answer.of(Status.OK, "text/plain", Bytes.utf8(text));
   }
 
   @AfterEach
   void close() throws IOException {
-    never.complete(done("late").join());
+    never.complete(done("late"));
     for (Socket client : clients) {
       client.close();
     }
@@ -161,7 +161,7 @@ class HttpServerTest {
         many.add(client(roomy, "127.0.0.1", post));
       }
       await().atMost(PATIENCE).until(() -> isAnyAnswered(many));
-      never.complete(done("late").join());
+      never.complete(done("late"));
       List<String> answers = new ArrayList<>();
       for (Socket one : many) {
         answers.add(all(one));
@@ -301,7 +301,7 @@ class HttpServerTest {
     CompletableFuture<Void> closed =
         CompletableFuture.runAsync(server::close, Thread::startVirtualThread);
     await().atMost(PATIENCE).until(() -> !canWrite(idle));
-    never.complete(done("late").join());
+    never.complete(done("late"));
 
     assertThat(all(busy)).endsWith("late");
     assertThat(closed).succeedsWithin(PATIENCE);

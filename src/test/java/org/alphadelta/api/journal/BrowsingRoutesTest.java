@@ -245,7 +245,7 @@ class BrowsingRoutesTest {
       if (places.isPresent()) {
         Call call =
             new Call("GET", path, places.get(), query, "", Bytes.EMPTY, Optional.empty(), false);
-        return Json.parse(route.handler().handle(call).toCompletableFuture().join().body().utf8());
+        return Json.parse(route.handler().handle(call).body().utf8());
       }
     }
     throw new IllegalArgumentException(target);

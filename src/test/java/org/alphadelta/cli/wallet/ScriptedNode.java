@@ -285,14 +285,12 @@ final class ScriptedNode implements AutoCloseable {
     stored.add(split(inherits));
   }
 
-  @SuppressWarnings("unchecked")
   private synchronized Object answer(Method method, Object[] arguments)
       throws ReflectiveOperationException {
     return switch (method.getName()) {
-      case "read" ->
+      case "view" ->
           CompletableFuture.completedFuture(
-                  view((PairSelector) arguments[0], (ChainKind) arguments[1]))
-              .thenApply(view -> view.map((Function<LedgerView, ?>) arguments[2]));
+              view((PairSelector) arguments[0], (ChainKind) arguments[1]));
       case "genesis" ->
           CompletableFuture.completedFuture(
               Optional.of(new ServedGenesis(stored.getLast().pair(), List.of(), certificates)));
