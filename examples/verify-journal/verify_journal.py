@@ -714,12 +714,8 @@ governor.readiness-attested.1 chain:hash proposal:hash alpha:hash delta:hash
 
 Rule name:text need:u64 have:u64 ok:0-1
 Decision committee:u32 committed:u32 rules:Rule*
-ratifier.proposal-approved.1 chain:hash proposal:hash height:u64 block:hash governors:BallotCount publics:BallotCount
-    stayers:Committee
 ratifier.proposal-approved.2 chain:hash proposal:hash height:u64 block:hash governors:BallotCount publics:BallotCount
     stayers:Committee decision:Decision?
-ratifier.proposal-closed.1 chain:hash proposal:hash height:u64 block:hash governors:BallotCount publics:BallotCount
-    status:1-5
 ratifier.proposal-closed.2 chain:hash proposal:hash height:u64 block:hash governors:BallotCount publics:BallotCount
     status:1-5 decision:Decision?
 

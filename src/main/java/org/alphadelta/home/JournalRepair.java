@@ -1,14 +1,12 @@
 package org.alphadelta.home;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.core.Hash;
 import org.alphadelta.inspect.read.JournalScan;
-import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoredAnchor;
 import org.alphadelta.inspect.read.StoredEntry;
+import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
@@ -39,7 +37,11 @@ public record JournalRepair(Disk disk, HomeLayout home) {
     JournalScan scan = new JournalScan(JournalAnchor.EMPTY);
     LevelFiles.look(home.journal(), scan).requireUndamaged();
     new LevelFiles.Report(scan.damages(home.journal()), List.of()).requireUndamaged();
-    JournalAnchor now = JournalAnchor.of(name(scan.source(home.journal())), scan.newest());
+    Optional<JournalRecord> first =
+        scan.source(home.journal())
+            .find(new EventId(Streams.NODE, 1))
+            .flatMap(StoredEntry::readable);
+    JournalAnchor now = JournalAnchor.of(first.map(JournalRecord::link), scan.newest());
     replaceAnchor(now);
     return now;
   }
@@ -88,17 +90,6 @@ public record JournalRepair(Disk disk, HomeLayout home) {
       new Quarantine(disk, home).take(home.journalAnchor());
     }
     AnchorFile.create(disk, home, next.canonical()).close();
-  }
-
-  private static Optional<Hash> name(RecordSource source) {
-    List<StoredEntry> first = new ArrayList<>();
-    source.read(Streams.NODE, 1, entry -> !first.add(entry));
-    return first.stream()
-        .filter(StoredEntry.Recorded.class::isInstance)
-        .map(entry -> ((StoredEntry.Recorded) entry).record())
-        .filter(record -> record.sequence() == 1)
-        .map(JournalRecord::link)
-        .findFirst();
   }
 
   /** Returns the last sequence number and record hash of every stream in a journal. */

@@ -11,23 +11,19 @@ import org.alphadelta.core.codec.Decoded;
 
 /**
  * Describes how one kind of journal event is stored and displayed. A stored encoding never changes.
- * A new encoding gets a new version number, and the old one remains readable.
+ * A new encoding gets a new version number.
  *
  * @param manifest the name stored with each event: its stream, kind and version, such as {@code
  *     governor.vote-recorded.1}
- * @param codec encodes and decodes the event; a decoded value that is not of {@code type} counts as
- *     malformed
+ * @code type} counts as malformed
  * @param formatter renders the event as a sentence for users
  * @param subject returns the proposal, upgrade or joining of a network that the event is about
- * @param current whether new events are written with this version
  */
 public record EventCodec<E extends Canonical>(
     String manifest,
     Class<E> type,
-    Codec<? super E> codec,
     BiFunction<E, Names, String> formatter,
-    Function<E, Optional<Correlation>> subject,
-    boolean current) {
+    Function<E, Optional<Correlation>> subject) {
   public EventCodec {
     if (!JournalRecord.isManifest(manifest)) {
       throw new IllegalArgumentException(
@@ -50,7 +46,7 @@ public record EventCodec<E extends Canonical>(
    * validator addresses.
    */
   EventCodec(String manifest, Class<E> type, BiFunction<E, Names, String> formatter) {
-    this(manifest, type, Codec.forType(type), formatter, event -> Optional.empty(), true);
+    this(manifest, type, formatter, event -> Optional.empty());
   }
 
   /**
@@ -64,42 +60,20 @@ public record EventCodec<E extends Canonical>(
   }
 
   private EventCodec<E> about(Function<? super E, Optional<Correlation>> belongs) {
-    return new EventCodec<>(manifest, type, codec, formatter, belongs::apply, current);
-  }
-
-  /**
-   * Returns a codec that reads an older version of this event, stored under the type name {@code
-   * before}. New events are never written with it.
-   */
-  EventCodec<E> earlier(String before, Codec<E> layout) {
-    return new EventCodec<>(before, type, layout, formatter, subject, false);
+    return new EventCodec<>(manifest, type, formatter, belongs::apply);
   }
 
   Optional<Correlation> correlation(Object event) {
     return subject.apply(type.cast(event));
   }
 
-  Bytes encode(Object event) {
-    return codec.encode(type.cast(event));
-  }
-
   /** Decodes a payload into an event, or reports it as malformed. */
   EventReading read(Bytes payload, Names names) {
-    Decoded<?> decoded = codec.decode(payload);
-    return switch (decoded) {
-      case Decoded.Malformed<?> malformed ->
+    return switch (Codec.forType(type).decode(payload)) {
+      case Decoded.Malformed<E> malformed ->
           new EventReading.Malformed(manifest, malformed.rejection().sentence());
-      case Decoded.Ok<?> ok -> known(ok.value(), names);
+      case Decoded.Ok<E> ok ->
+          new EventReading.Known(ok.value(), () -> formatter.apply(ok.value(), names));
     };
-  }
-
-  private EventReading known(Object value, Names names) {
-    if (!type.isInstance(value)) {
-      return new EventReading.Malformed(
-          manifest,
-          "found " + value.getClass().getSimpleName() + ", expected " + type.getSimpleName());
-    }
-    E event = type.cast(value);
-    return new EventReading.Known(event, () -> formatter.apply(event, names));
   }
 }

@@ -3,7 +3,6 @@ package org.alphadelta.journal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -23,7 +22,7 @@ public final class EventCodecs {
     this.names = names;
     for (EventCodec<?> codec : codecs) {
       if (byManifest.put(codec.manifest(), codec) != null
-          || (codec.current() && byType.put(codec.type().getName(), codec) != null)) {
+          || byType.put(codec.type().getName(), codec) != null) {
         throw new IllegalArgumentException("two codecs for one manifest or type: " + codec);
       }
     }
@@ -90,20 +89,6 @@ public final class EventCodecs {
   /** Returns the event kinds that this build can read, sorted. */
   public List<String> kinds() {
     return byManifest.keySet().stream().map(EventCodecs::kind).distinct().sorted().toList();
-  }
-
-  /**
-   * Returns the proposal, upgrade or joining of a network that a journal record is about. Records
-   * from older versions do not store this value, so it is derived from their event.
-   */
-  public Optional<Correlation> subject(JournalRecord record) {
-    return record
-        .correlation()
-        .or(
-            () ->
-                read(record) instanceof EventReading.Known known
-                    ? codecOf(known.event()).correlation(known.event())
-                    : Optional.empty());
   }
 
   /**

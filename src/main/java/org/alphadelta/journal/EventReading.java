@@ -5,6 +5,15 @@ import org.alphadelta.core.codec.Canonical;
 
 /** The result of decoding a record's payload. */
 public sealed interface EventReading {
+  /** Returns the word for this result in the HTTP API. */
+  default String label() {
+    return switch (this) {
+      case Known known -> "known";
+      case Unknown unknown -> "unknown";
+      case Malformed malformed -> "malformed";
+    };
+  }
+
   /**
    * A decoded event. The sentence that describes it is built on demand, because that costs more
    * than decoding.

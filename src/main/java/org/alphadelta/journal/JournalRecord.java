@@ -22,8 +22,7 @@ import org.alphadelta.core.codec.Field;
  * @param previous the hash of the previous record
  * @param timeMillis when the record was written, in Unix milliseconds; for information only
  * @param link this record's hash, over all other fields
- * @param correlation the proposal, upgrade or joining of a network that the record is about; absent
- *     in records of earlier versions
+ * @param correlation the proposal, upgrade or joining of a network that the record is about, if any
  * @param cause the preceding record about the same subject, if any
  */
 @Encoded(maxBytes = JournalRecord.MAX_PAYLOAD + Codec.SMALL_BYTES)

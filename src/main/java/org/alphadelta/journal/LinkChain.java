@@ -45,7 +45,7 @@ public record LinkChain(@Field(1) String stream, @Field(2) long sequence, @Field
             sequence + 1,
             link,
             codec.manifest(),
-            codec.encode(event),
+            event.canonical(),
             timeMillis,
             link,
             correlation,

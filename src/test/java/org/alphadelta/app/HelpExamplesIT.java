@@ -60,8 +60,6 @@ class HelpExamplesIT {
    */
   private static final Map<String, Integer> REFUSED =
       Map.of(
-          "adn journal grep",
-          3,
           "adn journal explain height",
           3,
           "adn journal explain stall",

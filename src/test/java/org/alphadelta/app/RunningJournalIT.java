@@ -36,7 +36,7 @@ class RunningJournalIT {
       Typed followed = new Typed();
       Thread tail =
           Thread.startVirtualThread(
-              () -> Main.run(followed.shell(), "journal", "tail", "-f", "--home", home(sole)));
+              () -> Main.run(followed.shell(), "journal", "show", "-f", "--home", home(sole)));
       // The command starts with the ten newest events, so wait for its first poll before adding
       // more.
       awaitStarts(followed, 1);
@@ -155,7 +155,7 @@ class RunningJournalIT {
         List.of(
             "streams",
             "show",
-            "grep " + proposal,
+            "show --proposal " + proposal,
             "event node 1",
             "explain proposal " + proposal,
             "explain join",

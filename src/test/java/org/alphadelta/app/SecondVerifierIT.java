@@ -223,8 +223,7 @@ class SecondVerifierIT {
   void theSecondVerifierReadsEveryKindOfEvent() {
     EventCodecs codecs = NodeEvents.codecs().and(Upgrades.codecs());
     StringBuilder records = new StringBuilder();
-    List<Class<?>> types =
-        codecs.all().stream().filter(EventCodec::current).<Class<?>>map(EventCodec::type).toList();
+    List<Class<?>> types = codecs.all().stream().<Class<?>>map(EventCodec::type).toList();
     for (Class<?> type : types) {
       for (int seed = 0; seed < SAMPLES; seed++) {
         Canonical event = (Canonical) new Samples(seed).of(type);

@@ -81,7 +81,7 @@ class SmallHeapJournalIT {
       verbs.destroyForcibly();
     }
     assertThat(verbs.exitValue()).as(Files.readString(log)).isZero();
-    assertThat(Files.readString(directory.resolve("tail"))).contains("governor " + EVENTS);
+    assertThat(Files.readString(directory.resolve("show"))).contains("governor " + EVENTS);
     assertThat(Files.readString(directory.resolve("verify"))).contains("ok: " + EVENTS);
   }
 
@@ -93,13 +93,12 @@ class SmallHeapJournalIT {
       for (String words :
           List.of(
               "streams --home home",
-              "show --home home",
-              "grep rejected --home home",
+              "show --grep rejected --home home",
               "event governor 777 --home home",
               "explain proposal --home home",
               "replay --home home",
               "export --home home",
-              "tail --file export",
+              "show -n 10 --file export",
               "verify --file export")) {
         String[] arguments = ("journal " + words).split(" ");
         try (PrintWriter out = new PrintWriter(Files.newBufferedWriter(Path.of(arguments[1])))) {

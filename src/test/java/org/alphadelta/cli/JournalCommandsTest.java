@@ -14,7 +14,7 @@ import org.alphadelta.inspect.Histories;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Linked;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,12 +29,13 @@ class JournalCommandsTest {
   private static final int NO = 3;
   private static final JsonMapper JSON = new JsonMapper();
 
-  @TempDir private Path directory;
+  @TempDir private static Path directory;
 
-  private Path home;
+  /** No test changes this home. */
+  private static Path home;
 
-  @BeforeEach
-  void writeAJournal() throws IOException {
+  @BeforeAll
+  static void writeAJournal() throws IOException {
     home = JournalHome.of(directory.resolve("node1"), Histories.records());
   }
 
@@ -84,6 +85,7 @@ class JournalCommandsTest {
     "2, --since 1970-01-01T00:00:01.012Z --until 1970-01-01T01:00:01.013+01:00",
     "0, --since 1970-01-02",
     "3, --limit 3",
+    "2, --type vote-recorded -n 2",
   })
   void eventsAreFiltered(int count, String options) {
     String words = "show --home HOME " + options.replace("PROPOSAL", Histories.PROPOSAL.hex());
@@ -112,19 +114,21 @@ class JournalCommandsTest {
   }
 
   @Test
-  void grepFindsTextsOfSentencesAndOfJson() {
-    assertThat(journal(OK, "grep", "Became Approved", "--home", home).out())
+  void grepFindsTextsOfSentences() {
+    assertThat(journal(OK, "show", "--grep", "Became Approved", "--home", home).out())
         .contains("governor 14");
-    assertThat(journal(OK, "grep", "\"ballot\":\"no\"", "--home", home).out().lines()).hasSize(2);
-    assertThat(journal(NO, "grep", "nowhere", "--home", home).out()).isEmpty();
+    assertThat(journal(NO, "show", "--grep", "nowhere", "--home", home).out()).isEmpty();
   }
 
   @Test
-  void showPrintsOneJsonDocumentAndTailPrintsJsonLines() throws IOException {
+  void showPrintsOneJsonDocumentAndFollowPrintsJsonLines() throws IOException {
     JsonNode shown = JSON.readTree(journal(OK, "show", "--home", home, "-o", "json").out());
     assertThat(shown.path("records")).hasSize(Histories.records().size());
     List<String> lines =
-        journal(OK, "tail", "-n", 99, "--home", home, "-o", "json").out().lines().toList();
+        journal(OK, "show", "-f", "--from", 1, "--limit", 20, "--home", home, "-o", "json")
+            .out()
+            .lines()
+            .toList();
     assertThat(lines).hasSize(Histories.records().size());
     for (String line : lines) {
       JsonNode event = JSON.readTree(line);
@@ -154,11 +158,13 @@ class JournalCommandsTest {
   @Test
   void findsTheEventAtAByteOffsetEvenInADamagedFile() throws IOException {
     List<JournalRecord> records = Histories.records();
+    Path home = JournalHome.of(directory.resolve("damaged"), records);
     Path log = JournalHome.damage(home, 4_000);
     String place = log.getFileName() + ":";
     assertThat(journal(NO, "event", "--at-byte", place + "100", "--home", home).out())
         .contains("belongs to genesis 1");
-    Cli.Outcome damaged = journal(NO, "event", "--at-byte", place + 4_000, "--home", home);
+    Path printed = Path.of("").toAbsolutePath().relativize(log);
+    Cli.Outcome damaged = journal(NO, "event", "--at-byte", printed + ":4000", "--home", home);
     assertThat(damaged.out()).contains("damaged from byte ", "before it: ", "after it: ");
     assertThat(damaged.out()).doesNotContain("no event");
     Cli.Outcome shown = journal(NO, "show", "--home", home);
@@ -169,10 +175,10 @@ class JournalCommandsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"-n 3", "-n 0", "-n 100"})
-  void tailShowsTheNewest(String count) {
+  void lastShowsTheNewest(String count) {
     List<String> all = journal(OK, "show", "--home", home).out().lines().toList();
     int wanted = Math.min(all.size(), Integer.parseInt(count.substring(3)));
-    assertThat(journal(OK, "tail", "-n", count.substring(3), "--home", home).out().lines())
+    assertThat(journal(OK, "show", "-n", count.substring(3), "--home", home).out().lines())
         .containsExactlyElementsOf(all.subList(all.size() - wanted, all.size()));
   }
 
@@ -184,9 +190,6 @@ class JournalCommandsTest {
     }
     assertThat(typed(OK, "replay --to governor:7 --home " + home).out())
         .contains("governor 7, state");
-    Path log = Path.of("").toAbsolutePath().relativize(JournalHome.damage(home, 4_000));
-    assertThat(journal(NO, "event", "--at-byte", log + ":4000", "--home", home).out())
-        .contains("damaged from byte");
   }
 
   @ParameterizedTest

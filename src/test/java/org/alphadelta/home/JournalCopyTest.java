@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class JournalCopyTest {
-  private static final RecordSource OLD = RecordSource.of(Histories.records());
+  private static final List<StoredEntry> OLD = governor(RecordSource.of(Histories.records()));
   private static final RecordSource NEW = RecordSource.of(Histories.withARejection());
 
   @TempDir private Path directory;
@@ -37,11 +37,15 @@ class JournalCopyTest {
     Forgery.write(home.journal(), Histories.records());
   }
 
+  private static List<StoredEntry> governor(RecordSource source) {
+    return source.page("governor", 1, Integer.MAX_VALUE);
+  }
+
   private List<StoredEntry> governor() {
     StoppedJournal journal = StoppedJournal.of(StoppedJournal.directory(home));
     assertThat(journal.files().damages()).isEmpty();
     assertThat(journal.keys()).isEmpty();
-    return journal.source().entries("governor");
+    return governor(journal.source());
   }
 
   @Test
@@ -51,10 +55,10 @@ class JournalCopyTest {
       try {
         JournalCopy.replace(failingAt(operation), home, NEW);
         isDone = true;
-        assertThat(governor()).isEqualTo(NEW.entries("governor"));
+        assertThat(governor()).isEqualTo(governor(NEW));
       } catch (PowerFailure failure) {
         List<StoredEntry> left = governor();
-        assertThat(left).isIn(OLD.entries("governor"), NEW.entries("governor"));
+        assertThat(left).isIn(OLD, governor(NEW));
         JournalCopy.finish(new FileDisk(), home);
         assertThat(home.replacementJournal()).doesNotExist();
         assertThat(governor()).as("after operation %d", operation).isEqualTo(left);
@@ -73,8 +77,7 @@ class JournalCopyTest {
 
     assertThat(home.journal()).isSymbolicLink();
     assertThat(target.toFile().list()).containsExactly("lost+found");
-    assertThat(StoppedJournal.of(kept).source().entries("governor"))
-        .isEqualTo(NEW.entries("governor"));
+    assertThat(governor(StoppedJournal.of(kept).source())).isEqualTo(governor(NEW));
   }
 
   /** LevelDB syncs only its newest log. */

@@ -63,9 +63,9 @@ class LinkChainTest {
     assertThat(caused.canonical().length()).isEqualTo(229);
   }
 
-  /** Records of the first version have neither correlation nor cause, and their links omit both. */
+  /** The link of a record without correlation and cause omits both. */
   @Test
-  void linksRecordsOfTheFirstVersionAsTheyWere() {
+  void linksARecordWithoutASubject() {
     JournalRecord now = LinkChain.start("governor").next(EVENT, CODECS, 1_000).record();
     JournalRecord record =
         Records.with(Records.with(now, "correlation", Optional.empty()), "cause", Optional.empty())

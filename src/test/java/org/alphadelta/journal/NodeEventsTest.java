@@ -36,7 +36,7 @@ class NodeEventsTest {
 
   @Test
   void thereIsACodecForEveryKindOfEvent() {
-    assertThat(CODECS.all().stream().filter(EventCodec::current).<Class<?>>map(EventCodec::type))
+    assertThat(CODECS.all().stream().<Class<?>>map(EventCodec::type))
         .containsExactlyInAnyOrderElementsOf(kinds().toList());
   }
 

@@ -20,6 +20,7 @@ import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.explain.BlockTimes;
 import org.alphadelta.inspect.explain.NodeStories;
 import org.alphadelta.inspect.explain.ProposalStory;
+import org.alphadelta.inspect.explain.Question;
 import org.alphadelta.inspect.explain.Story;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.verify.DecidedFacts;
@@ -74,8 +75,7 @@ class GoldenStoriesTest {
         title,
         journal,
         (source, codecs) ->
-            ProposalStory.of(
-                ProposalStory.newest(source, codecs).orElseThrow(), source, codecs, times));
+            new Question(Question.Topic.PROPOSAL, Optional.empty()).answer(source, codecs, times));
   }
 
   @Test

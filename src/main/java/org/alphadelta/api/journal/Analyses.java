@@ -2,12 +2,12 @@ package org.alphadelta.api.journal;
 
 import com.google.common.cache.CacheBuilder;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.function.Function;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.Problem;
@@ -18,33 +18,28 @@ import org.alphadelta.api.json.JournalViewApi.JournalFindingJson;
 import org.alphadelta.api.json.JournalViewApi.JournalVerdictJson;
 import org.alphadelta.api.json.JournalViewApi.JournalVerificationJson;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.core.Hash;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.MonotonicClock;
-import org.alphadelta.core.condition.ConditionCode;
-import org.alphadelta.inspect.explain.ConditionStory;
-import org.alphadelta.inspect.explain.NodeStories;
-import org.alphadelta.inspect.explain.ProposalStory;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.inspect.explain.Question;
+import org.alphadelta.inspect.explain.Question.Topic;
 import org.alphadelta.inspect.explain.Story;
 import org.alphadelta.inspect.read.RecordSource;
-import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.inspect.read.VerificationReport;
-import org.alphadelta.journal.Correlation;
-import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
-import org.alphadelta.journal.Streams;
 
 /** The results of {@code adn journal explain} and {@code verify}, shared by all clients. */
 final class Analyses {
-  static final String TOPICS =
-      "upgrade, proposal, join, height, stop, stall, evidence or conditions";
+  /** Changes and validators are left out, because their stories keep a whole stream in memory. */
+  private static final Set<Topic> TOPICS =
+      EnumSet.complementOf(EnumSet.of(Topic.CHANGE, Topic.VALIDATOR));
+
   private static final int MAX_SENTENCES = 500;
   private static final int MAX_EXPLANATIONS = 32;
 
   /** A verdict expires by age, because damage can appear without a new event. */
   private static final Duration VERDICT_LIFETIME = Duration.ofMinutes(1);
-
-  private static final Story NOTHING = new Story(List.of());
 
   private final ServedJournal journal;
   private final MonotonicClock clock;
@@ -56,8 +51,6 @@ final class Analyses {
           .maximumSize(MAX_EXPLANATIONS)
           .<Question, WholeReads.Task<Explanation>>build()
           .asMap();
-
-  private record Question(String topic, Optional<String> id) {}
 
   private record Explanation(List<CitedSentenceJson> sentences, int omitted) {}
 
@@ -91,14 +84,24 @@ final class Analyses {
   }
 
   /** Fails with status 404 for an unknown topic, and with 400 if the id does not fit the topic. */
-  ExplanationJson explanation(String topic, Optional<String> id) {
-    Function<RecordSource, Story> story = story(topic, id, journal.codecs());
+  ExplanationJson explanation(String name, Optional<String> id) {
+    Topic topic =
+        Labeled.of(Topic.class, name)
+            .filter(TOPICS::contains)
+            .orElseThrow(
+                () ->
+                    Problem.of(
+                            Status.NOT_FOUND,
+                            "unknown-topic",
+                            Call.brief(name),
+                            "one of " + Json.list(TOPICS, Topic::label))
+                        .exception());
+    Question question = checked(topic, id, () -> new Question(topic, id));
     Map<String, Long> ends = journal.ends();
     WholeReads.Progress<Explanation> progress =
         explanations
             .computeIfAbsent(
-                new Question(topic, id),
-                any -> reads.new Task<>(records -> explain(story.apply(records))))
+                question, any -> reads.new Task<>(records -> explain(question, records)))
             .poll(found -> found.ends().equals(ends));
     Explanation newest =
         progress.result().map(WholeReads.Result::value).orElse(new Explanation(List.of(), 0));
@@ -110,7 +113,12 @@ final class Analyses {
   }
 
   /** Keeps the verdict and the newest sentences. */
-  private static Explanation explain(Story story) {
+  private Explanation explain(Question question, RecordSource records) {
+    Story story =
+        checked(
+            question.topic(),
+            question.id(),
+            () -> question.answer(records, journal.codecs(), journal.blockTimes()));
     List<Story.Sentence> all = story.sentences();
     int omitted = Math.max(0, all.size() - MAX_SENTENCES);
     return new Explanation(
@@ -120,83 +128,17 @@ final class Analyses {
         omitted);
   }
 
-  private Function<RecordSource, Story> story(
-      String topic, Optional<String> id, EventCodecs codecs) {
-    return switch (topic) {
-      case "upgrade", "proposal", "join" -> {
-        Optional<String> digits = id.map(text -> EventCriteria.digits("id", text));
-        yield source -> {
-          Optional<Hash> named = digits.flatMap(prefix -> expand(prefix, source, codecs));
-          return digits.isPresent() && named.isEmpty()
-              ? NOTHING
-              : about(topic, named, source, codecs);
-        };
+  /** Turns a mistake in an id into status 400. */
+  private static <T> T checked(Topic topic, Optional<String> id, Supplier<T> work) {
+    try {
+      return work.get();
+    } catch (OperatorError mistake) {
+      if (mistake.exitCode() != ExitCode.USAGE) {
+        throw mistake;
       }
-      case "height" -> {
-        long height = Call.number("id", Call.brief(id.orElse("")), 0, Long.MAX_VALUE);
-        yield source -> NodeStories.height(height, source, codecs);
-      }
-      case "stop" -> {
-        Optional<EventId> stop = id.map(Analyses::stop);
-        yield source -> NodeStories.stop(stop, source, codecs);
-      }
-      case "stall" ->
-          source -> ConditionStory.of(ConditionCode.CHAIN_STALLED.label()::equals, source, codecs);
-      case "evidence" -> source -> NodeStories.evidence(source, codecs);
-      case "conditions" -> {
-        Optional<String> code = id.map(Analyses::condition);
-        yield source -> ConditionStory.of(one -> code.orElse(one).equals(one), source, codecs);
-      }
-      default ->
-          throw Problem.of(Status.NOT_FOUND, "unknown-topic", Call.brief(topic), TOPICS)
-              .exception();
-    };
-  }
-
-  private Story about(String topic, Optional<Hash> id, RecordSource source, EventCodecs codecs) {
-    if (topic.equals("join")) {
-      return NodeStories.join(id, source, codecs);
-    }
-    return id.or(
-            () ->
-                topic.equals("upgrade")
-                    ? ProposalStory.newestUpgrade(source, codecs)
-                    : Optional.empty())
-        .or(() -> ProposalStory.newest(source, codecs))
-        .map(proposal -> ProposalStory.of(proposal, source, codecs, journal.blockTimes()))
-        .orElse(NOTHING);
-  }
-
-  /** Returns the only subject that begins with these digits. Fails if there are several. */
-  private static Optional<Hash> expand(String digits, RecordSource source, EventCodecs codecs) {
-    if (digits.length() == 2 * Hash.LENGTH) {
-      return Optional.of(Hash.ofHex(digits));
-    }
-    SortedSet<Hash> found = new TreeSet<>();
-    Timeline.records(
-        source,
-        record ->
-            codecs
-                .subject(record)
-                .map(Correlation::id)
-                .filter(id -> id.hex().startsWith(digits))
-                .ifPresent(found::add));
-    if (found.size() > 1) {
-      throw Problem.malformed("id", digits, "more digits, because several ids begin with these")
+      throw Problem.malformed("id", Call.brief(id.orElse("")), topic.form())
+          .withDetail(String.join(" ", mistake.lines()))
           .exception();
     }
-    return found.stream().findFirst();
-  }
-
-  private static EventId stop(String text) {
-    String number = text.replaceFirst("^" + Streams.NODE + "[ :/]", "");
-    return new EventId(Streams.NODE, Call.number("id", Call.brief(number), 1, Long.MAX_VALUE));
-  }
-
-  private static String condition(String text) {
-    if (Labeled.of(ConditionCode.class, text).isEmpty()) {
-      throw Problem.malformed("id", Call.brief(text), "a condition, such as disk-low").exception();
-    }
-    return text;
   }
 }

@@ -1,7 +1,14 @@
 package org.alphadelta.api.journal;
 
+import com.google.common.base.Splitter;
+import com.google.common.collect.Maps;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
@@ -12,26 +19,34 @@ import org.alphadelta.api.http.Status;
 import org.alphadelta.api.json.JournalViewApi.ExplanationJson;
 import org.alphadelta.api.json.JournalViewApi.JournalDetailJson;
 import org.alphadelta.api.json.JournalViewApi.JournalEntriesJson;
+import org.alphadelta.api.json.JournalViewApi.JournalEntryJson;
 import org.alphadelta.api.json.JournalViewApi.JournalSummaryJson;
 import org.alphadelta.api.json.JournalViewApi.JournalVerificationJson;
-import org.alphadelta.api.json.JournalViewApi.StreamRangeJson;
+import org.alphadelta.api.json.JournalViewApi.StreamEndJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.core.MonotonicClock;
-import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.inspect.read.EventFilter;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventId;
 
 /** The routes that search, explain and verify a journal. */
 public final class BrowsingRoutes {
   private static final int DEFAULT_EVENTS = 50;
   private static final int MAX_EVENTS = 200;
+  private static final int MAX_TEXT = 200;
+
+  /** A search ends after this many events, and the client continues from there. */
+  static final int MAX_SEARCHED = 4_000;
+
+  /** The same limit for the bytes of the events' payloads. */
+  private static final long MAX_SEARCHED_BYTES = 4 << 20;
 
   private final ServedJournal journal;
-  private final Segments segments;
   private final Analyses analyses;
 
   public BrowsingRoutes(ServedJournal journal) {
     this.journal = journal;
-    this.segments = new Segments(journal);
     this.analyses = new Analyses(journal, MonotonicClock.system());
   }
 
@@ -71,13 +86,12 @@ public final class BrowsingRoutes {
   }
 
   private JournalSummaryJson summary() {
-    List<StreamRangeJson> streams =
+    List<StreamEndJson> streams =
         Json.list(
-            journal.ends().entrySet(),
-            end -> new StreamRangeJson(end.getKey(), segments.first(end.getKey()), end.getValue()));
+            journal.ends().entrySet(), end -> new StreamEndJson(end.getKey(), end.getValue()));
     return new JournalSummaryJson(
         journal.isLive() ? "node" : "home",
-        streams.stream().mapToLong(range -> range.last() - range.first() + 1).sum(),
+        streams.stream().mapToLong(StreamEndJson::last).sum(),
         streams,
         journal.codecs().kinds(),
         journal.problems());
@@ -92,16 +106,62 @@ public final class BrowsingRoutes {
         call.text("cursor")
             .map(text -> Call.parsed("cursor", text, "the cursor of a page", JournalCursor::parse))
             .orElse(isForward ? JournalCursor.BEGINNING : new JournalCursor(ends));
-    EventCodecs codecs = journal.codecs();
-    Search.Page page =
-        new Search(segments, codecs, EventCriteria.of(call), isForward).run(ends, start, limit);
-    EventDetails details = new EventDetails(journal, segments, codecs);
+    EventFilter filter = filter(call);
+    SortedMap<String, Long> position = new TreeMap<>();
+    ends.forEach((stream, end) -> position.put(stream, Math.min(start.of(stream), end)));
+    Map<String, Long> wanted = Maps.filterKeys(position, filter::includes);
+    RecordSource records = journal.records();
+    Timeline timeline =
+        isForward ? Timeline.after(records, wanted, ends) : Timeline.before(records, wanted);
+
+    EventDetails details = new EventDetails(records, ends, journal.codecs());
+    List<JournalEntryJson> found = new ArrayList<>();
+    long searched = 0;
+    long bytes = 0;
+    while (found.size() < limit
+        && searched < MAX_SEARCHED
+        && bytes < MAX_SEARCHED_BYTES
+        && timeline.hasNext()) {
+      Timeline.Item item = timeline.next();
+      searched += item.last() - item.at().sequence() + 1;
+      bytes += item.readable().map(record -> record.payload().length()).orElse(0);
+      if (filter.matches(item, details.codecs())) {
+        found.add(details.brief(item, withFields));
+      }
+    }
+    position.putAll(timeline.position());
     return new JournalEntriesJson(
-        Json.list(page.found(), found -> details.brief(found.stream(), found.entry(), withFields)),
+        found,
         start.toString(),
-        page.next().toString(),
-        page.more(),
-        page.searched());
+        new JournalCursor(position).toString(),
+        timeline.hasNext(),
+        searched);
+  }
+
+  /** Unknown streams and types are allowed, and match nothing. */
+  private static EventFilter filter(Call call) {
+    String text = call.text("text").orElse("");
+    if (text.length() > MAX_TEXT) {
+      throw Problem.malformed("text", Call.brief(text), "at most " + MAX_TEXT + " characters")
+          .exception();
+    }
+    Optional<String> subject = call.text("subject");
+    if (subject.isPresent() && !subject.get().matches("[0-9a-fA-F]{4,64}")) {
+      throw Problem.malformed("subject", Call.brief(subject.get()), "4 to 64 hexadecimal digits")
+          .exception();
+    }
+    return new EventFilter(
+        names(call, "stream"),
+        names(call, "type"),
+        subject.orElse(""),
+        call.number("since_millis", 0, 0, Long.MAX_VALUE),
+        call.number("until_millis", Long.MAX_VALUE, 0, Long.MAX_VALUE),
+        text);
+  }
+
+  private static Set<String> names(Call call, String parameter) {
+    return Set.copyOf(
+        Splitter.on(',').omitEmptyStrings().splitToList(call.text(parameter).orElse("")));
   }
 
   private static boolean isOldestFirst(Call call) {
@@ -117,7 +177,7 @@ public final class BrowsingRoutes {
     String stream = call.pathParam("stream");
     long sequence = Call.number("sequence", call.pathParam("sequence"), 1, Long.MAX_VALUE);
     EventId id = new EventId(stream, sequence);
-    return new EventDetails(journal, segments, journal.codecs())
+    return new EventDetails(journal.records(), journal.ends(), journal.codecs())
         .detail(id)
         .orElseThrow(() -> unknown(id));
   }
@@ -131,10 +191,9 @@ public final class BrowsingRoutes {
           .withDetail("The journal has no stream '" + name + "'.")
           .exception();
     }
-    String range = "a number from " + segments.first(id.stream()) + " to " + last;
-    String why = id.sequence() > last ? " does not exist yet" : " was pruned";
+    String range = "a number from 1 to " + last;
     return Problem.of(Status.NOT_FOUND, "unknown-event", id.toString(), range)
-        .withDetail("The event " + id + why + ". Use " + range + ".")
+        .withDetail("The event " + id + " does not exist yet. Use " + range + ".")
         .exception();
   }
 }

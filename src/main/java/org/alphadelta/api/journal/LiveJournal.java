@@ -11,6 +11,7 @@ import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoredEntry;
+import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.inspect.read.VerificationReport;
 import org.alphadelta.inspect.verify.JournalVerifier;
 import org.alphadelta.journal.EventCodecs;
@@ -23,7 +24,6 @@ import org.alphadelta.journal.JournalDamage;
 public record LiveJournal(NodePort node, EventCodecs unnamed, JournalVerifier verifier)
     implements ServedJournal {
   private static final long TIMEOUT_SECONDS = 10;
-  private static final int PAGE = 500;
 
   @Override
   public boolean isLive() {
@@ -37,45 +37,42 @@ public record LiveJournal(NodePort node, EventCodecs unnamed, JournalVerifier ve
     return ends;
   }
 
-  @Override
-  public List<StoredEntry> read(String stream, long from, int limit) {
-    return node
-        .journalRecords(stream, from, limit)
-        .toCompletableFuture()
-        .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-        .join()
-        .stream()
-        .<StoredEntry>map(record -> new StoredEntry.Recorded(record.sequence(), record))
-        .toList();
-  }
-
   /** Later events are left out, because their causes may lie in a stream that was read earlier. */
   @Override
-  public RecordSource whole() {
-    SortedMap<String, Long> ends = ends();
-    return new RecordSource() {
-      @Override
-      public List<String> streams() {
-        return List.copyOf(ends.keySet());
-      }
-
-      @Override
-      public void read(String stream, long from, Visitor visitor) {
-        visit(stream, from, ends.getOrDefault(stream, 0L), visitor);
-      }
-    };
+  public RecordSource records() {
+    return new Snapshot(node, ends());
   }
 
-  private void visit(String stream, long from, long last, RecordSource.Visitor visitor) {
-    long next = from;
-    while (next <= last) {
-      List<StoredEntry> page = read(stream, next, PAGE);
-      for (StoredEntry entry : page) {
-        if (entry.sequence() > last || !visitor.take(entry)) {
-          return;
-        }
+  private record Snapshot(NodePort node, SortedMap<String, Long> ends) implements RecordSource {
+    @Override
+    public List<String> streams() {
+      return List.copyOf(ends.keySet());
+    }
+
+    @Override
+    public List<StoredEntry> page(String stream, long from, int most) {
+      int limit = Math.clamp(ends.getOrDefault(stream, 0L) - from + 1, 0, most);
+      // LevelDB would store the name of an unknown stream that it is asked for.
+      if (from < 1 || limit == 0) {
+        return List.of();
       }
-      next = (page.isEmpty() ? last : page.getLast().sequence()) + 1;
+
+      return node
+          .journalRecords(stream, from, limit)
+          .toCompletableFuture()
+          .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+          .join()
+          .stream()
+          .<StoredEntry>map(record -> new StoredEntry.Recorded(record.sequence(), record))
+          .toList();
+    }
+
+    @Override
+    public void read(String stream, long from, Visitor visitor) {
+      List<StoredEntry> page = page(stream, from, Timeline.PAGE);
+      while (!page.isEmpty() && page.stream().allMatch(visitor::take)) {
+        page = page(stream, page.getLast().sequence() + 1, Timeline.PAGE);
+      }
     }
   }
 

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.SortedMap;
 import org.alphadelta.inspect.explain.BlockTimes;
 import org.alphadelta.inspect.read.RecordSource;
-import org.alphadelta.inspect.read.StoredEntry;
 import org.alphadelta.inspect.read.VerificationReport;
 import org.alphadelta.journal.EventCodecs;
 
@@ -16,16 +15,13 @@ public interface ServedJournal {
   /** Returns the last sequence number of each stream, without reading any record. */
   SortedMap<String, Long> ends();
 
-  /** Returns up to {@code limit} entries of a stream, from sequence number {@code from} on. */
-  List<StoredEntry> read(String stream, long from, int limit);
-
-  /** Returns a source for reading the whole journal as it is now. */
-  RecordSource whole();
+  /** Returns the records, at least up to the present {@link #ends}. */
+  RecordSource records();
 
   /** Returns codecs that name validators by their addresses. */
   EventCodecs codecs();
 
-  /** Verifies {@code records}, which is a view of {@link #whole}. */
+  /** Verifies {@code records}, which is a view of {@link #records}. */
   VerificationReport verify(RecordSource records);
 
   /** Returns whether {@link #verify} also checks the other files of the home. */

@@ -1,9 +1,7 @@
 package org.alphadelta.api.journal;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -120,48 +118,31 @@ final class WholeReads {
 
     private Result<T> compute() {
       Map<String, Long> ends = journal.ends();
-      Paced records = new Paced(journal.whole(), read);
+      Pace pace = new Pace();
+      RecordSource records =
+          journal
+              .records()
+              .onEach(
+                  () -> {
+                    read.incrementAndGet();
+                    pace.pauseIfDue();
+                  });
       try {
         return new Result<>(work.apply(records), ends, clock.nanos());
       } finally {
-        records.pause();
+        pace.pause();
       }
     }
   }
 
-  /** Counts the events that a task reads, and makes the task pause. */
-  private final class Paced implements RecordSource {
-    private final RecordSource source;
-    private final AtomicLong read;
+  /** Makes a task pause between its slices of work. */
+  private final class Pace {
     private long workingSinceNanos = clock.nanos();
 
-    private Paced(RecordSource source, AtomicLong read) {
-      this.source = source;
-      this.read = read;
-    }
-
-    @Override
-    public List<String> streams() {
-      return source.streams();
-    }
-
-    @Override
-    public OptionalLong highest(String stream) {
-      return source.highest(stream);
-    }
-
-    @Override
-    public void read(String stream, long from, Visitor visitor) {
-      source.read(
-          stream,
-          from,
-          entry -> {
-            read.incrementAndGet();
-            if (clock.nanos() - workingSinceNanos > SLICE_NANOS) {
-              pause();
-            }
-            return visitor.take(entry);
-          });
+    private void pauseIfDue() {
+      if (clock.nanos() - workingSinceNanos > SLICE_NANOS) {
+        pause();
+      }
     }
 
     private void pause() {

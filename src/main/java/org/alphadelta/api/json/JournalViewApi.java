@@ -11,13 +11,12 @@ public interface JournalViewApi {
   record JournalSummaryJson(
       @JsonPropertyDescription("`node`, or `home` under `adn journal serve`.") String source,
       long events,
-      List<StreamRangeJson> streams,
+      List<StreamEndJson> streams,
       @JsonPropertyDescription("The event types that this build knows.") List<String> types,
       @JsonPropertyDescription("What was found wrong when a home was opened.")
           List<String> problems) {}
 
-  /** The sequence numbers of a stream. {@code first} is above 1 if the stream was pruned. */
-  record StreamRangeJson(String stream, long first, long last) {}
+  record StreamEndJson(String stream, long last) {}
 
   record JournalEntryJson(
       String id,

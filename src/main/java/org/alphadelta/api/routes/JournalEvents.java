@@ -4,6 +4,7 @@ import static org.alphadelta.api.http.RouteTable.await;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -58,11 +59,11 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
 
   @Override
   public void read(EventBatch batch) {
-    SortedMap<String, Long> from = new TreeMap<>();
+    SortedMap<String, Long> position = new TreeMap<>();
     List<JournalRecord> records = new ArrayList<>();
     for (String stream : await(node.journalStreams())) {
       long next = batch.cursor().of(stream) + 1;
-      from.put(stream, next);
+      position.put(stream, next - 1);
       if (next <= node.journalEnds().getOrDefault(stream, Long.MAX_VALUE)) {
         records.addAll(await(node.journalRecords(stream, next, MAX_RECORDS)));
       }
@@ -71,7 +72,8 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
     for (GenesisPairId pair : pairs()) {
       named = named.knowing(pair);
     }
-    for (JournalRecord record : ordered(records, from)) {
+    Timeline timeline = Timeline.after(RecordSource.of(records), position, Map.of());
+    for (JournalRecord record : timeline.records().limit(MAX_RECORDS).toList()) {
       List<EventBatch.Event> events = events(record, named, batch);
       if (!batch.add(record.stream(), record.sequence(), events.size(), events::get)) {
         return;
@@ -81,22 +83,6 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
 
   private List<GenesisPairId> pairs() {
     return node.feed().chains().stream().map(NodeFeed.Chain::pair).distinct().toList();
-  }
-
-  /** Returns the first records of several streams, in the order in which they were written. */
-  private static List<JournalRecord> ordered(
-      List<JournalRecord> records, SortedMap<String, Long> from) {
-    List<JournalRecord> ordered = new ArrayList<>();
-    Timeline.read(
-        RecordSource.of(records),
-        from,
-        item -> {
-          if (item instanceof Timeline.Told told) {
-            ordered.add(told.record());
-          }
-          return ordered.size() < MAX_RECORDS;
-        });
-    return ordered;
   }
 
   private List<EventBatch.Event> events(JournalRecord record, EventCodecs named, EventBatch batch) {
@@ -142,8 +128,9 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
   private Optional<EventBatch.Event> step(TypedEvents build, Object event) {
     Optional<GenesisPairId> target =
         event instanceof PairStarted started ? Optional.of(started.target()) : Optional.empty();
-    return codecs
-        .subject(build.record())
+    return build
+        .record()
+        .correlation()
         .filter(
             about ->
                 about.subject() == Correlation.Subject.UPGRADE

@@ -20,7 +20,6 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.core.Hash;
 import org.alphadelta.inspect.read.StateJson;
 import org.alphadelta.journal.EventCodecs;
-import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
 
@@ -68,14 +67,6 @@ public final class JournalRoutes {
   }
 
   static EventJson event(EventCodecs named, JournalRecord record, boolean withStream) {
-    Map.Entry<String, String> reading =
-        switch (named.read(record)) {
-          case EventReading.Known known -> Map.entry("known", known.sentence());
-          case EventReading.Unknown(String type) ->
-              Map.entry("unknown", "This build cannot decode events of type " + type + ".");
-          case EventReading.Malformed(String type, String why) ->
-              Map.entry("malformed", "The payload is not a valid " + type + " event: " + why);
-        };
     return new EventJson(
         record.sequence(),
         record.manifest(),
@@ -85,8 +76,8 @@ public final class JournalRoutes {
         record.payload(),
         record.correlation().map(Object::toString),
         record.cause().map(Object::toString),
-        reading.getKey(),
-        reading.getValue(),
+        named.read(record).label(),
+        named.sentence(record),
         withStream ? Optional.of(record.stream()) : Optional.empty());
   }
 

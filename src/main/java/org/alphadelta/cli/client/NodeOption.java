@@ -14,6 +14,7 @@ import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.store.disk.HomeLock;
 import picocli.CommandLine.Option;
 
 /**
@@ -108,5 +109,13 @@ public final class NodeOption implements KnownNames.Node {
     if (node.isPresent() == home.isPresent()) {
       throw OperatorError.usage("Give exactly one of --node and --home.");
     }
+  }
+
+  /** Returns a client for the public port of a home's node, or empty if the node is stopped. */
+  public static Optional<NodeHttpClient> ifRunning(Home home, CliContext context)
+      throws ConfigException, IOException {
+    return HomeLock.heldBy(HomeFiles.layout(home)).isPresent()
+        ? Optional.of(publicPort(home.root(), context))
+        : Optional.empty();
   }
 }

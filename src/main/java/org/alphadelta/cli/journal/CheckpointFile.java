@@ -45,7 +45,7 @@ final class CheckpointFile {
     }
   }
 
-  /** Returns the file's note. A file from an earlier version has one note for each stream. */
+  /** Returns the file's notes. An operator may append each new checkpoint to one file. */
   private static List<SignedNote> notes(Path file) throws IOException {
     // Editors and mail programs add byte order marks and blanks. No line of a checkpoint has them.
     String text = InputFile.bytes(file, MAX_BYTES).utf8().replace("\uFEFF", "");

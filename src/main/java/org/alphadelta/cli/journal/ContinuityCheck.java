@@ -4,21 +4,20 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.alphadelta.inspect.read.RecordSource;
-import org.alphadelta.inspect.read.StoredEntry;
 import org.alphadelta.inspect.read.Timeline;
-import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 
 /**
  * Detects missing records and breaks in the hash chain while a command reads a journal. Exports and
  * node responses have no checksums that would reveal such damage.
  */
-final class ContinuityCheck extends ObservedRecords {
+final class ContinuityCheck implements RecordSource {
   private static final int MAX_FAULTS = 200;
 
+  private final RecordSource source;
   private final Set<String> faults = new LinkedHashSet<>();
 
   /**
@@ -28,7 +27,7 @@ final class ContinuityCheck extends ObservedRecords {
   private final Map<String, JournalRecord> last = new HashMap<>();
 
   ContinuityCheck(RecordSource source) {
-    super(source);
+    this.source = source;
   }
 
   /** Returns one message for each fault found so far, up to a limit. */
@@ -37,32 +36,42 @@ final class ContinuityCheck extends ObservedRecords {
   }
 
   @Override
-  protected Consumer<StoredEntry> observer(String stream, long from) {
-    long[] next = {Math.max(1, from)};
-    return entry -> {
-      EventId expected = new EventId(stream, next[0]);
-      next[0] = entry.sequence() + 1;
-      switch (entry) {
-        case StoredEntry.Recorded recorded -> check(expected, recorded.record());
-        case StoredEntry.Unreadable(long sequence, String why) ->
-            add(new Timeline.Skipped(expected, sequence, why).sentence());
-      }
-    };
+  public List<String> streams() {
+    return source.streams();
   }
 
-  private void check(EventId expected, JournalRecord record) {
-    if (record.sequence() > expected.sequence()) {
-      add(
-          new Timeline.Skipped(expected, record.sequence() - 1, "the record is missing")
-              .sentence());
-    }
+  @Override
+  public OptionalLong highest(String stream) {
+    return source.highest(stream);
+  }
+
+  @Override
+  public void read(String stream, long from, Visitor visitor) {
+    long[] next = {Math.max(1, from)};
+    source.read(
+        stream,
+        from,
+        entry -> {
+          if (entry.sequence() > next[0]) {
+            add(Timeline.Skipped.missing(stream, next[0], entry.sequence() - 1).sentence());
+          }
+          switch (Timeline.Item.of(stream, entry)) {
+            case Timeline.Told told -> check(next[0], told.record());
+            case Timeline.Skipped skipped -> add(skipped.sentence());
+          }
+          next[0] = entry.sequence() + 1;
+          return visitor.take(entry);
+        });
+  }
+
+  private void check(long expected, JournalRecord record) {
     JournalRecord before = last.put(record.stream(), record);
     boolean followsAnother =
         before != null
             && before.sequence() + 1 == record.sequence()
             && !before.link().equals(record.previous());
     if (followsAnother
-        || record.sequence() < expected.sequence()
+        || record.sequence() < expected
         || !record.link().equals(record.expectedLink())) {
       add(record.id() + " has a broken hash link. Run 'adn journal verify'.");
     }

@@ -11,14 +11,32 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.TimeInput;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.inspect.explain.Question;
 import org.alphadelta.inspect.read.EventFilter;
 import org.alphadelta.journal.EventCodecs;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** A picocli mixin for the options that filter journal events. */
 final class EventFilterOptions {
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "STREAM",
+      description = "Stream name, as listed by 'adn journal streams' (default: all streams).")
+  private Optional<String> stream = Optional.empty();
+
+  @Option(
+      names = "--grep",
+      paramLabel = "TEXT",
+      description =
+          "Show only events whose sentence contains this text, ignoring case. Exits with 3 if none does.")
+  private String text = "";
 
   @Option(
       names = "--since",
@@ -40,7 +58,7 @@ final class EventFilterOptions {
       description =
           "Show only events of the upgrade proposal with this id, and of the resulting "
               + "upgrade. A prefix of the id is enough.")
-  private Optional<String> proposal = Optional.empty();
+  private Optional<HashPrefix> proposal = Optional.empty();
 
   @Option(
       names = "--stream",
@@ -71,13 +89,26 @@ final class EventFilterOptions {
                 type, String.join(", ", kinds)));
       }
     }
-    streams.forEach(stream -> require(journal, stream));
+    Set<String> selected = new TreeSet<>(streams);
+    stream.ifPresent(selected::add);
+    selected.forEach(name -> require(journal, name));
     return new EventFilter(
-        since.map(text -> time("--since", text)),
-        until.map(text -> time("--until", text)),
-        proposal.map(id -> TypedIds.subject("--proposal", id, journal.source(), codecs)),
-        streams,
-        wanted);
+        selected,
+        Set.copyOf(wanted),
+        proposal.map(id -> subject(id, journal).hex()).orElse(""),
+        since.map(typed -> millis("--since", typed)).orElse(0L),
+        until.map(typed -> millis("--until", typed)).orElse(Long.MAX_VALUE),
+        text);
+  }
+
+  private static Hash subject(HashPrefix id, Journal journal) {
+    return Question.expand(id.digits(), journal.source())
+        .orElseThrow(
+            () ->
+                OperatorError.no(
+                    "--proposal: the journal has no events for an id that starts with "
+                        + id
+                        + "."));
   }
 
   /**
@@ -102,16 +133,19 @@ final class EventFilterOptions {
     }
   }
 
-  static Instant time(String option, String text) {
+  /** Parses a time or an age into Unix milliseconds. */
+  static long millis(String option, String text) {
     Optional<Duration> ago = TimeInput.parse(text);
     if (ago.isPresent()) {
-      return Instant.ofEpochMilli(Math.max(0, System.currentTimeMillis() - ago.get().toMillis()));
+      return Math.max(0, System.currentTimeMillis() - ago.get().toMillis());
     }
     try {
-      return text.contains("T")
-          ? OffsetDateTime.parse(text).toInstant()
-          : LocalDate.parse(text).atStartOfDay(ZoneOffset.UTC).toInstant();
-    } catch (DateTimeException e) {
+      Instant time =
+          text.contains("T")
+              ? OffsetDateTime.parse(text).toInstant()
+              : LocalDate.parse(text).atStartOfDay(ZoneOffset.UTC).toInstant();
+      return time.toEpochMilli();
+    } catch (DateTimeException | ArithmeticException e) {
       throw OperatorError.usage(
           option
               + ": '"

@@ -2,11 +2,14 @@ package org.alphadelta.cli.journal;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.alphadelta.cli.client.AdminFile;
+import org.alphadelta.config.Home;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.inspect.read.RecordSource;
 
 /**
- * Reopens a journal for each poll of {@code adn journal tail -f}. It reuses the connection to a
+ * Reads a journal again for each poll of {@code adn journal show -f}. It reuses the connection to a
  * node or database.
  */
 final class FollowedJournal {
@@ -15,34 +18,39 @@ final class FollowedJournal {
   }
 
   private final Opener opener;
-  private Optional<Journal> connected = Optional.empty();
+
+  /** The journal of the previous poll, unless that has failed. */
+  private Optional<Journal> previous = Optional.empty();
 
   FollowedJournal(Opener opener) {
     this.opener = opener;
   }
 
-  Journal current() throws IOException {
-    if (connected.isPresent() && !hasStopped(connected.get())) {
-      Journal known = connected.get();
-      try {
-        return known.source() instanceof RemoteRecords remote
-            ? known.through(remote.renewed())
-            : known;
-      } catch (OperatorError gone) {
-        // The node may have restarted with a new port and token, so reconnect below.
-      }
+  /** Returns the result of {@code reader}, or true if the node has stayed stopped. */
+  boolean read(Predicate<RecordSource> reader) throws IOException {
+    Optional<Journal> known = previous;
+    previous = Optional.empty();
+    Optional<Home> home = known.flatMap(Journal::home);
+    boolean isStopped = home.isPresent() && AdminFile.ofRunning(home.get()).isEmpty();
+    if (isStopped && !known.orElseThrow().running()) {
+      previous = known;
+      return true;
     }
-    Journal opened = opener.open();
-    connected = Optional.of(opened).filter(Journal::running);
-    return opened;
+    Optional<Journal> connected =
+        known.filter(journal -> journal.running() && !isStopped).flatMap(FollowedJournal::renewed);
+    Journal journal = connected.isPresent() ? connected.get() : opener.open();
+    boolean result = reader.test(journal.source());
+    previous = Optional.of(journal);
+    return result;
   }
 
-  /** Drops the connection after a failure, so that the next poll reconnects. */
-  void disconnect() {
-    connected = Optional.empty();
-  }
-
-  private static boolean hasStopped(Journal journal) throws IOException {
-    return journal.home().isPresent() && AdminFile.ofRunning(journal.home().get()).isEmpty();
+  /** Returns empty if the node may have restarted with a new port and token. */
+  private static Optional<Journal> renewed(Journal known) {
+    try {
+      return Optional.of(
+          known.source() instanceof RemoteRecords remote ? known.through(remote.renewed()) : known);
+    } catch (OperatorError gone) {
+      return Optional.empty();
+    }
   }
 }

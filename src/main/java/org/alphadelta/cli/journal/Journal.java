@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -23,7 +24,11 @@ import org.alphadelta.inspect.read.ExportFile;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoppedJournal;
+import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.inspect.read.VerificationReport;
+import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.EventReading;
+import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
@@ -35,8 +40,9 @@ import org.alphadelta.store.disk.HomeLayout;
  *     database
  * @param running whether the records come from a running node or a database
  */
-record Journal(RecordSource source, List<Finding> findings, Optional<Home> home, boolean running) {
-  Journal {
+public record Journal(
+    RecordSource source, List<Finding> findings, Optional<Home> home, boolean running) {
+  public Journal {
     findings = List.copyOf(findings);
   }
 
@@ -47,9 +53,35 @@ record Journal(RecordSource source, List<Finding> findings, Optional<Home> home,
     return new VerificationReport(0, 0, findings).verdict() == VerificationReport.Verdict.WRONG;
   }
 
+  /**
+   * Returns a stream's events of one type, oldest first. Fails with exit code 4 if a record is
+   * lost.
+   */
+  public <E> List<E> events(String stream, Class<E> type, EventCodecs codecs) {
+    List<E> events = new ArrayList<>();
+    Timeline.of(source, List.of(stream))
+        .forEachRemaining(
+            item -> {
+              JournalRecord record =
+                  item.readable()
+                      .orElseThrow(
+                          () ->
+                              new OperatorError(
+                                  ExitCode.CANNOT_TELL,
+                                  "Event "
+                                      + item.sentence(codecs)
+                                      + ". Run 'adn journal verify'."));
+              if (codecs.read(record) instanceof EventReading.Known known
+                  && type.isInstance(known.event())) {
+                events.add(type.cast(known.event()));
+              }
+            });
+    return events;
+  }
+
   /** Returns a copy that shows reading progress on the terminal. */
   Journal counted(ProgressLine line) {
-    return through(ProgressRecords.of(source, line));
+    return through(ReadingProgress.of(source, line));
   }
 
   /**
@@ -87,7 +119,7 @@ record Journal(RecordSource source, List<Finding> findings, Optional<Home> home,
   }
 
   /** Opens the journal of a running node through its public port. */
-  static Journal ofNode(NodeHttpClient node) {
+  public static Journal ofNode(NodeHttpClient node) {
     return new Journal(RemoteRecords.ofPublicPort(node), List.of(), Optional.empty(), true);
   }
 
@@ -102,7 +134,7 @@ record Journal(RecordSource source, List<Finding> findings, Optional<Home> home,
    * from its files, and a running node's through its admin port. If the validator runs on several
    * machines, the journal is read from their shared database.
    */
-  static Journal ofHome(Path directory, CliContext context) throws IOException {
+  public static Journal ofHome(Path directory, CliContext context) throws IOException {
     Home home = HomeFiles.existing(directory);
     Optional<NodeConfig> config = SharedRecords.shared(home, context);
     if (config.isPresent()) {

@@ -21,9 +21,7 @@ public final class JournalCommand extends CommandGroup {
   public static CommandLine tree(CliContext context) {
     return new CommandLine(new JournalCommand())
         .addSubcommand(new JournalStreams(context))
-        .addSubcommand(new JournalEventCommands.Show(context))
-        .addSubcommand(new JournalEventCommands.Grep(context))
-        .addSubcommand(new JournalEventCommands.Tail(context))
+        .addSubcommand(new JournalShow(context))
         .addSubcommand(new JournalEvent(context))
         .addSubcommand(new JournalExplain(context))
         .addSubcommand(new JournalServe(context))

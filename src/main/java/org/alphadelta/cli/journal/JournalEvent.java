@@ -67,15 +67,14 @@ final class JournalEvent extends JournalVerb {
   private int event(Journal journal) {
     EventId wanted = TypedIds.event("event", String.join(" ", id));
     EventFilterOptions.require(journal, wanted.stream());
-    List<StoredEntry> found = new ArrayList<>();
-    journal.source().read(wanted.stream(), wanted.sequence(), entry -> !found.add(entry));
-    if (found.isEmpty() || found.get(0).sequence() != wanted.sequence()) {
+    Optional<StoredEntry> found = journal.source().find(wanted);
+    if (found.isEmpty()) {
       throw OperatorError.no(
           "The journal has no event "
               + wanted
               + ". 'adn journal streams' shows the length of each stream.");
     }
-    return switch (found.get(0)) {
+    return switch (found.get()) {
       case StoredEntry.Recorded(long sequence, JournalRecord record) -> show(record);
       case StoredEntry.Unreadable(long sequence, String why) ->
           throw OperatorError.no(

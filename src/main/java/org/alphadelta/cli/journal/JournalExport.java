@@ -3,7 +3,6 @@ package org.alphadelta.cli.journal;
 import java.util.List;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.core.ExitCode;
-import org.alphadelta.inspect.read.CanonicalJson;
 import org.alphadelta.inspect.read.RecordJson;
 import org.alphadelta.inspect.read.Timeline;
 import picocli.CommandLine.Command;
@@ -32,15 +31,12 @@ final class JournalExport extends JournalVerb {
   protected int show(Journal journal) {
 
     for (String stream : journal.source().streams()) {
-      Timeline.read(
-          journal.source(),
-          List.of(stream),
-          item ->
-              switch (item) {
-                case Timeline.Told told ->
-                    printLine(CanonicalJson.of(RecordJson.exported(told.record())));
-                case Timeline.Skipped skipped -> true; // reported on stderr after the export
-              });
+      // Unreadable records are reported on stderr after the export.
+      if (!Timeline.of(journal.source(), List.of(stream))
+          .records()
+          .allMatch(record -> printLine(RecordJson.exported(record).toString()))) {
+        break;
+      }
     }
     return ExitCode.DONE;
   }

@@ -2,7 +2,6 @@ package org.alphadelta.cli.journal;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
@@ -11,6 +10,7 @@ import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.Table;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
@@ -38,9 +38,9 @@ final class JournalRepairCommands {
   }
 
   private static List<String> lines(List<LinkChain> links) {
-    return links.stream()
-        .map(p -> String.format(Locale.ROOT, "%-20s %6d  %s", p.stream(), p.sequence(), p.link()))
-        .toList();
+    Table table = new Table();
+    links.forEach(end -> table.row(end.stream(), end.sequence(), end.link()));
+    return table.lines();
   }
 
   @Command(

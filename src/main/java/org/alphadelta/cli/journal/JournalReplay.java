@@ -1,11 +1,7 @@
 package org.alphadelta.cli.journal;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.io.Writer;
-import java.time.Instant;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +10,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.alphadelta.actor.Journaled;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
@@ -58,8 +53,6 @@ final class JournalReplay extends JournalVerb {
               + "journal streams'.")
   private Optional<String> stream = Optional.empty();
 
-  private static final JsonMapper JSON = new JsonMapper();
-
   private final Map<String, Journaled<?, ?>> states = new TreeMap<>();
 
   JournalReplay(CliContext context) {
@@ -77,35 +70,40 @@ final class JournalReplay extends JournalVerb {
     stream.ifPresent(name -> EventFilterOptions.require(journal, name));
     Optional<EventId> event =
         to.filter(TypedIds::isEvent).map(text -> TypedIds.event("--to", text));
-    Optional<Instant> time =
-        to.filter(text -> event.isEmpty()).map(text -> EventFilterOptions.time("--to", text));
+    long untilMillis =
+        to.filter(text -> event.isEmpty())
+            .map(text -> EventFilterOptions.millis("--to", text))
+            .orElse(Long.MAX_VALUE);
     // Streams that have passed the --to time. They stay finished even if the clock was set back
     // later.
     Set<String> past = new HashSet<>();
-    boolean[] reached = {event.isEmpty()};
-    Timeline.read(
-        journal.source(),
-        journal.source().streams(),
-        item -> {
-          if (past.contains(item.at().stream())) {
-            return true;
-          }
-          if (!(item instanceof Timeline.Told(JournalRecord record))) {
-            throw OperatorError.no(
-                "Cannot replay: event " + item.at() + " is unreadable. Run 'adn journal verify'.");
-          }
-          if (time.filter(Instant.ofEpochMilli(record.timeMillis())::isAfter).isPresent()) {
-            past.add(record.stream());
-            return true; // other streams may still have earlier events
-          }
-          replay(record);
-          reached[0] |= event.filter(item.at()::equals).isPresent();
-          return event.isEmpty() || !reached[0];
-        });
-    if (!reached[0]) {
-      throw OperatorError.no("--to: the journal has no event " + event.orElseThrow() + ".");
+    Timeline timeline = Timeline.of(journal.source(), journal.source().streams());
+    while (timeline.hasNext()) {
+      Timeline.Item item = timeline.next();
+      if (past.contains(item.at().stream())) {
+        continue;
+      }
+      JournalRecord record =
+          item.readable()
+              .orElseThrow(
+                  () ->
+                      OperatorError.no(
+                          "Cannot replay: event "
+                              + item.at()
+                              + " is unreadable. Run 'adn journal verify'."));
+      if (record.timeMillis() > untilMillis) {
+        past.add(item.at().stream());
+      } else {
+        replay(record);
+      }
+      if (event.equals(Optional.of(item.at()))) {
+        return printStates();
+      }
     }
-    return print();
+    if (event.isPresent()) {
+      throw OperatorError.no("--to: the journal has no event " + event.get() + ".");
+    }
+    return printStates();
   }
 
   private void replay(JournalRecord record) {
@@ -126,93 +124,21 @@ final class JournalReplay extends JournalVerb {
     }
   }
 
-  private int print() {
-    List<Journaled<?, ?>> wanted =
-        states.values().stream()
-            .filter(state -> state.chain().sequence() > 0)
-            .filter(state -> stream.isEmpty() || stream.get().equals(state.chain().stream()))
-            .toList();
-    try {
-      if (format() == OutputFormat.JSON) {
-        try (JsonGenerator out = generator()) {
-          document(wanted, out);
-        }
-      } else if (wanted.isEmpty()) {
-        printLine("no events");
-      } else {
-        for (Journaled<?, ?> state : wanted) {
-          text(state);
-        }
+  private int printStates() {
+    record State(String stream, long sequence, Hash link, Hash stateHash, JsonNode state) {}
+    List<State> wanted = new ArrayList<>();
+    List<String> lines = new ArrayList<>();
+    for (Journaled<?, ?> actor : states.values()) {
+      LinkChain end = actor.chain();
+      if (end.sequence() > 0 && stream.orElse(end.stream()).equals(end.stream())) {
+        Hash hash = StateJson.hash(end, actor.state());
+        JsonNode state = StateJson.of(actor.state());
+        wanted.add(new State(end.stream(), end.sequence(), end.link(), hash, state));
+        lines.add(end.stream() + " " + end.sequence() + ", state " + hash);
+        state.toPrettyString().lines().forEach(lines::add);
       }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
+    print(lines.isEmpty() ? List.of("no events") : lines, Map.of("streams", wanted));
     return ExitCode.DONE;
-  }
-
-  private JsonGenerator generator() throws IOException {
-    return JSON.getFactory().createGenerator(new Lines()).useDefaultPrettyPrinter();
-  }
-
-  private void text(Journaled<?, ?> state) throws IOException {
-    LinkChain end = state.chain();
-    Hash hash = StateJson.hash(end, state.state());
-    printLine(end.stream() + " " + end.sequence() + ", state " + hash);
-    try (JsonGenerator out = generator()) {
-      StateJson.write(state.state(), out);
-    }
-  }
-
-  private static void document(List<Journaled<?, ?>> wanted, JsonGenerator out) throws IOException {
-    out.writeStartObject();
-    out.writeArrayFieldStart("streams");
-    for (Journaled<?, ?> state : wanted) {
-      out.writeStartObject();
-      out.writeStringField("stream", state.chain().stream());
-      out.writeStringField("sequence", String.valueOf(state.chain().sequence()));
-      out.writeStringField("link", state.chain().link().hex());
-      out.writeStringField("state_hash", StateJson.hash(state.chain(), state.state()).hex());
-      out.writeFieldName("state");
-      StateJson.write(state.state(), out);
-      out.writeEndObject();
-    }
-    out.writeEndArray();
-    out.writeEndObject();
-  }
-
-  /**
-   * Prints each line as soon as it is complete, because the text of a whole state may not fit in
-   * memory.
-   */
-  private final class Lines extends Writer {
-    private final StringBuilder line = new StringBuilder();
-
-    @Override
-    public void write(char[] text, int from, int length) {
-      for (int i = from; i < from + length; i++) {
-        if (text[i] == '\n') {
-          end();
-        } else {
-          line.append(text[i]);
-        }
-      }
-    }
-
-    private void end() {
-      if (!line.isEmpty()) {
-        printLine(line.toString());
-      }
-      line.setLength(0);
-    }
-
-    @Override
-    public void flush() {
-      // Only complete lines are printed, so there is nothing to flush.
-    }
-
-    @Override
-    public void close() {
-      end();
-    }
   }
 }

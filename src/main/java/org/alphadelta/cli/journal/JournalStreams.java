@@ -3,15 +3,19 @@ package org.alphadelta.cli.journal;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.TreeMap;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.core.ExitCode;
-import org.alphadelta.core.Hash;
-import org.alphadelta.inspect.read.StreamSummary;
+import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.LinkChain;
 import picocli.CommandLine.Command;
 
 /** {@code adn journal streams}: lists the streams with their sizes and newest record hashes. */
@@ -33,16 +37,31 @@ final class JournalStreams extends JournalVerb {
       String firstTime,
       String lastTime,
       Map<String, Long> types) {
-    static Row of(StreamSummary stream) {
-      return new Row(
-          stream.stream(),
-          stream.count(),
-          stream.last(),
-          stream.lastLink().map(Hash::hex).orElse(""),
-          stream.payloadBytes(),
-          Timeline.time(stream.firstTimeMillis()),
-          Timeline.time(stream.lastTimeMillis()),
-          stream.manifests());
+    /** Summarizes the readable records of a stream. */
+    static Row of(RecordSource source, String stream) {
+      LongSummaryStatistics times = new LongSummaryStatistics();
+      Map<String, Long> types = new TreeMap<>();
+      long bytes = 0;
+      LinkChain end = LinkChain.start(stream);
+      Iterator<JournalRecord> records = Timeline.of(source, List.of(stream)).records().iterator();
+      while (records.hasNext()) {
+        JournalRecord record = records.next();
+        times.accept(record.timeMillis());
+        types.merge(record.manifest(), 1L, Long::sum);
+        bytes += record.payload().length();
+        end = new LinkChain(stream, record.sequence(), record.link());
+      }
+      return types.isEmpty()
+          ? new Row(stream, 0, 0, "", 0, "", "", types)
+          : new Row(
+              stream,
+              times.getCount(),
+              end.sequence(),
+              end.link().hex(),
+              bytes,
+              Timeline.time(times.getMin()),
+              Timeline.time(times.getMax()),
+              types);
     }
   }
 
@@ -52,7 +71,7 @@ final class JournalStreams extends JournalVerb {
 
   @Override
   protected int show(Journal journal) {
-    List<Row> rows = Json.list(StreamSummary.of(journal.source()), Row::of);
+    List<Row> rows = Json.list(journal.source().streams(), name -> Row.of(journal.source(), name));
     List<String> lines = new ArrayList<>();
     for (Row row : rows) {
       lines.add(

@@ -1,6 +1,5 @@
 package org.alphadelta.cli.journal;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +14,6 @@ import org.alphadelta.inspect.explain.BlockTimes;
 import org.alphadelta.inspect.explain.Story;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.RecordSource;
-import org.alphadelta.inspect.read.StoredEntry;
 import org.alphadelta.inspect.read.VerificationReport;
 import org.alphadelta.journal.EventCodecs;
 
@@ -33,19 +31,8 @@ final class OpenedJournal implements ServedJournal {
     this.context = context;
     RecordSource source = journal.source();
     this.codecs = Story.named(context.codecs(), source);
-    for (String stream : source.streams()) {
-      long nearEnd = source.nearEnd(stream);
-      if (nearEnd > 0) {
-        ends.put(stream, nearEnd);
-      }
-      source.read(
-          stream,
-          Math.max(1, nearEnd),
-          entry -> {
-            ends.merge(stream, entry.sequence(), Math::max);
-            return true;
-          });
-    }
+    source.streams().forEach(stream -> ends.put(stream, source.last(stream)));
+    ends.values().removeIf(end -> end == 0);
   }
 
   @Override
@@ -59,14 +46,7 @@ final class OpenedJournal implements ServedJournal {
   }
 
   @Override
-  public List<StoredEntry> read(String stream, long from, int limit) {
-    List<StoredEntry> entries = new ArrayList<>();
-    journal.source().read(stream, from, entry -> entries.add(entry) && entries.size() < limit);
-    return entries;
-  }
-
-  @Override
-  public RecordSource whole() {
+  public RecordSource records() {
     return journal.source();
   }
 

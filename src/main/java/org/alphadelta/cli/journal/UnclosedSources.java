@@ -11,7 +11,6 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.inspect.verify.SemanticCheck;
-import org.alphadelta.journal.EventReading;
 
 /** Finds the chains that a validator has begun to leave in an upgrade, and must still close. */
 public final class UnclosedSources {
@@ -27,13 +26,11 @@ public final class UnclosedSources {
       throw OperatorError.no("The journal is damaged. Run 'adn journal verify'.");
     }
     List<SemanticCheck> checks = context.checks().stream().map(Supplier::get).toList();
-    Timeline.records(
-        journal.source(),
-        record -> {
-          if (context.codecs().read(record) instanceof EventReading.Known known) {
-            checks.forEach(check -> check.see(record, known.event(), reportedByVerify -> {}));
-          }
-        });
+    Timeline.of(journal.source(), journal.source().streams())
+        .forEachEvent(
+            context.codecs(),
+            (record, event) ->
+                checks.forEach(check -> check.see(record, event, reportedByVerify -> {})));
     return checks.stream().flatMap(check -> check.unclosed().stream()).collect(Collectors.toSet());
   }
 }

@@ -16,15 +16,17 @@ import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.genesis.ParameterFiles;
-import org.alphadelta.cli.journal.RecordedProposals;
+import org.alphadelta.cli.journal.Journal;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.governance.GovernorEvent.ProposalRecorded;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.ipfs.KuboClient;
+import org.alphadelta.journal.Streams;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -134,7 +136,11 @@ final class ProposalPublish extends ContextCommand {
 
   private List<GenesisParameters> ofProposal(HashPrefix typed) throws IOException {
     Path root = home.orElseThrow(ProposalPublish::nothingNamed);
-    List<Proposal> known = RecordedProposals.of(root, context);
+    List<Proposal> known =
+        Json.list(
+            Journal.ofHome(root, context)
+                .events(Streams.GOVERNOR, ProposalRecorded.class, context.codecs()),
+            ProposalRecorded::proposal);
     Optional<Hash> wanted = typed.among(Json.list(known, Proposal::id));
     Proposal proposal =
         known.stream()

@@ -18,6 +18,7 @@ import org.alphadelta.governance.ChangeEvent.ChangeRequested;
 import org.alphadelta.governance.ChangeEvent.RequestAbandoned;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.Correlation;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.JournalRecord;
@@ -32,15 +33,14 @@ public final class ChangeStory {
 
   private ChangeStory(RecordSource source, EventCodecs codecs) {
     this.codecs = codecs;
-    NodeStories.read(
-        source,
-        List.of(Streams.VALIDATORS),
-        codecs,
-        (record, event) -> {
-          if (event instanceof ChangeEvent known) {
-            told.add(new Told(record, known, codecs.subject(record).map(Correlation::id)));
-          }
-        });
+    Timeline.of(source, List.of(Streams.VALIDATORS))
+        .forEachEvent(
+            codecs,
+            (record, event) -> {
+              if (event instanceof ChangeEvent known) {
+                told.add(new Told(record, known, record.correlation().map(Correlation::id)));
+              }
+            });
   }
 
   /** Explains the change with this id, or the newest change. */
@@ -51,7 +51,7 @@ public final class ChangeStory {
         .filter(one -> id.isEmpty() || id.get().equals(one.id()))
         .findFirst()
         .map(all::ofChange)
-        .orElse(new Story(List.of()));
+        .orElse(Story.NONE);
   }
 
   private Story ofChange(ChangeProposed proposed) {

@@ -59,7 +59,7 @@ public final class ConditionStory {
   /** Explains each condition whose code passes the test, in the order of their starts. */
   public static Story of(Predicate<String> code, RecordSource source, EventCodecs codecs) {
     ConditionStory story = new ConditionStory(codecs);
-    NodeStories.read(source, List.of(Streams.NODE), codecs, story::take);
+    Timeline.of(source, List.of(Streams.NODE)).forEachEvent(codecs, story::take);
     story.open.values().forEach(story::unfinished);
     List<Episode> told =
         story.episodes.stream().filter(episode -> code.test(episode.start.code())).toList();

@@ -19,7 +19,6 @@ import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
-import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
@@ -27,23 +26,6 @@ import org.alphadelta.journal.Streams;
 /** Explains how a node joined its network, why it stopped, and what happened at a given height. */
 public final class NodeStories {
   private NodeStories() {}
-
-  interface Reader {
-    void take(JournalRecord record, Object event);
-  }
-
-  static void read(RecordSource source, List<String> streams, EventCodecs codecs, Reader reader) {
-    Timeline.read(
-        source,
-        source.streams().stream().filter(streams::contains).toList(),
-        item -> {
-          if (item instanceof Timeline.Told(JournalRecord record)
-              && codecs.read(record) instanceof EventReading.Known known) {
-            reader.take(record, known.event());
-          }
-          return true;
-        });
-  }
 
   /**
    * Explains which governors' attestations led the node to accept a genesis, and which accounts its
@@ -53,22 +35,21 @@ public final class NodeStories {
    */
   public static Story join(Optional<Hash> alpha, RecordSource source, EventCodecs codecs) {
     Story.Draft draft = new Story.Draft(codecs);
-    read(
-        source,
-        List.of(Streams.GENESIS, Streams.NODE),
-        codecs,
-        (record, event) -> {
-          if (event instanceof GenesisEvent genesis
-              && alpha.filter(hash -> !hash.equals(genesis.pair().alpha())).isEmpty()) {
-            draft.say(record);
-            if (genesis instanceof GenesisEvent.GenesisAccepted accepted) {
-              draft.say(attested(accepted, codecs), record.id());
-            }
-          } else if (event instanceof NodeEvent.AccountsInherited inherited
-              && alpha.filter(hash -> !hash.equals(inherited.pair().alpha())).isEmpty()) {
-            draft.say(record);
-          }
-        });
+    Timeline.of(source, List.of(Streams.GENESIS, Streams.NODE))
+        .forEachEvent(
+            codecs,
+            (record, event) -> {
+              if (event instanceof GenesisEvent genesis
+                  && alpha.filter(hash -> !hash.equals(genesis.pair().alpha())).isEmpty()) {
+                draft.say(record);
+                if (genesis instanceof GenesisEvent.GenesisAccepted accepted) {
+                  draft.say(attested(accepted, codecs), record.id());
+                }
+              } else if (event instanceof NodeEvent.AccountsInherited inherited
+                  && alpha.filter(hash -> !hash.equals(inherited.pair().alpha())).isEmpty()) {
+                draft.say(record);
+              }
+            });
     return draft.story();
   }
 
@@ -90,24 +71,23 @@ public final class NodeStories {
    */
   public static Story stop(Optional<EventId> event, RecordSource source, EventCodecs codecs) {
     Ends ends = new Ends(event, codecs);
-    read(source, source.streams(), codecs, ends);
+    Timeline.of(source, source.streams()).forEachEvent(codecs, ends::take);
     return ends.story;
   }
 
-  private static final class Ends implements Reader {
+  private static final class Ends {
     private final Optional<EventId> wanted;
     private final EventCodecs codecs;
     private Optional<JournalRecord> before = Optional.empty();
     private boolean running;
-    private Story story = new Story(List.of());
+    private Story story = Story.NONE;
 
     private Ends(Optional<EventId> wanted, EventCodecs codecs) {
       this.wanted = wanted;
       this.codecs = codecs;
     }
 
-    @Override
-    public void take(JournalRecord record, Object event) {
+    private void take(JournalRecord record, Object event) {
       boolean stopped = event instanceof NodeEvent.NodeStopped;
       boolean started = event instanceof NodeEvent.NodeStarted;
       boolean isEnd = stopped || (started && running);
@@ -139,27 +119,31 @@ public final class NodeStories {
     Story.Draft draft = new Story.Draft(codecs);
     Map<PublicKey, String> offenders = new LinkedHashMap<>();
     List<EventId> proofs = new ArrayList<>();
-    read(
-        source,
-        List.of(
-            Streams.GENESIS, Streams.evidence(ChainKind.ALPHA), Streams.evidence(ChainKind.DELTA)),
-        codecs,
-        (record, event) -> {
-          if (event instanceof Offence offence) {
-            offenders.computeIfAbsent(
-                offence.evidence().offender(), key -> codecs.name(offence.chain().genesis(), key));
-          } else if (event instanceof GenesisEvent.AttestedTwice twice) {
-            offenders.computeIfAbsent(
-                twice.evidence().first().attestation().governor(),
-                key -> codecs.name(twice.pair().alpha(), key));
-          } else {
-            return;
-          }
-          proofs.add(record.id());
-          draft.say(
-              "At " + Timeline.time(record.timeMillis()) + ": " + codecs.sentence(record),
-              record.id());
-        });
+    Timeline.of(
+            source,
+            List.of(
+                Streams.GENESIS,
+                Streams.evidence(ChainKind.ALPHA),
+                Streams.evidence(ChainKind.DELTA)))
+        .forEachEvent(
+            codecs,
+            (record, event) -> {
+              if (event instanceof Offence offence) {
+                offenders.computeIfAbsent(
+                    offence.evidence().offender(),
+                    key -> codecs.name(offence.chain().genesis(), key));
+              } else if (event instanceof GenesisEvent.AttestedTwice twice) {
+                offenders.computeIfAbsent(
+                    twice.evidence().first().attestation().governor(),
+                    key -> codecs.name(twice.pair().alpha(), key));
+              } else {
+                return;
+              }
+              proofs.add(record.id());
+              draft.say(
+                  "At " + Timeline.time(record.timeMillis()) + ": " + codecs.sentence(record),
+                  record.id());
+            });
     if (!proofs.isEmpty()) {
       draft.lead(
           lenientFormat(
@@ -174,15 +158,14 @@ public final class NodeStories {
   public static Story height(long height, RecordSource source, EventCodecs codecs) {
     Story.Draft draft = new Story.Draft(codecs);
     String wanted = Long.toString(height);
-    read(
-        source,
-        source.streams(),
-        codecs,
-        (record, event) -> {
-          if (names(EventJson.of(event), wanted)) {
-            draft.say(record);
-          }
-        });
+    Timeline.of(source, source.streams())
+        .forEachEvent(
+            codecs,
+            (record, event) -> {
+              if (names(EventJson.of(event), wanted)) {
+                draft.say(record);
+              }
+            });
     return draft.story();
   }
 

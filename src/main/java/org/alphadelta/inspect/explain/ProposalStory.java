@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -76,50 +75,39 @@ public final class ProposalStory {
 
   public static Story of(Hash proposal, RecordSource source, EventCodecs codecs, BlockTimes times) {
     ProposalStory story = new ProposalStory(proposal, codecs, times);
-    Timeline.records(source, story::take);
+    Timeline.records(source).forEachOrdered(story::take);
     story.end();
     story.verdict();
     return story.draft.story();
   }
 
-  /**
-   * Returns the id of the proposal that the journal mentions last, or empty if it mentions none.
-   */
-  public static Optional<Hash> newest(RecordSource source, EventCodecs codecs) {
-    return last(source, record -> codecs.subject(record).filter(Correlation::isAboutAProposal));
+  /** Returns the id of the proposal that the journal mentions last, if any. */
+  static Optional<Hash> newest(RecordSource source) {
+    return last(
+        Timeline.records(source)
+            .flatMap(
+                record -> record.correlation().filter(Correlation::isAboutAProposal).stream()));
   }
 
   /**
    * Returns the proposal id of the latest upgrade in the journal. A proposal counts as an upgrade
    * once the chain has approved it, or once this node has begun to prepare for it.
    */
-  public static Optional<Hash> newestUpgrade(RecordSource source, EventCodecs codecs) {
+  static Optional<Hash> newestUpgrade(RecordSource source) {
     return last(
-        source,
-        record ->
-            codecs
-                .subject(record)
-                .filter(
-                    of ->
-                        of.subject() == Correlation.Subject.UPGRADE
-                            ? !is(record, "dropped")
-                            : is(record, "proposal-approved")));
+        Timeline.records(source)
+            .flatMap(
+                record -> record.correlation().filter(of -> showsUpgrade(record, of)).stream()));
   }
 
-  private static Optional<Hash> last(
-      RecordSource source, Function<JournalRecord, Optional<Correlation>> subject) {
-    List<Hash> last = new ArrayList<>();
-    Timeline.records(
-        source,
-        record ->
-            subject
-                .apply(record)
-                .ifPresent(
-                    found -> {
-                      last.clear();
-                      last.add(found.id());
-                    }));
-    return last.stream().findFirst();
+  private static boolean showsUpgrade(JournalRecord record, Correlation of) {
+    return of.subject() == Correlation.Subject.UPGRADE
+        ? !is(record, "dropped")
+        : is(record, "proposal-approved");
+  }
+
+  private static Optional<Hash> last(Stream<Correlation> subjects) {
+    return subjects.reduce((earlier, later) -> later).map(Correlation::id);
   }
 
   /**
@@ -133,7 +121,7 @@ public final class ProposalStory {
 
   private void take(JournalRecord record) {
     Optional<Correlation> subject =
-        codecs.subject(record).filter(of -> of.id().equals(id) && of.isAboutAProposal());
+        record.correlation().filter(of -> of.id().equals(id) && of.isAboutAProposal());
     if (subject.isPresent()) {
       tell(record, subject.get().subject());
     } else if (is(record, "proposal-approved")

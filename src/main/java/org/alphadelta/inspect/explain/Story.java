@@ -8,7 +8,6 @@ import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
-import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.PairStarted;
 import org.alphadelta.journal.Streams;
@@ -19,6 +18,8 @@ import org.alphadelta.journal.Streams;
  * verdict comes first.
  */
 public record Story(List<Sentence> sentences) {
+  static final Story NONE = new Story(List.of());
+
   /** A sentence and the events that it is based on. */
   public record Sentence(String text, List<EventId> events) {
     public Sentence {
@@ -44,20 +45,18 @@ public record Story(List<Sentence> sentences) {
     EventCodecs[] named = {codecs};
     List<String> without =
         List.of(Streams.GOVERNOR, Streams.RATIFIER, Streams.VALIDATORS, Streams.NODE);
-    Timeline.read(
-        source,
-        source.streams().stream().filter(stream -> !without.contains(stream)).toList(),
-        item -> {
-          if (item instanceof Timeline.Told told
-              && codecs.read(told.record()) instanceof EventReading.Known known) {
-            if (known.event() instanceof GenesisEvent event) {
-              named[0] = named[0].knowing(event.pair());
-            } else if (known.event() instanceof PairStarted event) {
-              named[0] = named[0].knowing(event.target());
-            }
-          }
-          return true;
-        });
+    List<String> streams =
+        source.streams().stream().filter(stream -> !without.contains(stream)).toList();
+    Timeline.of(source, streams)
+        .forEachEvent(
+            codecs,
+            (record, event) -> {
+              if (event instanceof GenesisEvent genesis) {
+                named[0] = named[0].knowing(genesis.pair());
+              } else if (event instanceof PairStarted started) {
+                named[0] = named[0].knowing(started.target());
+              }
+            });
     return named[0];
   }
 

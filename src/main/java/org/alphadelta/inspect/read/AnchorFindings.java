@@ -25,22 +25,8 @@ public final class AnchorFindings {
    * signing/journal.anchor}, and returns the differences. If that file was missing or unreadable,
    * it returns that problem instead.
    */
-  public sealed interface Comparison {
+  public interface Comparison {
     List<Finding> with(RecordSource source);
-  }
-
-  private record Anchored(JournalAnchor anchor) implements Comparison {
-    @Override
-    public List<Finding> with(RecordSource source) {
-      return of(anchor, source);
-    }
-  }
-
-  private record Nothing(Finding finding) implements Comparison {
-    @Override
-    public List<Finding> with(RecordSource source) {
-      return List.of(finding);
-    }
   }
 
   /**
@@ -49,53 +35,44 @@ public final class AnchorFindings {
    * could name a record that was written after the journal was read.
    */
   public static Comparison begin(HomeLayout home) {
+    Finding problem;
     try {
-      return StoredAnchor.read(home)
-          .<Comparison>map(Anchored::new)
-          .orElseGet(
-              () ->
-                  new Nothing(
-                      Finding.of(
-                          Finding.Kind.UNKNOWN,
-                          home.journalAnchor(),
-                          0,
-                          "the file is missing, so a rewritten journal cannot be detected")));
+      Optional<JournalAnchor> anchor = StoredAnchor.read(home);
+      if (anchor.isPresent()) {
+        return source -> of(anchor.get(), source);
+      }
+      problem =
+          Finding.of(
+              Finding.Kind.UNKNOWN,
+              home.journalAnchor(),
+              0,
+              "the file is missing, so a rewritten journal cannot be detected");
     } catch (StoreDamage damage) {
-      return new Nothing(
+      problem =
           Finding.of(
               Finding.Kind.DAMAGED,
               damage.file(),
               damage.offset(),
-              "the file holds no valid anchor"));
+              "the file holds no valid anchor");
     } catch (DiskFailure failure) {
-      return new Nothing(
-          Finding.of(Finding.Kind.DAMAGED, failure.file(), 0, StoreDamage.of(failure).what()));
+      problem = Finding.of(Finding.Kind.DAMAGED, failure.file(), 0, StoreDamage.of(failure).what());
     }
+    List<Finding> findings = List.of(problem);
+    return source -> findings;
   }
 
   private static List<Finding> of(JournalAnchor anchor, RecordSource source) {
     List<Finding> findings = new ArrayList<>();
     for (LinkChain known : anchor.newest()) {
-      Optional<Hash> link = link(source, known);
+      Optional<Hash> link =
+          source
+              .find(new EventId(known.stream(), known.sequence()))
+              .flatMap(StoredEntry::readable)
+              .map(JournalRecord::link);
       long last = link.isPresent() ? known.sequence() : last(source, known.stream());
       JournalAnchor.judge(known, last, link).map(AnchorFindings::finding).ifPresent(findings::add);
     }
     return findings;
-  }
-
-  /**
-   * Returns the hash that the journal holds for the record that {@code known} names by stream and
-   * sequence number. Returns empty if the journal has no such hash.
-   */
-  private static Optional<Hash> link(RecordSource source, LinkChain known) {
-    List<StoredEntry> found = new ArrayList<>();
-    source.read(known.stream(), known.sequence(), entry -> !found.add(entry));
-    return found.stream()
-        .filter(StoredEntry.Recorded.class::isInstance)
-        .map(entry -> ((StoredEntry.Recorded) entry).record())
-        .filter(record -> record.sequence() == known.sequence())
-        .map(JournalRecord::link)
-        .findFirst();
   }
 
   private static long last(RecordSource source, String stream) {

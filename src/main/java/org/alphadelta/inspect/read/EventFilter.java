@@ -1,49 +1,47 @@
 package org.alphadelta.inspect.read;
 
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
-import org.alphadelta.core.Hash;
-import org.alphadelta.journal.Correlation;
+import java.util.Locale;
+import java.util.Set;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * Selects journal records by time, subject, stream and event kind. {@code since} and {@code until}
- * are inclusive, and an empty criterion matches everything.
+ * Selects journal events, for {@code adn journal show} and for the web console. An empty criterion
+ * matches everything. Both times are inclusive.
  *
- * @param subject a proposal id, or the Alpha genesis hash of a network that the node joined
- * @param kinds event kinds, see {@link EventCodecs#kind}
+ * @param types event kinds, see {@link EventCodecs#kind}
+ * @param subject a proposal id, a change id or an Alpha genesis hash, or its first digits
+ * @param text a part of the event's sentence, in any case
  */
 public record EventFilter(
-    Optional<Instant> since,
-    Optional<Instant> until,
-    Optional<Hash> subject,
-    List<String> streams,
-    List<String> kinds) {
-  public static final EventFilter ALL =
-      new EventFilter(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), List.of());
+    Set<String> streams,
+    Set<String> types,
+    String subject,
+    long sinceMillis,
+    long untilMillis,
+    String text) {
 
   public EventFilter {
-    streams = List.copyOf(streams);
-    kinds = List.copyOf(kinds);
+    subject = subject.toLowerCase(Locale.ROOT);
+    text = text.toLowerCase(Locale.ROOT);
   }
 
-  /**
-   * Returns the names of the journal streams in {@code source} that this filter selects, or all
-   * names if the filter lists no streams.
-   */
-  public List<String> streams(RecordSource source) {
-    return source.streams().stream()
-        .filter(stream -> streams.isEmpty() || streams.contains(stream))
-        .toList();
+  /** Returns whether to read a stream. {@link #matches} does not check that. */
+  public boolean includes(String stream) {
+    return streams.isEmpty() || streams.contains(stream);
   }
 
-  public boolean matches(JournalRecord record, EventCodecs codecs) {
-    Instant time = Instant.ofEpochMilli(record.timeMillis());
-    return since.filter(time::isBefore).isEmpty()
-        && until.filter(time::isAfter).isEmpty()
-        && (kinds.isEmpty() || kinds.contains(EventCodecs.kind(record.manifest())))
-        && (subject.isEmpty() || codecs.subject(record).map(Correlation::id).equals(subject));
+  /** Unreadable records match every filter, because they may have been wanted events. */
+  public boolean matches(Timeline.Item item, EventCodecs codecs) {
+    return item.readable().map(record -> matches(record, codecs)).orElse(true);
+  }
+
+  private boolean matches(JournalRecord record, EventCodecs codecs) {
+    return record.timeMillis() >= sinceMillis
+        && record.timeMillis() <= untilMillis
+        && (types.isEmpty() || types.contains(EventCodecs.kind(record.manifest())))
+        && (subject.isEmpty()
+            || record.correlation().filter(of -> of.id().hex().startsWith(subject)).isPresent())
+        && (text.isEmpty() || codecs.sentence(record).toLowerCase(Locale.ROOT).contains(text));
   }
 }

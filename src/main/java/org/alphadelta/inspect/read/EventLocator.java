@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.store.leveldb.LevelFiles;
 
 /**
@@ -86,11 +87,8 @@ public final class EventLocator implements LevelFiles.Entries {
   }
 
   private static Optional<EventId> record(byte[] key, byte[] value) {
-    return key.length == AkkaKey.BYTES
-            && AkkaKey.of(key).kind() == AkkaKey.Kind.RECORD
-            && StoredEntry.of(AkkaKey.of(key).sequence(), value)
-                instanceof StoredEntry.Recorded recorded
-        ? Optional.of(recorded.record().id())
+    return key.length == AkkaKey.BYTES && AkkaKey.of(key).kind() == AkkaKey.Kind.RECORD
+        ? StoredEntry.of(AkkaKey.of(key).sequence(), value).readable().map(JournalRecord::id)
         : Optional.empty();
   }
 

@@ -42,19 +42,20 @@ public final class RecordJson {
 
   /**
    * Converts a journal record to JSON for an export. The JSON has only the record's stored fields,
-   * without the decoded event, so that every build of adn produces the same output.
+   * without the decoded event, so that every build of adn produces the same output. The keys are
+   * sorted and the values are texts, so {@code toString} gives canonical JSON (RFC 8785).
    */
   public static ObjectNode exported(JournalRecord record) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("stream", record.stream());
-    json.put("sequence", Long.toString(record.sequence()));
-    json.put("time_millis", Long.toString(record.timeMillis()));
+    record.cause().ifPresent(event -> json.put("cause", event.toString()));
+    record.correlation().ifPresent(subject -> json.put("correlation", subject.toString()));
+    json.put("link", record.link().hex());
     json.put("manifest", record.manifest());
     json.put("payload", record.payload().hex());
     json.put("previous", record.previous().hex());
-    json.put("link", record.link().hex());
-    record.correlation().ifPresent(subject -> json.put("correlation", subject.toString()));
-    record.cause().ifPresent(event -> json.put("cause", event.toString()));
+    json.put("sequence", Long.toString(record.sequence()));
+    json.put("stream", record.stream());
+    json.put("time_millis", Long.toString(record.timeMillis()));
     return json;
   }
 

@@ -2,9 +2,11 @@ package org.alphadelta.inspect.read;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 
 /**
@@ -35,38 +37,73 @@ public interface RecordSource {
     return OptionalLong.empty();
   }
 
-  /**
-   * Estimates the last sequence number of a journal stream without reading the whole stream. The
-   * estimate is at most 1,000 too low.
-   */
-  default long nearEnd(String stream) {
-    OptionalLong remembered = highest(stream);
-    if (remembered.isPresent()) {
-      return remembered.getAsLong();
-    }
+  /** Returns the last sequence number of a stream, or 0, without reading the whole stream. */
+  default long last(String stream) {
+    long[] last = {highest(stream).orElseGet(() -> nearEnd(stream))};
+    read(
+        stream,
+        Math.max(1, last[0]),
+        entry -> {
+          last[0] = Math.max(last[0], entry.sequence());
+          return true;
+        });
+    return last[0];
+  }
+
+  /** Finds by bisection a sequence number that is at most 1,000 before the stream's end. */
+  private long nearEnd(String stream) {
     long reached = 0;
     long step = 1_000;
-    while (step < Integer.MAX_VALUE && reaches(stream, reached + step)) {
+    while (step < Integer.MAX_VALUE && !page(stream, reached + step, 1).isEmpty()) {
       reached += step;
       step *= 2;
     }
     for (step /= 2; step >= 1_000; step /= 2) {
-      reached += reaches(stream, reached + step) ? step : 0;
+      reached += page(stream, reached + step, 1).isEmpty() ? 0 : step;
     }
     return reached;
   }
 
-  private boolean reaches(String stream, long sequence) {
-    List<StoredEntry> first = new ArrayList<>();
-    read(stream, sequence, entry -> !first.add(entry));
-    return !first.isEmpty();
+  /** Returns up to {@code limit} entries of a stream, from sequence number {@code from} on. */
+  default List<StoredEntry> page(String stream, long from, int limit) {
+    List<StoredEntry> entries = new ArrayList<>();
+    read(stream, from, entry -> entries.add(entry) && entries.size() < limit);
+    return entries;
   }
 
-  /** Returns all entries of a stream. Use this only for short streams. */
-  default List<StoredEntry> entries(String stream) {
-    List<StoredEntry> entries = new ArrayList<>();
-    read(stream, 1, entries::add);
-    return List.copyOf(entries);
+  default Optional<StoredEntry> find(EventId id) {
+    return page(id.stream(), id.sequence(), 1).stream()
+        .filter(entry -> entry.sequence() == id.sequence())
+        .findFirst();
+  }
+
+  /** Returns a view that runs {@code action} before each entry that is read. */
+  default RecordSource onEach(Runnable action) {
+    return new Watched(this, action);
+  }
+
+  /** See {@link #onEach}. */
+  record Watched(RecordSource source, Runnable action) implements RecordSource {
+    @Override
+    public List<String> streams() {
+      return source.streams();
+    }
+
+    @Override
+    public OptionalLong highest(String stream) {
+      return source.highest(stream);
+    }
+
+    @Override
+    public void read(String stream, long from, Visitor visitor) {
+      source.read(
+          stream,
+          from,
+          entry -> {
+            action.run();
+            return visitor.take(entry);
+          });
+    }
   }
 
   /** Returns an in-memory source. The records of each stream must be in order. */

@@ -3,7 +3,9 @@ package org.alphadelta.inspect.read;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.ByteArrayOutputStream;
+import com.fasterxml.jackson.databind.util.TokenBuffer;
+import com.google.common.hash.Hashing;
+import com.google.common.hash.HashingOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -35,17 +37,29 @@ public final class StateJson {
    * adn computed them.
    */
   public static Hash hash(LinkChain position, Object state) {
-    Pieces pieces = new Pieces();
-    try (JsonGenerator out = JSON.getFactory().createGenerator(pieces)) {
+    var text = new HashingOutputStream(Hashing.sha256(), OutputStream.nullOutputStream());
+    try (JsonGenerator out = JSON.getFactory().createGenerator(text)) {
       write(state, out);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return Sha256.tagged("adn/journal-state", position.canonical(), pieces.end().bytes());
+    return Sha256.tagged(
+        "adn/journal-state", position.canonical(), Bytes.of(text.hash().asBytes()));
   }
 
-  /** Writes an event-sourced actor's state, or a part of it, as JSON to {@code out}. */
-  public static void write(Object value, JsonGenerator out) throws IOException {
+  /**
+   * Returns a state as a tree. {@link #hash} does without one, because a node has little memory.
+   */
+  public static JsonNode of(Object state) {
+    try (TokenBuffer tokens = new TokenBuffer(JSON, false)) {
+      write(state, tokens);
+      return JSON.readTree(tokens.asParser());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static void write(Object value, JsonGenerator out) throws IOException {
     switch (value) {
       case Canonical canonical -> out.writeTree(EventJson.of(canonical));
       case Enum<?> member -> out.writeTree(EventJson.of(member));
@@ -74,16 +88,11 @@ public final class StateJson {
   }
 
   /**
-   * Renders a map key as a JSON field name. A key that is not a simple value becomes its canonical
-   * JSON text.
+   * Renders a map key as a JSON field name. A key that is not a simple value becomes its JSON text.
    */
-  private static String name(Object key) throws IOException {
-    ByteArrayOutputStream text = new ByteArrayOutputStream();
-    try (JsonGenerator out = JSON.getFactory().createGenerator(text)) {
-      write(key, out);
-    }
-    JsonNode node = JSON.readTree(text.toByteArray());
-    return node.isValueNode() ? node.asText() : CanonicalJson.of(node);
+  private static String name(Object key) {
+    JsonNode node = of(key);
+    return node.isValueNode() ? node.asText() : node.toString();
   }
 
   /** Writes an object's fields. An object with a single field is written as that field's value. */
@@ -110,32 +119,6 @@ public final class StateJson {
       return field.get(value);
     } catch (IllegalAccessException e) {
       throw new IllegalStateException("cannot read the field " + field, e);
-    }
-  }
-
-  /**
-   * Hashes a byte stream without holding it in memory. Each piece of 64 KiB is hashed together with
-   * the hash of the previous piece.
-   */
-  private static final class Pieces extends OutputStream {
-    private static final int PIECE = 64 * 1024;
-
-    private final byte[] piece = new byte[PIECE];
-    private int size;
-    private Hash before = Hash.of(new byte[Hash.LENGTH]);
-
-    @Override
-    public void write(int next) {
-      piece[size++] = (byte) next;
-      if (size == PIECE) {
-        end();
-      }
-    }
-
-    private Hash end() {
-      before = Sha256.plain(before.bytes(), Bytes.between(piece, 0, size));
-      size = 0;
-      return before;
     }
   }
 }

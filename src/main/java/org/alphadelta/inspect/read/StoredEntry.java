@@ -2,6 +2,7 @@ package org.alphadelta.inspect.read;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import java.util.Optional;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.journal.AkkaEnvelope;
 import org.alphadelta.journal.JournalRecord;
@@ -13,6 +14,10 @@ import org.alphadelta.journal.JournalRecord;
 public sealed interface StoredEntry {
   /** Returns the sequence number under which the entry is stored, starting at 1. */
   long sequence();
+
+  default Optional<JournalRecord> readable() {
+    return this instanceof Recorded recorded ? Optional.of(recorded.record()) : Optional.empty();
+  }
 
   /** A decoded record that has not been verified yet. */
   record Recorded(long sequence, JournalRecord record) implements StoredEntry {}

@@ -1,87 +1,130 @@
 package org.alphadelta.inspect.read;
 
+import com.google.common.collect.Maps;
+import com.google.common.collect.Streams;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * Merges the streams of a journal into the order in which their records were written. Records are
- * sorted by timestamp. The clock may have been set back, so a record that names another record as
- * its cause is always placed after that record. Only a few thousand records per stream are in
- * memory at a time.
+ * Merges the streams of a journal into the order in which their records were written, or into the
+ * reverse. Records are sorted by timestamp. The clock may have been set back, so a record always
+ * counts as newer than its cause. One page of each stream is in memory at a time.
+ *
+ * <p>A <em>position</em> is a place between events. It has, for each stream, the sequence number of
+ * the last event before that place.
  */
-public final class Timeline {
+public final class Timeline implements Iterator<Timeline.Item> {
+  /** The most records that are read from a stream at once. */
+  public static final int PAGE = 500;
+
+  private static final long PAGE_BYTES = 1024 * 1024;
+
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
 
-  private static final int PAGE = 4_000;
-  private static final long PAGE_BYTES = 1024 * 1024;
-
-  /**
-   * One element of the timeline: either a single journal record, or a range of records that are
-   * missing or unreadable.
-   */
+  /** A single record, or a range of records that are missing or unreadable. */
   public sealed interface Item {
-    /**
-     * Returns the id of this journal record. For a range of missing or unreadable records, returns
-     * the id of the first.
-     */
+    /** Returns the place of the first record. */
     EventId at();
 
-    /**
-     * Returns the sequence number of this journal record. For a range of missing or unreadable
-     * records, returns the number of the last.
-     */
-    long last();
-  }
-
-  public record Told(JournalRecord record) implements Item {
-    @Override
-    public long last() {
-      return record.sequence();
+    /** Returns the sequence number of the last record. */
+    default long last() {
+      return at().sequence();
     }
 
-    @Override
-    public EventId at() {
-      return record.id();
+    default Optional<JournalRecord> readable() {
+      return this instanceof Told told ? Optional.of(told.record()) : Optional.empty();
+    }
+
+    default String sentence(EventCodecs codecs) {
+      return switch (this) {
+        case Told told -> codecs.sentence(told.record());
+        case Skipped skipped -> skipped.sentence();
+      };
+    }
+
+    static Item of(String stream, StoredEntry entry) {
+      EventId at = new EventId(stream, entry.sequence());
+      return switch (entry) {
+        case StoredEntry.Recorded recorded -> new Told(at, recorded.record());
+        case StoredEntry.Unreadable lost -> new Skipped(at, at.sequence(), lost.why());
+      };
     }
   }
+
+  public record Told(EventId at, JournalRecord record) implements Item {}
 
   /** A range of unreadable records, from {@code at} to {@code last} inclusive. */
   public record Skipped(EventId at, long last, String why) implements Item {
+    public static Skipped missing(String stream, long first, long last) {
+      return new Skipped(new EventId(stream, first), last, "the record is missing");
+    }
 
     public String sentence() {
       return at + (last > at.sequence() ? " to " + last : "") + " cannot be read: " + why;
     }
   }
 
-  /**
-   * Receives the journal's records, and the gaps between them, in time order. Returns false to stop
-   * reading.
-   */
-  public interface Visitor {
-    boolean take(Item item);
-  }
-
   private final RecordSource source;
+  private final boolean isForward;
+  private final SortedMap<String, Long> position;
+  private final Map<String, Long> ends;
   private final List<Cursor> open = new ArrayList<>();
 
-  private Timeline(RecordSource source) {
+  private Timeline(
+      RecordSource source, boolean isForward, Map<String, Long> start, Map<String, Long> ends) {
     this.source = source;
+    this.isForward = isForward;
+    this.position = new TreeMap<>(start);
+    this.ends = ends;
+    position.keySet().forEach(stream -> open.add(new Cursor(stream)));
+  }
+
+  /** Reads whole streams, oldest first. */
+  public static Timeline of(RecordSource source, List<String> streams) {
+    return after(source, Maps.toMap(streams, stream -> 0L), Map.of());
+  }
+
+  /**
+   * Reads the streams of a position from there on, oldest first.
+   *
+   * @param ends the last sequence numbers to read; a stream without one is read to its end
+   */
+  public static Timeline after(
+      RecordSource source, Map<String, Long> position, Map<String, Long> ends) {
+    return new Timeline(source, true, position, ends);
+  }
+
+  /** Reads the streams of a position from there back, newest first. */
+  public static Timeline before(RecordSource source, Map<String, Long> position) {
+    return new Timeline(source, false, position, Map.of());
+  }
+
+  /** Returns every readable record, oldest first. */
+  public static Stream<JournalRecord> records(RecordSource source) {
+    return of(source, source.streams()).records();
   }
 
   /** Formats a record's time in UTC, with milliseconds. */
@@ -89,147 +132,159 @@ public final class Timeline {
     return TIME.format(Instant.ofEpochMilli(millis));
   }
 
-  /** Visits every readable record. */
-  public static void records(RecordSource source, Consumer<JournalRecord> visitor) {
-    read(
-        source,
-        source.streams(),
-        item -> {
-          if (item instanceof Told told) {
-            visitor.accept(told.record());
-          }
-          return true;
-        });
+  /** Returns the remaining items, which are read on demand. */
+  public Stream<Item> items() {
+    return Streams.stream(this);
   }
 
-  /** Visits the given streams from their beginning. */
-  public static void read(RecordSource source, List<String> streams, Visitor visitor) {
-    SortedMap<String, Long> from = new TreeMap<>();
-    streams.forEach(stream -> from.put(stream, 1L));
-    read(source, from, visitor);
+  public Stream<JournalRecord> records() {
+    return items().flatMap(item -> item.readable().stream());
   }
 
-  /**
-   * Visits the records of several journal streams, merged in time order. {@code from} maps the name
-   * of each stream to the first sequence number to read.
-   */
-  public static void read(RecordSource source, Map<String, Long> from, Visitor visitor) {
-    Timeline timeline = new Timeline(source);
-    from.forEach((stream, first) -> timeline.add(timeline.new Cursor(stream, first)));
-    boolean more = true;
-    while (more && !timeline.open.isEmpty()) {
-      Cursor next = timeline.next();
-      Item item = next.items.remove();
-      timeline.open.remove(next);
-      timeline.add(next);
-      more = visitor.take(item);
+  /** Visits the remaining events that this build can decode. */
+  public void forEachEvent(EventCodecs codecs, BiConsumer<JournalRecord, Canonical> visitor) {
+    records()
+        .forEachOrdered(
+            record -> {
+              if (codecs.read(record) instanceof EventReading.Known known) {
+                visitor.accept(record, known.event());
+              }
+            });
+  }
+
+  /** Returns the position that the returned items have led to. */
+  public SortedMap<String, Long> position() {
+    return new TreeMap<>(position);
+  }
+
+  @Override
+  public boolean hasNext() {
+    open.removeIf(cursor -> !cursor.fill());
+    return !open.isEmpty();
+  }
+
+  @Override
+  public Item next() {
+    if (!hasNext()) {
+      throw new NoSuchElementException();
     }
+    Item item = nextCursor().items.remove();
+    position.put(item.at().stream(), isForward ? item.last() : item.at().sequence() - 1);
+    return item;
   }
 
-  private void add(Cursor cursor) {
-    if (cursor.fill()) {
-      open.add(cursor);
-    }
-  }
-
-  private Cursor next() {
-    Cursor next =
-        open.stream()
-            .min(Comparator.comparingLong(Cursor::time).thenComparing(cursor -> cursor.stream))
-            .orElseThrow();
-    // Follow at most one cause per stream, because the causes in a forged journal may form a
-    // cycle.
-    for (int i = 0; i < open.size(); i++) {
-      Optional<Cursor> cause = next.cause().flatMap(this::waiting);
-      if (cause.isEmpty()) {
-        return next;
+  private Cursor nextCursor() {
+    Comparator<Cursor> byTime =
+        Comparator.comparingLong(Cursor::time).thenComparing(cursor -> cursor.stream);
+    Cursor next = Collections.min(open, isForward ? byTime : byTime.reversed());
+    // The number of steps is limited, because the causes in a forged journal may form a cycle.
+    for (int step = 0; step < open.size(); step++) {
+      Cursor chosen = next;
+      Optional<Cursor> sooner =
+          open.stream()
+              .filter(other -> isForward ? other.holdsCauseOf(chosen) : other.isCausedBy(chosen))
+              .findFirst();
+      if (sooner.isEmpty()) {
+        break;
       }
-      next = cause.get();
+      next = sooner.get();
     }
     return next;
   }
 
-  /**
-   * Returns the cursor of the stream that contains the record {@code cause}, or empty if that
-   * record has already been visited. This is used to visit a record before any record that names it
-   * as its cause.
-   */
-  private Optional<Cursor> waiting(EventId cause) {
-    return open.stream()
-        .filter(cursor -> cursor.stream.equals(cause.stream()))
-        .filter(cursor -> cursor.items.element().at().sequence() <= cause.sequence())
-        .findFirst();
-  }
-
-  /** The read position in one journal stream, with a buffer of the stream's next records. */
+  /** The unread items of one stream's current page. */
   private final class Cursor {
     private final String stream;
     private final Deque<Item> items = new ArrayDeque<>();
-    private long next;
-    private long time;
-    private boolean ended;
+    private boolean hasEnded;
 
-    private Cursor(String stream, long first) {
+    private Cursor(String stream) {
       this.stream = stream;
-      this.next = first;
     }
 
-    /** Reads the next page if the buffer is empty. Returns whether there are more items. */
+    /** Reads the next page if necessary. Returns false at the end of the stream. */
     private boolean fill() {
-      if (items.isEmpty() && !ended) {
-        long[] bytes = {0};
-        ended = true;
-        source.read(
-            stream,
-            next,
-            entry -> {
-              bytes[0] += take(entry);
-              ended = items.size() < PAGE && bytes[0] < PAGE_BYTES;
-              return ended;
-            });
-        long highest = source.highest(stream).orElse(0);
-        if (ended && highest >= next) {
-          skip(highest, "the end of the stream is missing");
+      if (items.isEmpty() && !hasEnded) {
+        long older = position.getOrDefault(stream, 0L);
+        if (isForward) {
+          long last = ends.getOrDefault(stream, Long.MAX_VALUE);
+          Page page = new Page(stream, older + 1, last, PAGE_BYTES);
+          items.addAll(page.read(source, Math.min(last, source.highest(stream).orElse(0))));
+          hasEnded = !page.isFull();
+        } else {
+          Page page = new Page(stream, Math.max(1, older - PAGE + 1), older, Long.MAX_VALUE);
+          items.addAll(page.read(source, older).reversed());
         }
       }
       return !items.isEmpty();
     }
 
-    private long take(StoredEntry entry) {
-      if (entry.sequence() > next) {
-        skip(entry.sequence() - 1, "the record is missing");
-      }
-      switch (entry) {
-        case StoredEntry.Recorded(long sequence, JournalRecord record) -> {
-          items.add(new Told(record));
-          next = sequence + 1;
-          return record.payload().length();
-        }
-        case StoredEntry.Unreadable(long sequence, String why) -> {
-          skip(sequence, why);
-          return 0;
-        }
-      }
-    }
-
-    private void skip(long last, String why) {
-      items.add(new Skipped(new EventId(stream, next), last, why));
-      next = last + 1;
-    }
-
-    /**
-     * Returns the timestamp by which this stream's next record is sorted. A range of missing or
-     * unreadable records has no timestamp, so it gets the time of the previous record.
-     */
+    /** Unreadable records have no time, so they directly follow their neighbour. */
     private long time() {
-      if (items.element() instanceof Told told) {
-        time = told.record().timeMillis();
-      }
-      return time;
+      return items
+          .element()
+          .readable()
+          .map(JournalRecord::timeMillis)
+          .orElse(isForward ? 0 : Long.MAX_VALUE);
     }
 
     private Optional<EventId> cause() {
-      return items.element() instanceof Told told ? told.record().cause() : Optional.empty();
+      return items.element().readable().flatMap(JournalRecord::cause);
+    }
+
+    private boolean holdsCauseOf(Cursor other) {
+      EventId first = items.element().at();
+      return other
+          .cause()
+          .filter(id -> id.stream().equals(stream) && id.sequence() >= first.sequence())
+          .isPresent();
+    }
+
+    private boolean isCausedBy(Cursor other) {
+      return cause().equals(Optional.of(other.items.element().at()));
+    }
+  }
+
+  /** Consecutive items of one stream, which include its gaps. */
+  private static final class Page {
+    private final List<Item> items = new ArrayList<>();
+    private final String stream;
+    private final long last;
+    private long next;
+    private long freeBytes;
+
+    private Page(String stream, long first, long last, long maxBytes) {
+      this.stream = stream;
+      this.next = first;
+      this.last = last;
+      this.freeBytes = maxBytes;
+    }
+
+    /**
+     * Reads the page. Records up to number {@code expected} count as missing if they are absent.
+     */
+    private List<Item> read(RecordSource source, long expected) {
+      if (next <= last) {
+        source.read(stream, next, entry -> entry.sequence() <= last && add(entry));
+      }
+      if (!isFull() && next <= expected) {
+        items.add(Skipped.missing(stream, next, expected));
+      }
+      return items;
+    }
+
+    private boolean add(StoredEntry entry) {
+      if (entry.sequence() > next) {
+        items.add(Skipped.missing(stream, next, entry.sequence() - 1));
+      }
+      items.add(Item.of(stream, entry));
+      next = entry.sequence() + 1;
+      freeBytes -= entry.readable().map(record -> record.payload().length()).orElse(0);
+      return next <= last && !isFull();
+    }
+
+    private boolean isFull() {
+      return items.size() >= PAGE || freeBytes <= 0;
     }
   }
 }

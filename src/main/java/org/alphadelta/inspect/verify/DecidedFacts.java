@@ -91,7 +91,7 @@ public final class DecidedFacts {
 
   private DecidedFacts(RecordSource source, EventCodecs codecs) {
     this.codecs = codecs;
-    Timeline.records(source, this::take);
+    Timeline.records(source).forEachOrdered(this::take);
   }
 
   public static Both of(RecordSource one, RecordSource other, EventCodecs codecs) {
@@ -212,8 +212,8 @@ public final class DecidedFacts {
    */
   private void other(JournalRecord record) {
     String about =
-        codecs
-            .subject(record)
+        record
+            .correlation()
             .filter(subject -> subject.subject() == Correlation.Subject.UPGRADE)
             .map(Correlation::toString)
             .orElseGet(() -> Sha256.plain(record.payload()).hex());

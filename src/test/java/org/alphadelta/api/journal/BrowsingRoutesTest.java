@@ -30,7 +30,6 @@ import org.alphadelta.inspect.explain.BlockTimes;
 import org.alphadelta.inspect.explain.ProposalStory;
 import org.alphadelta.inspect.explain.Story;
 import org.alphadelta.inspect.read.RecordSource;
-import org.alphadelta.inspect.read.StoredEntry;
 import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.inspect.read.VerificationReport;
 import org.alphadelta.inspect.verify.JournalVerifier;
@@ -53,7 +52,7 @@ class BrowsingRoutesTest {
   void pagesInBothDirectionsInTheOrderOfTheCommandLine() {
     journal.records.addAll(Histories.withARejection());
     List<String> expected = new ArrayList<>();
-    Timeline.records(journal.whole(), record -> expected.add(record.id().toString()));
+    Timeline.records(journal.records()).forEach(record -> expected.add(record.id().toString()));
 
     assertThat(all("order=oldest&limit=3")).isEqualTo(expected);
     assertThat(all("limit=3")).isEqualTo(expected.reversed());
@@ -85,23 +84,20 @@ class BrowsingRoutesTest {
   }
 
   @Test
-  void aSearchReadsABoundedAmountAndTheNextOneSkipsWhatCannotMatch() {
+  void aSearchReadsABoundedAmount() {
     journal.records.addAll(
         Histories.stream("node", List.of(new NodeEvent.JournalBegan(List.of()))));
-    IntStream.rangeClosed(2, 40 * Segments.SIZE)
+    IntStream.rangeClosed(2, 10_240)
         .forEach(i -> journal.records.add(record("node", i, 2_000 + i, Optional.empty())));
 
     JsonNode first = get("events?type=journal-began");
     assertThat(first.path("events")).isEmpty();
     assertThat(first.path("more").asBoolean()).isTrue();
-    assertThat(journal.read.get()).isLessThanOrEqualTo(Search.MAX_READ + Segments.SIZE);
+    assertThat(journal.read.get()).isLessThanOrEqualTo(BrowsingRoutes.MAX_SEARCHED + Timeline.PAGE);
     assertThat(all("type=journal-began")).containsExactly("node 1");
 
-    journal.read.set(0);
-    assertThat(ids(get("events?type=journal-began"), "events")).containsExactly("node 1");
-    assertThat(ids(get("events?since_millis=2256&until_millis=2257"), "events"))
-        .containsExactly("node 257", "node 256");
-    assertThat(journal.read).hasValue(3 * Segments.SIZE);
+    assertThat(all("order=oldest&since_millis=2500&until_millis=2501"))
+        .containsExactly("node 500", "node 501");
   }
 
   @Test
@@ -165,7 +161,8 @@ class BrowsingRoutesTest {
   void explainsLikeTheCommandLineAndReadsAgainOnlyAfterANewEvent() {
     journal.records.addAll(Histories.withARejection());
     Story story =
-        ProposalStory.of(Histories.REJECTED, journal.whole(), Histories.CODECS, BlockTimes.UNKNOWN);
+        ProposalStory.of(
+            Histories.REJECTED, journal.records(), Histories.CODECS, BlockTimes.UNKNOWN);
     String target = "explain/proposal?id=" + Histories.REJECTED.hex().substring(0, 6);
     journal.wholeReads.set(0);
 
@@ -294,21 +291,9 @@ class BrowsingRoutesTest {
     }
 
     @Override
-    public List<StoredEntry> read(String stream, long from, int limit) {
-      List<StoredEntry> entries =
-          all()
-              .filter(record -> record.stream().equals(stream) && record.sequence() >= from)
-              .limit(limit)
-              .<StoredEntry>map(record -> new StoredEntry.Recorded(record.sequence(), record))
-              .toList();
-      read.addAndGet(entries.size());
-      return entries;
-    }
-
-    @Override
-    public RecordSource whole() {
+    public RecordSource records() {
       wholeReads.incrementAndGet();
-      return RecordSource.of(all().toList());
+      return RecordSource.of(all().toList()).onEach(read::incrementAndGet);
     }
 
     @Override

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests {@code adn journal tail -f} while the node starts, restarts and is temporarily down. */
+/** Tests {@code adn journal show -f} while the node starts, restarts and is temporarily down. */
 @Tag("slow")
 class FollowedJournalTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -55,7 +55,7 @@ class FollowedJournalTest {
         new HomeLayout(JournalHome.of(directory.resolve("node1"), ratifier.subList(0, 1)));
     Files.createDirectories(home.admin().getParent());
     Typed cli = new Typed();
-    String[] follow = {"journal", "tail", "-f", "--home", home.home().toString()};
+    String[] follow = {"journal", "show", "-f", "--home", home.home().toString()};
     Thread tail =
         Thread.startVirtualThread(
             () -> new Cli().root(cli.shell().out(), cli.shell().err()).execute(follow));

@@ -19,7 +19,6 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.inspect.Histories;
-import org.alphadelta.inspect.read.CanonicalJson;
 import org.alphadelta.inspect.read.ExportFile;
 import org.alphadelta.inspect.read.RecordJson;
 import org.alphadelta.inspect.read.StoredEntry;
@@ -36,7 +35,7 @@ class JournalDiffTest {
   private Path export(String name, List<GovernorEvent> events, long timeMillis) throws IOException {
     List<String> lines =
         Histories.linked(Streams.GOVERNOR, events, timeMillis).stream()
-            .map(linked -> CanonicalJson.of(RecordJson.exported(linked.record())))
+            .map(linked -> RecordJson.exported(linked.record()).toString())
             .toList();
     return Files.write(directory.resolve(name), lines);
   }
@@ -121,8 +120,7 @@ class JournalDiffTest {
                 Correlation.proposal(Histories.PROPOSAL),
                 Optional.empty())
             .linked();
-    Files.writeString(
-        other, CanonicalJson.of(RecordJson.exported(veto)), StandardOpenOption.APPEND);
+    Files.writeString(other, RecordJson.exported(veto).toString(), StandardOpenOption.APPEND);
     assertThat(new Cli().run("journal", "diff", one, other).out()).contains("[veto 1]");
     assertThat(new Cli().run("journal", "explain", "proposal", "--file", other).out())
         .contains("[veto 1]");
@@ -137,6 +135,6 @@ class JournalDiffTest {
       file.read(Streams.GOVERNOR, from, entry -> !first.add(entry));
       assertThat(first).extracting(StoredEntry::sequence).containsExactly(from);
     }
-    assertThat(file.nearEnd(Streams.GOVERNOR)).isEqualTo(3_000);
+    assertThat(file.last(Streams.GOVERNOR)).isEqualTo(3_100);
   }
 }

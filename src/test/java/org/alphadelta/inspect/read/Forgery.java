@@ -121,7 +121,9 @@ public final class Forgery {
   /** Returns the records of one stream, all of which must be readable. */
   static List<JournalRecord> records(RecordSource source, String stream) {
     List<JournalRecord> records = new ArrayList<>();
-    source.entries(stream).forEach(entry -> records.add(((StoredEntry.Recorded) entry).record()));
+    source
+        .page(stream, 1, Integer.MAX_VALUE)
+        .forEach(entry -> records.add(((StoredEntry.Recorded) entry).record()));
     return records;
   }
 

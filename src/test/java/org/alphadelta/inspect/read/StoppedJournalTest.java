@@ -15,21 +15,24 @@ import akka.persistence.typed.PersistenceId;
 import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
+import com.google.common.primitives.Longs;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.TestFiles;
 import org.alphadelta.actor.ActorSystemRun;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.CanonicalWriter;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.inspect.Histories;
@@ -106,40 +109,33 @@ class StoppedJournalTest {
   @Test
   void locatesAnyFlippedBit() throws IOException {
     Random random = new Random(3);
-    int flips = 0;
-    for (Path file : dataFiles(written)) {
-      long size = Files.size(file);
+    HomeLayout home = copied("flips");
+    assertThat(dataFiles(home)).hasSizeGreaterThanOrEqualTo(3);
+    for (Path file : dataFiles(home)) {
+      int size = (int) Files.size(file);
       for (int i = 0; i < 25; i++) {
-        int at = i == 0 ? 0 : i == 1 ? (int) size - 1 : random.nextInt((int) size);
-        HomeLayout home =
-            spoiled("flip-" + flips++, file, bytes -> bytes[at] ^= (byte) (1 << random.nextInt(8)));
-        VerificationReport report = verify(home);
-        assertThat(report.verdict())
-            .as(file + " byte " + at)
-            .isEqualTo(VerificationReport.Verdict.WRONG);
-        Finding found = report.findings().get(0);
-        assertThat(found.kind()).isEqualTo(Finding.Kind.DAMAGED);
-        assertThat(found.file()).contains(home.journal().resolve(file.getFileName()));
+        int at = i == 0 ? 0 : i == 1 ? size - 1 : random.nextInt(size);
+        Finding found = withFlippedBit(home, file, at, random.nextInt(8)).getFirst();
+        assertThat(found.kind()).as(file + " byte " + at).isEqualTo(Finding.Kind.DAMAGED);
+        assertThat(found.file()).contains(file);
         if (file.toString().endsWith(".log")) {
           assertThat(found.offset()).isEqualTo(at);
         }
       }
     }
-    assertThat(flips).isGreaterThanOrEqualTo(75);
   }
 
   /** The footer has no checksum, and a varint that runs into the zero padding keeps its value. */
   @Test
   void findsEachChangedBitInTheFooterOfATable() throws IOException {
-    Path table = TestFiles.first(written.journal(), ".sst");
+    HomeLayout home = copied("footer");
+    Path table = TestFiles.first(home.journal(), ".sst");
     int footer = (int) Files.size(table) - 48;
     for (int bit = 0; bit < 10 * Byte.SIZE; bit++) {
-      int at = footer + bit / Byte.SIZE;
-      byte mask = (byte) (1 << bit % Byte.SIZE);
-      HomeLayout home = spoiled("footer-" + bit, table, bytes -> bytes[at] ^= mask);
-      assertThat(verify(home).verdict())
+      assertThat(withFlippedBit(home, table, footer + bit / Byte.SIZE, bit % Byte.SIZE))
           .as("bit " + bit)
-          .isEqualTo(VerificationReport.Verdict.WRONG);
+          .extracting(Finding::kind)
+          .contains(Finding.Kind.DAMAGED);
     }
   }
 
@@ -163,12 +159,16 @@ class StoppedJournalTest {
   @Test
   void findsAnEventThatAnotherSerializerWrote() throws IOException {
     HomeLayout home = home("foreign");
-    ActorTestKit kit = ActorTestKit.create("foreign", config(home));
-    TestProbe<Long> probe = kit.createTestProbe(Long.class);
-    ActorRef<Persist> actor = kit.spawn(strings());
-    actor.tell(new Persist(Histories.genesis().get(0), probe.getRef()));
-    probe.expectMessageClass(Long.class, ActorSystemRun.PATIENCE);
-    kit.shutdownTestKit();
+    JournalRecord first = Histories.records().getFirst();
+
+    Bytes text = new CanonicalWriter().uint(1, 20).text(2, "hello").toBytes();
+    Bytes envelope =
+        new CanonicalWriter().element(1, text).uint(2, 1).text(3, first.stream()).toBytes();
+    try (DB db = LevelEngine.NATIVE.open(home.journal())) {
+      db.put(AkkaKey.name(Forgery.FIRST), Bytes.utf8(first.stream()).toArray());
+      db.put(AkkaKey.record(Forgery.FIRST, 0), Longs.toByteArray(1));
+      db.put(AkkaKey.record(Forgery.FIRST, 1), envelope.toArray());
+    }
     VerificationReport report = verify(home);
     assertThat(report.findings()).extracting(Finding::kind).containsExactly(Finding.Kind.WRONG);
     assertThat(report.findings().get(0).sentence()).contains("an event of serializer");
@@ -279,26 +279,6 @@ class StoppedJournalTest {
     };
   }
 
-  private static Behavior<Persist> strings() {
-    return new EventSourcedBehavior<Persist, String, Long>(PersistenceId.ofUniqueId("strange")) {
-      @Override
-      public Long emptyState() {
-        return 0L;
-      }
-
-      @Override
-      public CommandHandler<Persist, String, Long> commandHandler() {
-        return (count, command) ->
-            Effect().persist("hello").thenRun((Long after) -> command.done().tell(after));
-      }
-
-      @Override
-      public EventHandler<Long, String> eventHandler() {
-        return (count, event) -> count + 1;
-      }
-    };
-  }
-
   private static Config config(HomeLayout home) {
     return ConfigFactory.parseMap(
             Map.of(
@@ -321,14 +301,16 @@ class StoppedJournalTest {
         .resolve();
   }
 
-  private static HomeLayout spoiled(String name, Path file, Consumer<byte[]> spoiling)
+  /** Returns the findings in the journal's files while one bit is flipped. */
+  private static List<Finding> withFlippedBit(HomeLayout home, Path file, int at, int bit)
       throws IOException {
-    HomeLayout home = copied(name);
-    Path path = home.journal().resolve(file.getFileName());
-    byte[] bytes = Files.readAllBytes(path);
-    spoiling.accept(bytes);
-    Files.write(path, bytes);
-    return home;
+    byte[] intact = Files.readAllBytes(file);
+    byte[] changed = intact.clone();
+    changed[at] ^= (byte) (1 << bit);
+    Files.write(file, changed, StandardOpenOption.WRITE);
+    List<Finding> findings = read(home).findings(home);
+    Files.write(file, intact, StandardOpenOption.WRITE);
+    return findings;
   }
 
   private static HomeLayout copied(String name) throws IOException {

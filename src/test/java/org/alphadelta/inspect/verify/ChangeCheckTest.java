@@ -19,8 +19,9 @@ import org.alphadelta.governance.ChangeVoterState;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.governance.ValidatorChanges;
 import org.alphadelta.inspect.Histories;
+import org.alphadelta.inspect.explain.BlockTimes;
 import org.alphadelta.inspect.explain.ChangeStory;
-import org.alphadelta.inspect.explain.ProposalStory;
+import org.alphadelta.inspect.explain.Question;
 import org.alphadelta.inspect.read.Findings;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.journal.JournalRecord;
@@ -81,7 +82,11 @@ class ChangeCheckTest {
     for (int key : List.of(4, 7)) {
       assertThat(ChangeStory.ofValidator(v(key), journal, Histories.CODECS).sentences()).hasSize(9);
     }
-    assertThat(ProposalStory.newest(journal, Histories.CODECS)).isEmpty();
+    assertThat(
+            new Question(Question.Topic.PROPOSAL, Optional.empty())
+                .answer(journal, Histories.CODECS, BlockTimes.UNKNOWN)
+                .sentences())
+        .isEmpty();
     assertThat(ChangeStory.ofValidator(v(1), journal, Histories.CODECS).sentences()).isEmpty();
     assertThat(ChangeStory.ofChange(Optional.empty(), journal, Histories.CODECS).sentences())
         .extracting(sentence -> sentence.events().getFirst().sequence())

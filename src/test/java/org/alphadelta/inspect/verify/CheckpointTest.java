@@ -51,7 +51,7 @@ class CheckpointTest {
         .containsExactly("evidence-alpha", "genesis", "governor", "ratifier");
     KeyPair key = KeyPair.ofSeed(Bytes.of(new byte[KeyPair.SEED_LENGTH]));
     StringBuilder file = new StringBuilder();
-    // Earlier versions wrote one note for each stream.
+    // A file may hold several notes.
     ALL.forEach(one -> file.append(Checkpoint.sign(List.of(one), key)));
     List<SignedNote> read = SignedNote.parse(file.toString().lines().toList());
     assertThat(read.stream().flatMap(note -> Checkpoint.parse(note.text()).stream()))

@@ -42,7 +42,6 @@ import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.RecordJson;
 import org.alphadelta.inspect.read.RecordSource;
-import org.alphadelta.inspect.read.StreamSummary;
 import org.alphadelta.inspect.read.VerificationReport;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
@@ -304,18 +303,6 @@ class JournalVerifierTest {
                 + "\",\"role\":\"governor\",\"cast\":{\"ballot\":\"yes\",\"height\":\"11\",\"transaction\":\""
                 + hash("transaction 111")
                 + "\"}}");
-  }
-
-  @Test
-  void summarisesStreams() {
-    List<JournalRecord> records = new History().records();
-    List<StreamSummary> summaries = StreamSummary.of(RecordSource.of(records));
-    assertThat(summaries)
-        .extracting(StreamSummary::stream)
-        .containsExactly("evidence-alpha", "genesis", "governor", "ratifier");
-    assertThat(summaries).extracting(StreamSummary::count).containsExactly(1L, 4L, 14L, 1L);
-    assertThat(summaries.get(2).lastLink())
-        .contains(records.get(indexOf(records, "governor", 14)).link());
   }
 
   private static Arguments told(String sentence, String stream, Consumer<History> spoil) {

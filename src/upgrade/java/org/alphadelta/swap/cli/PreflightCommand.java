@@ -17,6 +17,8 @@ import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cli.client.NodeOption;
+import org.alphadelta.cli.journal.Journal;
 import org.alphadelta.cli.proposal.SentryAdvice;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
@@ -31,9 +33,6 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.Proposal;
-import org.alphadelta.governance.ProposalStatus;
-import org.alphadelta.journal.EventReading;
-import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.FileDisk;
@@ -85,9 +84,10 @@ final class PreflightCommand extends ContextCommand {
                 Optional.empty(),
                 HomeFiles.pins(config))
             .with(IpfsKeys.gateways(config.settings(), shell().environment()));
-    SwapJournal journal = JournalSourceOption.journal(existing, context);
+    Journal journal = Journal.ofHome(existing.root(), context);
     Optional<NodeChecks> running =
-        journal.node().map(node -> new NodeChecks(node, InstantSource.system()));
+        NodeOption.ifRunning(existing, context)
+            .map(node -> new NodeChecks(node, InstantSource.system()));
     Preflight preflight =
         new Preflight(
             environment,
@@ -150,17 +150,15 @@ final class PreflightCommand extends ContextCommand {
    * Finds the proposal in this node's journal. Without an id, it returns the newest open proposal,
    * or the newest proposal if none is open.
    */
-  private Optional<Proposal> proposal(SwapJournal journal) {
+  private Optional<Proposal> proposal(Journal journal) {
     List<Proposal> found = new ArrayList<>();
     Set<Hash> ended = new HashSet<>();
-    for (JournalRecord record : journal.records(Streams.GOVERNOR)) {
-      if (context.codecs().read(record) instanceof EventReading.Known known) {
-        if (known.event() instanceof GovernorEvent.ProposalRecorded recorded) {
-          found.addFirst(recorded.proposal());
-        } else if (known.event() instanceof GovernorEvent.StatusRecorded status
-            && status.status() != ProposalStatus.OPEN) {
-          ended.add(status.proposal());
-        }
+    for (GovernorEvent event :
+        journal.events(Streams.GOVERNOR, GovernorEvent.class, context.codecs())) {
+      if (event instanceof GovernorEvent.ProposalRecorded recorded) {
+        found.addFirst(recorded.proposal());
+      } else if (event instanceof GovernorEvent.StatusRecorded status) {
+        ended.add(status.proposal());
       }
     }
     Optional<Hash> wanted = id.flatMap(typed -> typed.among(Json.list(found, Proposal::id)));

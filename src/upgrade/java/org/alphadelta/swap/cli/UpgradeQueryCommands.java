@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.api.json.GenesisApi.PairJson;
@@ -14,13 +15,18 @@ import org.alphadelta.api.json.NodeApi.UpgradeJson;
 import org.alphadelta.api.json.NodeApi.UpgradesJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.WatchOption;
+import org.alphadelta.cli.journal.Journal;
 import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.Home;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventCodecs;
-import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.swap.ChainSwap;
 import org.alphadelta.swap.ChainSwapEvent;
@@ -47,7 +53,7 @@ final class UpgradeQueryCommands {
       })
   static final class Show extends ContextCommand {
 
-    @Mixin private final JournalSourceOption where = new JournalSourceOption();
+    @Mixin private final NodeOption where = new NodeOption();
 
     @Option(names = "--watch", description = "Print each step until the upgrade is done.")
     private boolean watches;
@@ -60,22 +66,34 @@ final class UpgradeQueryCommands {
 
     @Override
     protected int run() throws IOException, ConfigException, InterruptedException {
-      SwapJournal journal = where.journal(context);
+      Optional<Home> home = where.home().map(HomeFiles::existing);
+      Optional<NodeHttpClient> node =
+          home.isPresent()
+              ? NodeOption.ifRunning(home.get(), context)
+              : Optional.of(where.publicPort(context));
+      // A machine of a cluster may not be the one that upgrades, so its database knows better.
+      boolean readsJournal =
+          home.isPresent()
+              && (node.isEmpty() || SharedRecords.shared(home.get(), context).isPresent());
+      Optional<Journal> journal =
+          readsJournal ? Optional.of(Journal.ofHome(home.get().root(), context)) : Optional.empty();
+      Supplier<UpgradesJson> upgrades =
+          () ->
+              journal
+                  .map(found -> upgrades(found, context.codecs()))
+                  .orElseGet(() -> node.orElseThrow().get("/v1/upgrades", UpgradesJson.class));
       if (!watches) {
-        UpgradesJson json = upgrades(journal, context.codecs());
+        UpgradesJson json = upgrades.get();
         print(text(json), json);
         return ExitCode.DONE;
       }
-      if (journal.node().isEmpty()) {
+      if (node.isEmpty()) {
         throw new OperatorError(
             ExitCode.UNREACHABLE,
             "node unreachable: the node is stopped. Start it, or leave out --watch.");
       }
       watch.until(
-          Show::isDone,
-          () -> upgrades(journal, context.codecs()),
-          UpgradeQueryCommands::text,
-          json -> print(text(json), json));
+          Show::isDone, upgrades::get, UpgradeQueryCommands::text, json -> print(text(json), json));
       return ExitCode.DONE;
     }
 
@@ -92,7 +110,7 @@ final class UpgradeQueryCommands {
       footer = "  adn upgrade history --home node1")
   static final class History extends ContextCommand {
 
-    @Mixin private final JournalSourceOption where = new JournalSourceOption();
+    @Mixin private final NodeOption where = new NodeOption();
 
     History(CliContext context) {
       super(context);
@@ -103,15 +121,13 @@ final class UpgradeQueryCommands {
       List<String> lines = new ArrayList<>();
       record Event(long sequence, String manifest, String time, String sentence) {}
       List<Event> events = new ArrayList<>();
-      for (JournalRecord record : where.journal(context).records(ChainSwap.STREAM)) {
-        String sentence =
-            switch (context.codecs().read(record)) {
-              case EventReading.Known known -> known.sentence();
-              case EventReading.Unknown unknown ->
-                  "this build does not know the event type " + unknown.manifest();
-              case EventReading.Malformed malformed ->
-                  "malformed event " + malformed.manifest() + ": " + malformed.why();
-            };
+      Journal journal =
+          where.home().isPresent()
+              ? Journal.ofHome(where.home().get(), context)
+              : Journal.ofNode(where.publicPort(context));
+      for (JournalRecord record :
+          Timeline.of(journal.source(), List.of(ChainSwap.STREAM)).records().toList()) {
+        String sentence = context.codecs().sentence(record);
         String time = Instant.ofEpochMilli(record.timeMillis()).toString();
         lines.add(String.format(Locale.ROOT, "%4d  %-24s  %s", record.sequence(), time, sentence));
         events.add(new Event(record.sequence(), record.manifest(), time, sentence));
@@ -121,20 +137,11 @@ final class UpgradeQueryCommands {
     }
   }
 
-  /**
-   * Returns the node's response to {@code /v1/upgrades}, or builds the same document from the
-   * journal.
-   */
-  private static UpgradesJson upgrades(SwapJournal journal, EventCodecs codecs) {
-    if (journal instanceof SwapJournal.OfNode(NodeHttpClient node)) {
-      return node.get("/v1/upgrades", UpgradesJson.class);
-    }
+  /** Builds from the journal what a node answers to {@code /v1/upgrades}. */
+  private static UpgradesJson upgrades(Journal journal, EventCodecs codecs) {
     ChainSwapState state = ChainSwapState.EMPTY;
-    for (JournalRecord record : journal.records(ChainSwap.STREAM)) {
-      if (codecs.read(record) instanceof EventReading.Known known
-          && known.event() instanceof ChainSwapEvent event) {
-        state = state.after(event);
-      }
+    for (ChainSwapEvent event : journal.events(ChainSwap.STREAM, ChainSwapEvent.class, codecs)) {
+      state = state.after(event);
     }
     return new UpgradesJson(
         Stream.concat(state.shown().stream(), state.known().stream())
