@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /**
  * An enum constant with a stable label, which appears in files, HTTP routes and commands. Renaming
- * a constant changes the public interface, so a test pins all labels.
+ * a constant changes the public interface.
  */
 public interface Labeled {
   /** Returns the name of the constant, as {@link Enum#name} does. */

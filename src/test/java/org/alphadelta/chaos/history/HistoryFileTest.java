@@ -7,6 +7,7 @@ import static org.alphadelta.chaos.check.HandMadeRun.prevote;
 import static org.alphadelta.chaos.scenario.ChainName.ALPHA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -37,6 +38,7 @@ import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.PolkaCertificate;
 import org.alphadelta.consensus.message.SignedProposal;
 import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.ledger.Block;
@@ -155,36 +157,38 @@ class HistoryFileTest {
 
   @ParameterizedTest
   @CsvSource({
-    "v1, value, '\"nil\"'",
-    "v4, value, '\"nonsense\"'",
-    "v4, value, null",
-    "v1, round, 1",
-    "v4, height, -1",
-    "v4, kind, '\"precommit\"'",
-    "v4, validator, '\"v1\"'",
-    "v1, signature, '\"00\"'",
-    "v1, to, '\"v3\"'",
-    "v4, check, 0"
+    "/transmission, value, '\"nil\"'",
+    "/transmission, round, 1",
+    "/transmission, to, '\"v9\"'",
+    "/transmission, frame, '\"nonsense\"'",
+    "/transmission, base64, '\"AAAA\"'",
+    "/transmission, base64, null",
+    "'', millis, -1",
+    "'', digest, 0"
   })
-  void anAlteredVoteIsAViolation(String voter, String field, String value) throws IOException {
+  void anAlteredVoteIsAViolation(String object, String field, String value) throws IOException {
     JsonNode other = JSON.readTree(value);
     edit(
-        lines ->
-            lines.set(
-                prevoteOf(voter, lines),
-                parse(lines.get(prevoteOf(voter, lines))).set(field, other).toString()));
+        lines -> {
+          int index = prevoteOf("v1", lines);
+          ObjectNode vote = parse(lines.get(index));
+          vote.withObject(JsonPointer.compile(object)).set(field, other);
+          lines.set(index, vote.toString());
+        });
+
     assertThat(check().violated())
         .extracting(Result.PropertyResult::name)
         .containsExactly("history-intact");
   }
 
   @Test
-  void anHonestVoteWithANewDigestStillLacksItsSignature() throws IOException {
-    edit(
-        lines ->
-            lines.set(
-                prevoteOf("v1", lines),
-                new Line(parse(lines.get(prevoteOf("v1", lines)))).put("value", "nil").sealed()));
+  void anHonestVoteWithANewDigestStillLacksItsSignature() {
+    Vote other = run.vote("v1", ALPHA, prevote(2, 0), null).vote();
+    SignedVote signed = run.vote("v1", ALPHA, prevote(1, 0), block.hash());
+    run.send(
+        "v1", ALPHA, new ConsensusMessage.VoteMessage(new SignedVote(other, signed.signature())));
+    write();
+
     assertThat(check().violated())
         .extracting(Result.PropertyResult::name)
         .containsExactly("honest-conduct");
@@ -220,14 +224,14 @@ class HistoryFileTest {
 
   private static int prevoteOf(String voter, List<String> lines) {
     return IntStream.range(0, lines.size())
-        .filter(i -> parse(lines.get(i)).path("kind").asText().equals("prevote"))
-        .filter(i -> parse(lines.get(i)).path("validator").asText().equals(voter))
+        .filter(i -> parse(lines.get(i)).at("/transmission/kind").asText().equals("prevote"))
+        .filter(i -> parse(lines.get(i)).at("/transmission/from").asText().equals(voter))
         .findFirst()
         .orElseThrow();
   }
 
   private static ObjectNode parse(String line) {
-    return Line.parse(line).orElseThrow().json();
+    return HistoryJson.parse(line).orElseThrow();
   }
 
   private void write() {

@@ -194,8 +194,6 @@ class ScenarioReaderTest {
           faults = [{ does = drop, at.step = activated }]               | upgrade
           faults = [{ does = drop, chain = new-alpha }]                 | upgrade
           faults = [{ does = drop }, { does = delay, name = drop }]     | name
-          upgrade {}, faults = [{ does = drop, at.step = activated }]   | life = [{ does = upgrade
-          changes = [{ does = add, node = v5 }]                         | life = [{ does = add
           faults = [{ does = kill, node = v1, at.change = 1 }]          | life
           expect.sometimes = [frok]                                     | fork
           include "other.conf"                                          | include

@@ -58,7 +58,7 @@ public enum BugHunt implements Function<long[], List<Object>> {
     Optional<Failure> found = Optional.empty();
     long heights = 0;
     if (this == EXPLORE) {
-      ConsensusGuide guide = new ConsensusGuide(generator, Optional.empty(), arguments[0]);
+      ConsensusGuide guide = new ConsensusGuide(generator, arguments[0]);
       found =
           new Explorer(runner, guide).explore(() -> false, () -> guide.heights() < arguments[1]);
       heights = guide.heights();

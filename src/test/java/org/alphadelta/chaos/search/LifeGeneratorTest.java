@@ -109,9 +109,9 @@ class LifeGeneratorTest {
     assertThat(LifeReductions.withoutArgument(failure))
         .singleElement()
         .matches(one -> one.life().get(1).arguments().values().isEmpty());
-    assertThat(LifeReductions.withoutFounder(failure))
+    assertThat(Reductions.withoutValidator(failure))
         .anyMatch(one -> one.network().members().equals(List.of("v1", "v2", "v3")));
-    assertThat(LifeReductions.plainer(failure))
+    assertThat(Reductions.withoutParts(failure))
         .anyMatch(one -> one.deployment().sentries().isEmpty());
   }
 }

@@ -51,8 +51,7 @@ public final class ExploreCommand extends SearchCommand {
   @Parameters(
       paramLabel = "FILE",
       arity = "0..1",
-      description =
-          "A scenario file or shipped scenario, which runs with one seed after another. With --on engine, its network stays and its rules vary.")
+      description = "A scenario file or shipped scenario, which runs with one seed after another. ")
   private Optional<String> name = Optional.empty();
 
   @Option(
@@ -131,15 +130,16 @@ public final class ExploreCommand extends SearchCommand {
 
   private Explorer.Guide guide(
       ChaosCatalog catalog, Mode mode, Runner runner, Optional<Scenario> given) {
+    if (given.isPresent()) {
+      return Explorer.Guide.ofSeeds(seed, runner.atOnce(), given.get()::withSeed);
+    }
     if (mode != Mode.ENGINE) {
-      return given
-          .map(file -> Explorer.Guide.ofSeeds(seed, 1, file::withSeed))
-          .orElseGet(() -> new LifeGuide(catalog.names(), runner::accepts, seed));
+      return new LifeGuide(catalog.names(), runner::accepts, seed);
     }
     ScenarioGenerator generator = new ScenarioGenerator(catalog.behaviors().entries());
     return storms
         ? Explorer.Guide.ofSeeds(seed, runner.atOnce(), generator::storms)
-        : new ConsensusGuide(generator, given, seed);
+        : new ConsensusGuide(generator, seed);
   }
 
   private List<Failure> search(

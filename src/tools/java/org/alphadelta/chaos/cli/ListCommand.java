@@ -3,7 +3,6 @@ package org.alphadelta.chaos.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.google.common.base.Strings;
 import com.google.common.collect.Streams;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +12,7 @@ import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry.Category;
+import org.alphadelta.cli.Table;
 import org.alphadelta.config.NearestKey;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -99,17 +99,15 @@ public final class ListCommand extends ChaosCommand {
   }
 
   private static List<String> rows(List<JsonNode> entries) {
-    int width =
-        entries.stream().mapToInt(one -> one.path("name").asText().length()).max().orElse(0);
-    List<String> rows = new ArrayList<>();
+    Table table = new Table();
     for (JsonNode entry : entries) {
       List<String> modes = Streams.stream(entry.path("runs_on")).map(JsonNode::asText).toList();
-      rows.add(
-          "  "
-              + Strings.padEnd(entry.path("name").asText(), width + 2, ' ')
-              + Strings.padEnd(String.join(" ", modes), 10, ' ')
-              + entry.path("description").asText());
+      table.row(
+          "",
+          entry.path("name").asText(),
+          String.join(" ", modes),
+          entry.path("description").asText());
     }
-    return rows;
+    return table.lines();
   }
 }

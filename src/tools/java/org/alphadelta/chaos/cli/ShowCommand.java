@@ -11,10 +11,13 @@ import java.util.Set;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.run.ShellLine;
+import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Parameter;
+import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.cli.Table;
 import org.alphadelta.config.NearestKey;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -92,16 +95,16 @@ public final class ShowCommand extends ChaosCommand {
     return lines;
   }
 
-  /** Prints a shipped scenario as a file to copy, and explains any other in sentences. */
+  /** Prints a shipped scenario as a file to copy, and says of any other what its parts do. */
   private void scenario(ScenarioSource source, ChaosCatalog catalog, boolean isShipped) {
     Scenario scenario = catalog.read(source, Set.of());
     Set<Mode> modes = catalog.modes(scenario);
     if (modes.isEmpty()) {
       catalog.read(source, CatalogEntry.EVERYWHERE);
     }
-    List<String> explanation = Explanation.of(scenario, catalog.names());
+
     ObjectNode json = Entries.json(scenario, modes).put("text", source.text());
-    explanation.stream().map(String::strip).forEach(json.putArray("explanation")::add);
+
     List<String> run = new ArrayList<>(List.of("run", source.name()));
     run.addAll(
         modes.contains(Mode.SIM) || modes.contains(Mode.ENGINE)
@@ -110,9 +113,18 @@ public final class ShowCommand extends ChaosCommand {
     List<String> lines = new ArrayList<>();
     lines.add(source.name() + " has no errors. It runs " + Entries.where(modes) + ".");
     lines.add("");
-    lines.addAll(explanation);
+    lines.addAll(parts(scenario, catalog.names()));
     lines.addAll(List.of("", "Next: " + ShellLine.chaos(run, catalog.jars())));
     print(isShipped ? source.text().lines().toList() : lines, json);
+  }
+
+  private static List<String> parts(Scenario scenario, Catalog names) {
+    Table table = new Table();
+    scenario.life().forEach(one -> table.row(one.describe(), one.kind().entry().description()));
+    for (Rule rule : scenario.rules()) {
+      table.row(rule.id(), names.find(rule.does()).orElseThrow().description());
+    }
+    return table.lines();
   }
 
   private void run(StoredRun run) {

@@ -1,107 +1,106 @@
 package org.alphadelta.chaos.history;
 
-import java.util.Base64;
+import static org.alphadelta.chaos.history.HistoryJson.BYTES;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Optional;
 import java.util.SequencedMap;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Hash;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 
 /**
- * The roster, messages and large byte strings of earlier lines, to which later lines refer. The
- * writer and the reader forget in the same order, so the writer repeats whatever the reader has
- * forgotten.
+ * Keeps a history file short: a line refers to the messages and the long byte strings of earlier
+ * lines. The writer and the reader forget in the same order, so the writer repeats whatever the
+ * reader has forgotten.
  */
 final class EarlierLines {
-  /** Byte strings up to this length are shorter than a reference to them. */
-  private static final int INLINE_BYTES = 96;
+  /** Names a byte string. The line that introduces the string has its bytes too. */
+  private static final String SHA256 = "sha256";
 
-  private static final long MAX_BYTES = 32 << 20;
+  /** The id of an earlier message, which stands in the place of that message. */
+  private static final String SENT_ID = "sent_id";
+
+  /** A vote or a status is not worth a reference. */
+  private static final int INLINE_CHARACTERS = 256;
+
+  private static final long MAX_CHARACTERS = 48 << 20;
   private static final int MAX_MESSAGES = 20_000;
 
-  private final SequencedMap<Hash, Bytes> bodies = new LinkedHashMap<>();
+  private final SequencedMap<String, String> bodies = new LinkedHashMap<>();
   private final SequencedMap<Long, Event.MessageSent> messages = new LinkedHashMap<>();
-  private Roster roster = new Roster(List.of());
-  private long bodyBytes;
+  private long characters;
 
-  void remember(Roster nodes) {
-    roster = nodes;
+  /** Returns the fields of the next line. */
+  ObjectNode write(Event event) {
+    ObjectNode line = HistoryJson.named(event);
+    if (event instanceof Event.MessageDelivered(Event.MessageSent sent)
+        && sent.equals(messages.get(sent.id()))) {
+      Transmission message = sent.transmission();
+      return line.put(SENT_ID, sent.id()).put("from", message.from()).put("to", message.to());
+    }
+    remember(event);
+    line.setAll(HistoryJson.fields(event));
+    for (JsonNode holder : line.findParents(BYTES)) {
+      String body = holder.path(BYTES).asText();
+      if (body.length() > INLINE_CHARACTERS && holder instanceof ObjectNode value) {
+        String name = Sha256.plain(Bytes.utf8(body)).hex();
+        value.put(SHA256, name);
+        if (bodies.containsKey(name)) {
+          value.remove(BYTES);
+        } else {
+          remember(name, body);
+        }
+      }
+    }
+    return line;
   }
 
   /**
-   * Returns a key's name, such as "v1" or, for its second key, "v1/2". An unknown key is in
-   * hexadecimal.
+   * Returns the event of the next line.
+   *
+   * @throws IllegalArgumentException if a field is malformed, or refers to a missing line
    */
-  String name(PublicKey key) {
-    for (Roster.Node node : roster.nodes()) {
-      int index = node.keys().indexOf(key);
-      if (index >= 0) {
-        return index == 0 ? node.name() : node.name() + "/" + (index + 1);
+  Event read(ObjectNode line) {
+    if (line.has(SENT_ID)) {
+      return new Event.MessageDelivered(earlier(messages, line.path(SENT_ID).asLong()));
+    }
+    for (JsonNode holder : line.findParents(SHA256)) {
+      String name = holder.path(SHA256).asText();
+      if (holder.has(BYTES)) {
+        remember(name, holder.path(BYTES).asText());
+      } else {
+        ((ObjectNode) holder).put(BYTES, earlier(bodies, name));
       }
     }
-    return key.hex();
+    Event event = HistoryJson.event(line);
+    remember(event);
+    return event;
   }
 
-  PublicKey key(String name) {
-    return roster
-        .find(name)
-        .map(Roster.Node::key)
-        .or(
-            () ->
-                roster.nodes().stream()
-                    .flatMap(node -> node.keys().stream())
-                    .filter(key -> name(key).equals(name))
-                    .findFirst())
-        .orElseGet(() -> PublicKey.ofHex(name));
-  }
-
-  void remember(Event.MessageSent sent) {
-    messages.putLast(sent.id(), sent);
-    if (messages.size() > MAX_MESSAGES) {
-      messages.pollFirstEntry();
+  private static <K, V> V earlier(SequencedMap<K, V> known, K key) {
+    V value = known.get(key);
+    if (value == null) {
+      throw new IllegalArgumentException("it refers to a missing line");
     }
+    return value;
   }
 
-  Optional<Event.MessageSent> message(long id) {
-    return Optional.ofNullable(messages.get(id));
-  }
-
-  /** Writes bytes as an object with {@code base64}, {@code sha256} or, the first time, both. */
-  void write(Line line, String field, Bytes bytes) {
-    Line body = line.putObject(field);
-    if (bytes.length() > INLINE_BYTES) {
-      Hash digest = Sha256.plain(bytes);
-      body.put("sha256", digest);
-      if (bodies.containsKey(digest)) {
-        return;
+  private void remember(Event event) {
+    if (event instanceof Event.MessageSent sent) {
+      messages.putLast(sent.id(), sent);
+      if (messages.size() > MAX_MESSAGES) {
+        messages.pollFirstEntry();
       }
-      remember(digest, bytes);
     }
-    body.put("base64", Base64.getEncoder().encodeToString(bytes.toArray()));
   }
 
-  Bytes read(Line line, String field) {
-    Line body = line.object(field);
-    if (!body.has("base64")) {
-      return Optional.ofNullable(bodies.get(body.hash("sha256")))
-          .orElseThrow(() -> new IllegalArgumentException("it refers to bytes of a missing line"));
+  private void remember(String name, String body) {
+    if (bodies.putLast(name, body) == null) {
+      characters += body.length();
     }
-    Bytes bytes = Bytes.of(Base64.getDecoder().decode(body.text("base64")));
-    if (body.has("sha256")) {
-      remember(Sha256.plain(bytes), bytes);
-    }
-    return bytes;
-  }
-
-  private void remember(Hash digest, Bytes bytes) {
-    if (bodies.putLast(digest, bytes) == null) {
-      bodyBytes += bytes.length();
-    }
-    while (bodyBytes > MAX_BYTES && bodies.size() > 1) {
-      bodyBytes -= bodies.pollFirstEntry().getValue().length();
+    while (characters > MAX_CHARACTERS && bodies.size() > 1) {
+      characters -= bodies.pollFirstEntry().getValue().length();
     }
   }
 }

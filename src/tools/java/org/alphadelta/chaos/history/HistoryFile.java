@@ -2,6 +2,11 @@ package org.alphadelta.chaos.history;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -12,23 +17,30 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Sha256;
 
 /**
  * Writes and reads {@code history.jsonl}, which has one JSON object for each {@link Entry}. I/O
  * errors are thrown as {@link UncheckedIOException}.
  *
- * <p>Every line has the fields {@code index}, {@code millis}, {@code event} and {@code check}. The
- * last is a digest of all other fields, so the reader notices any edit of a value. The order of the
- * fields and white space do not matter. The digest has no secret: it does not stop a forger who
- * computes it again, but such a forger still cannot sign for a validator.
+ * <p>Every line has the fields {@code index}, {@code millis}, {@code event} and {@code digest}. The
+ * last covers all other fields, so the reader notices any edit of a value. The order of the fields
+ * and white space do not matter. The digest has no secret: it does not stop a forger who computes
+ * it again, but such a forger still cannot sign for a validator.
  */
 public final class HistoryFile {
+  private static final String DIGEST = "digest";
+  private static final int DIGEST_BYTES = 8;
+  private static final ObjectWriter SORTED =
+      new JsonMapper().writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED);
+
   private HistoryFile() {}
 
   /** Appends each entry to a file as one line. */
   public static final class Writer implements Consumer<Entry>, AutoCloseable {
     private final BufferedWriter out;
-    private final EventWriter events = new EventWriter();
+    private final EarlierLines earlier = new EarlierLines();
 
     private Writer(BufferedWriter out) {
       this.out = out;
@@ -36,10 +48,14 @@ public final class HistoryFile {
 
     @Override
     public void accept(Entry entry) {
-      Line line = Line.empty().put("index", entry.index()).put("millis", entry.millis());
-      events.write(entry.event(), line);
+      ObjectNode line =
+          JsonNodeFactory.instance
+              .objectNode()
+              .put("index", entry.index())
+              .put("millis", entry.millis());
+      line.setAll(earlier.write(entry.event()));
       try {
-        out.write(line.sealed());
+        out.write(line.put(DIGEST, digest(line)).toString());
         out.write('\n');
       } catch (IOException e) {
         throw new UncheckedIOException(e);
@@ -75,14 +91,14 @@ public final class HistoryFile {
     // Unlike Files.newBufferedReader, this reader does not fail on bytes that are not UTF-8.
     try (BufferedReader in =
         new BufferedReader(new InputStreamReader(Files.newInputStream(file), UTF_8))) {
-      HistoryLineReader events = new HistoryLineReader();
+      EarlierLines earlier = new EarlierLines();
       long nextIndex = 0;
       long millis = 0;
       long number = 0;
       for (String text = in.readLine(); text != null; text = in.readLine()) {
         number++;
         if (!text.isBlank()) {
-          Entry entry = entry(events, text, number, nextIndex, millis);
+          Entry entry = entry(earlier, text, number, nextIndex, millis);
           nextIndex = entry.index() + 1;
           millis = entry.millis();
           reader.accept(entry);
@@ -95,22 +111,21 @@ public final class HistoryFile {
 
   /** Reads one line. If it is damaged, the entry has the given index and time. */
   private static Entry entry(
-      HistoryLineReader events, String text, long number, long index, long millis) {
-    Optional<Line> parsed = Line.parse(text);
-    if (parsed.isEmpty()) {
-      return new Entry(index, millis, new Event.LineUnreadable(number, "it is not a JSON object"));
-    }
-    Line line = parsed.get();
-    boolean intact = line.isSealed();
-    if (!intact && !line.looksLikeAnEntry()) {
+      EarlierLines earlier, String text, long number, long index, long millis) throws IOException {
+    Optional<ObjectNode> parsed = HistoryJson.parse(text);
+    if (parsed.filter(json -> json.has(DIGEST) || json.has(HistoryJson.EVENT)).isEmpty()) {
       return new Entry(index, millis, new Event.LineUnreadable(number, "it is not an entry"));
     }
+    ObjectNode line = parsed.orElseThrow();
+    String claimed = line.path(DIGEST).asText();
+    line.remove(DIGEST);
+    boolean intact = claimed.equals(digest(line));
     try {
-      Event event = events.read(line);
+      Event event = earlier.read(line);
       return intact
-          ? new Entry(line.number("index"), line.number("millis"), event)
+          ? new Entry(line.path("index").asLong(), line.path("millis").asLong(), event)
           : new Entry(index, millis, new Event.LineAltered(number, Optional.of(event)));
-    } catch (IllegalArgumentException | ArithmeticException e) {
+    } catch (IllegalArgumentException e) {
       return new Entry(
           index,
           millis,
@@ -118,5 +133,10 @@ public final class HistoryFile {
               ? new Event.LineUnreadable(number, String.valueOf(e.getMessage()))
               : new Event.LineAltered(number, Optional.empty()));
     }
+  }
+
+  private static String digest(ObjectNode fields) throws IOException {
+    Bytes text = Bytes.utf8(SORTED.writeValueAsString(fields));
+    return Sha256.plain(text).bytes().slice(0, DIGEST_BYTES).hex();
   }
 }

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.history;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -52,7 +53,7 @@ public record Result(
   }
 
   /** How often a rule acted. */
-  public record RuleCount(String id, String does, long fired) {}
+  public record RuleCount(@JsonProperty("name") String id, String does, long fired) {}
 
   /** One operation of a life. {@code outcome} is "done", "failed", "unfinished" or "not begun". */
   public record OperationResult(int number, String name, long millis, String outcome) {}

@@ -8,10 +8,9 @@ import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.Scenario;
 
-/** Writes the report of a run, and its trace. */
+/** Writes the report of a run. */
 public final class Report {
   public static final String PAGE = "report.html";
-  private static final String TRACE = "trace.json";
 
   /**
    * What a report shows besides the history.
@@ -23,12 +22,11 @@ public final class Report {
 
   private Report() {}
 
-  /** Reads a history file, and writes the page and the trace into an existing directory. */
+  /** Reads a history file, and writes the page into an existing directory. */
   public static void write(Path directory, Subject subject, Path history) throws IOException {
     RunTimeline timeline = new RunTimeline();
     MessageLog messages = new MessageLog();
     HistoryFile.read(history, timeline.andThen(messages));
     Files.writeString(directory.resolve(PAGE), new Page(subject, timeline, messages).html());
-    PerfettoTrace.write(directory.resolve(TRACE), timeline, messages);
   }
 }

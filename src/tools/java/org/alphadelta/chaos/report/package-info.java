@@ -1,7 +1,4 @@
-/**
- * Turns a history into pictures: one HTML page without scripts or outside requests, and a trace for
- * Perfetto.
- */
+/** Turns a history into pictures: one HTML page without scripts or outside requests. */
 @NullMarked
 package org.alphadelta.chaos.report;
 

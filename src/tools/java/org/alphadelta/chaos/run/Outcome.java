@@ -1,7 +1,5 @@
 package org.alphadelta.chaos.run;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.chaos.history.HistoryJson;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Mode;
@@ -55,30 +54,10 @@ public record Outcome(
 
   /** Returns the content of {@code result.json}. It has the same keys whatever the verdict. */
   public ObjectNode json() {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("verdict", verdict().label())
-        .put("summary", result.summary())
-        .put("scenario", scenario.name())
-        .put("mode", mode.label())
-        .put("seed", scenario.seed());
+    ObjectNode json = HistoryJson.fields(result);
+    json.put("scenario", scenario.name()).put("mode", mode.label()).put("seed", scenario.seed());
     culprits().forEach(json.putArray("culprits")::add);
-    ArrayNode properties = json.putArray("properties");
-    result.properties().forEach(property -> fill(properties.addObject(), property));
-    ArrayNode operations = json.putArray("operations");
-    for (Result.OperationResult one : result.operations()) {
-      operations
-          .addObject()
-          .put("number", one.number())
-          .put("name", one.name())
-          .put("millis", one.millis())
-          .put("outcome", one.outcome());
-    }
-    ObjectNode fired = json.putObject("fired");
-    fired().forEach(fired::put);
-    ArrayNode rules = json.putArray("rules");
-    for (Result.RuleCount rule : result.rules()) {
-      rules.addObject().put("name", rule.id()).put("does", rule.does()).put("fired", rule.fired());
-    }
+    fired().forEach(json.putObject("fired")::put);
     putPath(json, "directory", directory.map(RunDirectory::path));
     putPath(json, "report", directory.map(RunDirectory::report));
     putPath(json, "smallest", directory.map(RunDirectory::smallest));
@@ -87,21 +66,5 @@ public record Outcome(
 
   private static void putPath(ObjectNode json, String key, Optional<Path> path) {
     json.put(key, path.filter(Files::exists).map(Path::toString).orElse(null));
-  }
-
-  private static void fill(ObjectNode json, Result.PropertyResult property) {
-    json.put("name", property.name())
-        .put("description", property.description())
-        .put("verdict", property.verdict().label())
-        .put("checked", property.checked());
-    ArrayNode findings = json.putArray("findings");
-    for (Result.Finding finding : property.findings()) {
-      ObjectNode one = findings.addObject().put("sentence", finding.sentence());
-      finding.nodes().forEach(one.putArray("nodes")::add);
-      finding.culprits().forEach(one.putArray("culprits")::add);
-      one.put("chain", finding.chain().map(chain -> chain.label()).orElse(null));
-      one.putNull("height").put("entry", finding.entry());
-      finding.height().ifPresent(height -> one.put("height", height));
-    }
   }
 }

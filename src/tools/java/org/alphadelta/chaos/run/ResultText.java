@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.cli.Table;
 import org.alphadelta.core.Labeled;
 
 /**
@@ -33,62 +34,57 @@ public final class ResultText {
   }
 
   public static List<String> lines(JsonNode run) {
-    List<String> lines = new ArrayList<>(List.of(headline(run), run.path("summary").asText()));
-    int width =
-        Stream.of("operations", "rules", "properties")
-            .flatMap(key -> Streams.stream(run.path(key)))
-            .mapToInt(row -> row.path("name").asText().length() + 2)
-            .max()
-            .orElse(0);
+    Table table = new Table().row(headline(run)).row(run.path("summary").asText());
     if (!run.path("operations").isEmpty()) {
-      lines.addAll(List.of("", "Operations"));
-      run.path("operations").forEach(one -> lines.add(operation(one, width)));
+      table.row("").row("Operations");
+      run.path("operations").forEach(one -> operation(one, table));
     }
     if (!run.path("rules").isEmpty()) {
-      lines.addAll(List.of("", "Attacks and faults"));
-      run.path("rules").forEach(rule -> lines.add(rule(rule, run, width)));
+      table.row("").row("Attacks and faults");
+      run.path("rules").forEach(rule -> rule(rule, run, table));
     }
-    lines.addAll(List.of("", "Properties"));
+    table.row("").row("Properties");
     Map<String, List<String>> idle = new TreeMap<>();
     for (JsonNode property : run.path("properties")) {
       if (property.path("verdict").asText().equals(Verdict.NOT_CHECKED.label())) {
         String why = property.path("findings").isEmpty() ? "nothing arose" : "no relays";
         idle.computeIfAbsent(why, first -> new ArrayList<>()).add(property.path("name").asText());
       } else {
-        property(property, width, lines);
+        property(property, table);
       }
     }
     idle.forEach(
-        (why, names) -> lines.add("  not checked (" + why + "): " + String.join(", ", names)));
-    lines.add("");
+        (why, names) -> table.row("", "not checked (" + why + "): " + String.join(", ", names)));
+    Table files = new Table().row("");
     if (!run.path("culprits").isEmpty()) {
       List<String> names = Streams.stream(run.path("culprits")).map(JsonNode::asText).toList();
-      lines.add("Culprits  " + String.join(", ", names));
+      files.row("Culprits", String.join(", ", names));
     }
     for (String key : List.of("Report", "Smallest", "Replay")) {
       JsonNode value = run.path(key.toLowerCase(Locale.ROOT));
       if (value.isTextual()) {
-        lines.add(Strings.padEnd(key, 10, ' ') + value.asText());
+        files.row(key, value.asText());
       }
     }
-    return lines;
+    return Stream.concat(table.lines().stream(), files.lines().stream()).toList();
   }
 
-  private static String operation(JsonNode one, int width) {
+  private static void operation(JsonNode one, Table table) {
     String time = String.format(Locale.ROOT, "%.1f s, ", one.path("millis").asLong() / 1_000.0);
-    return row(one.path("number").asText(), one, width, time + one.path("outcome").asText());
+    table.row("", one.path("number").asText(), name(one), time + one.path("outcome").asText());
   }
 
-  private static String rule(JsonNode rule, JsonNode run, int width) {
+  private static void rule(JsonNode rule, JsonNode run, Table table) {
     long fired = rule.path("fired").asLong();
-    return row(
-        fired > 0 ? "ok" : run.path("verdict").asText().equals("unknown") ? "UNKNOWN" : "-",
-        rule,
-        width,
-        fired == 0 ? "never fired" : "fired " + times(fired));
+    String idle = run.path("verdict").asText().equals("unknown") ? "UNKNOWN" : "-";
+    table.row(
+        "",
+        fired > 0 ? "ok" : idle,
+        name(rule),
+        fired > 0 ? "fired " + times(fired) : "never fired");
   }
 
-  private static void property(JsonNode property, int width, List<String> lines) {
+  private static void property(JsonNode property, Table table) {
     long checked = property.path("checked").asLong();
     String mark =
         switch (property.path("verdict").asText()) {
@@ -96,18 +92,14 @@ public final class ResultText {
           case "invalid" -> "VIOLATED";
           default -> "UNKNOWN";
         };
-    lines.add(row(mark, property, width, checked == 0 ? "" : times(checked)));
+    table.row("", mark, name(property), checked == 0 ? "" : times(checked));
     Streams.stream(property.path("findings"))
         .limit(MAX_FINDINGS)
-        .forEach(finding -> lines.add(" ".repeat(14) + finding.path("sentence").asText()));
+        .forEach(finding -> table.row("", "", "  " + finding.path("sentence").asText()));
   }
 
-  private static String row(String mark, JsonNode named, int width, String count) {
-    return ("  "
-            + Strings.padEnd(mark, 10, ' ')
-            + Strings.padEnd(named.path("name").asText(), width, ' ')
-            + count)
-        .stripTrailing();
+  private static String name(JsonNode row) {
+    return row.path("name").asText();
   }
 
   private static Mode mode(JsonNode run) {

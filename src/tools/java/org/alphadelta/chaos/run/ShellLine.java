@@ -7,11 +7,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Pattern;
+import org.alphadelta.harness.SystemCommand;
 
 /** Builds command lines that work when they are pasted into a shell. */
 public final class ShellLine {
-  private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_@%+=:,./-]+");
 
   private ShellLine() {}
 
@@ -20,7 +19,7 @@ public final class ShellLine {
     List<String> words = new ArrayList<>(List.of(launcher(), "chaos"));
     words.addAll(arguments);
     jars.forEach(jar -> words.addAll(List.of("--with", jar.toString())));
-    return String.join(" ", words.stream().map(ShellLine::quoted).toList());
+    return SystemCommand.quoted(words);
   }
 
   /** Returns "adn" if that name starts this launcher, and otherwise the launcher's path. */
@@ -41,9 +40,5 @@ public final class ShellLine {
     } catch (IOException missing) {
       return false;
     }
-  }
-
-  private static String quoted(String word) {
-    return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

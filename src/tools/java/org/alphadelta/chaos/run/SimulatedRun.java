@@ -9,7 +9,7 @@ import java.util.function.Function;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.history.EventLine;
+import org.alphadelta.chaos.history.HistoryJson;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.real.Narrator;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -74,7 +74,8 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
               Reported entry = Json.read(text, Reported.class);
               runner
                   .watcher()
-                  .accept(new Entry(entry.index(), entry.millis(), EventLine.read(entry.event())));
+                  .accept(
+                      new Entry(entry.index(), entry.millis(), HistoryJson.read(entry.event())));
             }
           }
           return String.valueOf(runner.interrupted().getAsBoolean());
@@ -121,7 +122,8 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
                 && stored.block().block().height() % REPORTED_BLOCKS != 0);
     if (!isFrequent) {
       String text =
-          Json.tree(new Reported(entry.index(), entry.millis(), EventLine.write(event))).toString();
+          Json.tree(new Reported(entry.index(), entry.millis(), HistoryJson.write(event)))
+              .toString();
       isInterrupted = Boolean.parseBoolean(tell(outside, Topic.ENTRY, text));
     }
   }

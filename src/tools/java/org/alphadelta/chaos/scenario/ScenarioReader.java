@@ -29,14 +29,6 @@ public final class ScenarioReader {
           "end",
           "expect");
 
-  /** The keys of earlier versions, each with the way to say it in a life. */
-  private static final Map<String, String> FORMER_KEYS =
-      Map.of(
-          "changes",
-          "life = [{ does = add, node = v5 }]",
-          "upgrade",
-          "life = [{ does = upgrade, no = [v4] }]");
-
   private static final List<String> END_KEYS = List.of("height", "at-most");
   private static final Duration MILLISECOND = Duration.ofMillis(1);
 
@@ -199,12 +191,7 @@ public final class ScenarioReader {
   private void checkTopLevel() {
     for (String key : root.keys()) {
       ScenarioKey field = root.get(key);
-      if (FORMER_KEYS.containsKey(key)) {
-        field.refuse(
-            "The key '%s' is gone. Write it as an operation, without heights: %s"
-                .formatted(key, FORMER_KEYS.get(key)));
-        throw root.problems().error(); // All that refers to it would be wrong too.
-      } else if (NetworkReader.NETWORK_KEYS.contains(key)) {
+      if (NetworkReader.NETWORK_KEYS.contains(key)) {
         field.refuse("Unknown key '" + key + "'. Did you mean 'network." + key + "'?");
       } else if (!KEYS.contains(key)) {
         root.problems().unknown(field.line(), "key", key, KEYS);

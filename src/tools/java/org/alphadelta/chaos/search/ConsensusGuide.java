@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.Scenario;
 
@@ -45,28 +44,21 @@ public final class ConsensusGuide implements Explorer.Guide {
   }
 
   private final ScenarioGenerator generator;
-  private final Optional<Scenario> given;
+
   private final Dice dice;
   private final Variations variations;
   private final Map<String, Discovery> discoveries = new LinkedHashMap<>();
   private final Deque<Scenario> solos = new ArrayDeque<>();
-  private boolean hasBegun;
+
   private long heights;
 
-  /**
-   * Prepares a search.
-   *
-   * @param given a scenario to run first, whose network all runs then keep. Without it, runs are a
-   *     few heights long and have four to seven validators.
-   */
-  public ConsensusGuide(ScenarioGenerator generator, Optional<Scenario> given, long seed) {
-
+  public ConsensusGuide(ScenarioGenerator generator, long seed) {
     this.generator = generator;
-    this.given = given;
+
     this.dice = new Dice(seed);
     this.variations = new Variations(generator, dice);
     for (int turn = 0; turn < SOLO_TURNS; turn++) {
-      solos.addAll(generator.solos(given, dice));
+      solos.addAll(generator.solos(dice));
     }
   }
 
@@ -83,10 +75,8 @@ public final class ConsensusGuide implements Explorer.Guide {
 
   @Override
   public List<Explorer.Trial> plan() {
-    Stream<Scenario> batch =
-        !hasBegun && given.isPresent() ? given.stream() : Stream.generate(this::next).limit(BATCH);
-    hasBegun = true;
-    return batch
+    return Stream.generate(this::next)
+        .limit(BATCH)
         .map(
             scenario -> {
               ConsensusStates states = new ConsensusStates();
@@ -97,12 +87,12 @@ public final class ConsensusGuide implements Explorer.Guide {
 
   private void learn(Scenario scenario, ConsensusStates states) {
     heights += states.heights();
-    Scenario parent = Storms.calmed(scenario);
+
     states
         .reached()
         .forEach(
             (state, place) ->
-                discoveries.merge(state, new Discovery(parent, place, 1), Discovery::and));
+                discoveries.merge(state, new Discovery(scenario, place, 1), Discovery::and));
   }
 
   private Scenario next() {
@@ -110,17 +100,11 @@ public final class ConsensusGuide implements Explorer.Guide {
       return solos.remove();
     }
     if (discoveries.isEmpty() || dice.oneIn(FRESH_EVERY)) {
-      return fresh();
+      return generator.brief(dice);
     }
     Discovery parent = pickRare();
     Scenario varied = variations.vary(parent.scenario(), parent.place());
     return varied.equals(parent.scenario()) ? varied.withSeed(dice.seed()) : varied;
-  }
-
-  private Scenario fresh() {
-    return given
-        .map(frame -> generator.attacked(frame.withSeed(dice.seed()), dice))
-        .orElseGet(() -> generator.brief(dice));
   }
 
   private Discovery pickRare() {

@@ -6,10 +6,10 @@ import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -46,7 +46,10 @@ final class LifeReductions {
           Operation gone = d.life.remove(number - 1);
           d.rules = d.rules.stream().flatMap(rule -> renumbered(rule, number, d).stream()).toList();
           if (gone.kind() == Operation.Kind.JOIN || gone.kind() == Operation.Kind.ADD) {
-            deploy(d, d.deployment.tokens(), except(d.deployment.pruned(), gone.node()));
+            Deployment was = d.deployment;
+            d.deployment =
+                was.with(
+                    was.startsAs(), was.relays(), was.tokens(), except(was.pruned(), gone.node()));
           }
         });
   }
@@ -61,30 +64,6 @@ final class LifeReductions {
     return first > last
         ? Optional.empty()
         : Optional.of(new RuleDraft(rule).during(new Span(first, last)).build());
-  }
-
-  /** Removes the clusters, the tokens, the remote signers or the pruning. */
-  static List<Scenario> plainer(Failure failure) {
-    return Stream.<Consumer<ScenarioDraft>>of(
-            d -> d.network = d.network.with(List.of(), d.network.signers()),
-            d -> deploy(d, List.of(), d.deployment.pruned()),
-            d -> d.network = d.network.with(d.network.clustered(), Scenario.Signers.NONE),
-            d -> deploy(d, d.deployment.tokens(), List.of()),
-            d -> d.deployment = d.deployment.withoutSentries(),
-            d ->
-                d.deployment =
-                    d.deployment.with(
-                        d.deployment.startsAs(),
-                        false,
-                        d.deployment.tokens(),
-                        d.deployment.pruned()))
-        .map(change -> ScenarioDraft.of(failure.scenario(), change))
-        .toList();
-  }
-
-  private static void deploy(ScenarioDraft d, List<String> tokens, List<String> pruned) {
-    d.deployment =
-        d.deployment.with(d.deployment.startsAs(), d.deployment.relays(), tokens, pruned);
   }
 
   /** Removes an operation alone, and then together with the later one that completes it. */
@@ -134,26 +113,5 @@ final class LifeReductions {
                 new Operation(
                     operation.kind(),
                     new Arguments(Maps.filterKeys(given, key -> !key.equals(one.name())))));
-  }
-
-  /** Removes one founder. The runner refuses the result if something still names that node. */
-  static List<Scenario> withoutFounder(Failure failure) {
-    Scenario.Network network = failure.scenario().network();
-    return network.members().reversed().stream()
-        .map(
-            node ->
-                network.withCommittee(
-                    except(network.governors(), node), except(network.validators(), node)))
-        .filter(
-            fewer ->
-                !fewer.governors().isEmpty()
-                    && fewer
-                        .members()
-                        .containsAll(
-                            failure.scenario().byzantine().stream()
-                                .filter(network.members()::contains)
-                                .toList()))
-        .map(fewer -> ScenarioDraft.of(failure.scenario(), d -> d.network = fewer))
-        .toList();
   }
 }

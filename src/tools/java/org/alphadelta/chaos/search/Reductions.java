@@ -18,6 +18,7 @@ import org.alphadelta.chaos.fault.RuleSchedule;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -100,30 +101,43 @@ final class Reductions {
     return rule.actor().filter(scenario.expect().evidenceAgainst()::contains).isPresent();
   }
 
-  /** Removes the load, a joiner, the clusters, Delta, or an unused calm period. */
+  /** Removes one optional part of the network, the load, or an unused calm period. */
   static List<Scenario> withoutParts(Failure failure) {
     Scenario scenario = failure.scenario();
     Scenario.Network n = scenario.network();
     List<Consumer<ScenarioDraft>> changes = new ArrayList<>();
-    changes.add(d -> d.transfersPerSecond = 0);
 
     for (Scenario.Joiner joiner : scenario.joiners()) {
       changes.add(d -> d.joiners = d.joiners.stream().filter(j -> !j.equals(joiner)).toList());
     }
     changes.add(d -> d.network = n.with(List.of(), n.signers()));
-    changes.add(d -> d.network = n.withDeltaGate(OptionalLong.empty()));
+    changes.add(d -> d.network = n.with(n.clustered(), Scenario.Signers.NONE));
+    if (scenario.isLife()) {
+      Deployment p = scenario.deployment();
+      changes.add(d -> d.deployment = p.with(p.startsAs(), p.relays(), List.of(), p.pruned()));
+      changes.add(d -> d.deployment = p.with(p.startsAs(), p.relays(), p.tokens(), List.of()));
+      changes.add(d -> d.deployment = p.with(p.startsAs(), false, p.tokens(), p.pruned()));
+      changes.add(d -> d.deployment = p.withoutSentries());
+    } else {
+      // The operators of a life need transfers and both chains.
+      changes.add(d -> d.transfersPerSecond = 0);
+      changes.add(d -> d.network = n.withDeltaGate(OptionalLong.empty()));
+    }
     if (!failure.reachedCalm()) {
       changes.add(d -> d.calm = Optional.empty());
     }
     return changes.stream().map(change -> ScenarioDraft.of(scenario, change)).toList();
   }
 
-  /** Removes one validator, together with the rules that are only about it. */
+  /**
+   * Removes one validator, together with the rules that are only about it. The runner refuses the
+   * result if an operation still names it.
+   */
   static List<Scenario> withoutValidator(Failure failure) {
     Scenario scenario = failure.scenario();
     List<String> members = scenario.network().members();
     return members.reversed().stream()
-        .filter(node -> members.size() > FEWEST_VALIDATORS)
+        .filter(node -> members.size() > (scenario.isLife() ? 1 : FEWEST_VALIDATORS))
         .filter(node -> !scenario.expect().evidenceAgainst().contains(node))
         .map(node -> ScenarioDraft.of(scenario, d -> remove(d, node)))
         .toList();

@@ -9,7 +9,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.MessageKind;
@@ -161,7 +160,7 @@ public final class ScenarioGenerator {
   }
 
   private static Scenario solo(Scenario network, CatalogEntry kind, Dice dice) {
-    Scenario healthy = network.withRules(List.of()).withSeed(dice.seed());
+    Scenario healthy = network.withSeed(dice.seed());
     Scenario solo = withByzantine(healthy, kind, dice, rule -> rule);
     return Storms.calmed(solo, new Scenario.Calm(1, Duration.ZERO));
   }
@@ -169,18 +168,15 @@ public final class ScenarioGenerator {
   /**
    * Returns scenarios in which each behaviour acts alone: on a healthy network, and on one whose
    * first rounds fail, because some attacks are possible only in a later round.
-   *
-   * @param frame the network to use. Without it, each small committee gets a run in which every
-   *     validator proposes once.
    */
-  List<Scenario> solos(Optional<Scenario> frame, Dice dice) {
-    Stream<Scenario> small =
-        SMALL_SIZES.stream().distinct().map(size -> quiet(EXPLORED, 0, size, Shape.plain(size)));
+  List<Scenario> solos(Dice dice) {
     List<Scenario> solos = new ArrayList<>();
-    for (Scenario network : frame.map(List::of).orElseGet(small::toList)) {
+    for (int size : SMALL_SIZES.stream().distinct().toList()) {
+      // Every validator proposes once.
+      Scenario network = quiet(EXPLORED, 0, size, Shape.plain(size));
       behaviours.forEach(kind -> solos.add(solo(network, kind, dice)));
     }
-    Scenario slow = frame.orElseGet(() -> small(4, 2, dice));
+    Scenario slow = small(4, 2, dice);
     behaviours.forEach(kind -> solos.add(Rounds.withLateDecisions(solo(slow, kind, dice))));
     return dice.shuffled(solos);
   }
@@ -217,13 +213,12 @@ public final class ScenarioGenerator {
         scenario, d -> d.network = n.with(honest(scenario), n.signers()).withDeltaGate(gate));
   }
 
-  /** Replaces the rules, the calm period and the expectations of a scenario with random ones. */
-  Scenario attacked(Scenario frame, Dice dice) {
+  private Scenario attacked(Scenario frame, Dice dice) {
     return Storms.addTo(withFaultyValidators(frame, dice), dice);
   }
 
   private Scenario withFaultyValidators(Scenario frame, Dice dice) {
-    Scenario scenario = frame.withRules(List.of());
+    Scenario scenario = frame;
     if (dice.oneIn(Storms.isShort(frame) ? 12 : 5)) {
       scenario = withDamagedDisk(scenario, dice);
     }
@@ -250,14 +245,9 @@ public final class ScenarioGenerator {
   /** Makes one more validator Byzantine, if the committee tolerates that. */
   static Scenario withByzantine(
       Scenario scenario, CatalogEntry kind, Dice dice, UnaryOperator<Rule> change) {
-    List<String> able =
-        honest(scenario).stream().filter(node -> isAble(node, kind, scenario)).toList();
-    return withFaulty(scenario, dice.shuffled(able), node -> change.apply(behaviour(kind, node)));
-  }
 
-  private static boolean isAble(String node, CatalogEntry kind, Scenario scenario) {
-    return !kind.needs().contains(CatalogEntry.Need.GOVERNOR)
-        || scenario.network().governors().contains(node);
+    return withFaulty(
+        scenario, dice.shuffled(honest(scenario)), node -> change.apply(behaviour(kind, node)));
   }
 
   private static Scenario withFaulty(

@@ -112,9 +112,9 @@ public final class Shrinker {
             Reductions::withoutRuleGroups,
             LifeReductions::withoutOperation,
             Reductions::withoutOneRule,
-            LifeReductions::plainer,
+            Reductions::withoutParts,
             LifeReductions::withoutArgument,
-            LifeReductions::withoutFounder));
+            Reductions::withoutValidator));
   }
 
   private void shrinkSimulation() {

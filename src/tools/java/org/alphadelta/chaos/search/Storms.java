@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.alphadelta.chaos.fault.RuleSchedule;
-import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioDraft;
@@ -115,12 +114,6 @@ final class Storms {
         && (window.chain().isPresent()
             || (window.heights().first() <= height + 2 * QUIET_HEIGHTS
                 && window.heights().last() >= height - QUIET_HEIGHTS));
-  }
-
-  /** Prepares a user's scenario for other rules, which its own expectations may not fit. */
-  static Scenario calmed(Scenario scenario) {
-    return calmed(
-        scenario, scenario.calm().orElseGet(() -> Defaults.of(scenario).calm(scenario.end())));
   }
 
   /** Sets the calm period, and expects of it only what consensus promises. */

@@ -18,7 +18,7 @@ import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.history.EventLine;
+import org.alphadelta.chaos.history.HistoryJson;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
@@ -140,7 +140,7 @@ public final class ChaosNode {
       thread.after(
           0,
           () -> {
-            Event event = EventLine.read(line);
+            Event event = HistoryJson.read(line);
             followers.forEach(follower -> follower.accept(event));
           });
     }

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.history.EventLine;
+import org.alphadelta.chaos.history.HistoryJson;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioDraft;
@@ -246,7 +246,7 @@ public final class NodeAgent implements AutoCloseable {
 
   private void receive(Signal signal) {
     if (signal instanceof Signal.Happened(String line)) {
-      Event event = EventLine.read(line);
+      Event event = HistoryJson.read(line);
       if (event instanceof Event.RuleFired fired) {
         forgetTornWrite(fired.rule());
       }

@@ -4,7 +4,7 @@ import java.util.List;
 import org.alphadelta.chaos.behavior.ProcessHost;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.history.EventLine;
+import org.alphadelta.chaos.history.HistoryJson;
 
 /** What a {@link NodeAgent} and its {@link ChaosNode} tell each other. */
 sealed interface Signal {
@@ -28,7 +28,7 @@ sealed interface Signal {
   /** An event of the run for the node, or of the node for the run, as a line of a history. */
   record Happened(String event) implements Signal {
     static Happened of(Event event) {
-      return new Happened(EventLine.write(event));
+      return new Happened(HistoryJson.write(event));
     }
   }
 
