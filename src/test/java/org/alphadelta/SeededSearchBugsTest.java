@@ -18,7 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.launcher.EngineFilter;
-import org.junit.platform.launcher.TagFilter;
 import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -217,8 +216,7 @@ class SeededSearchBugsTest {
           .execute(
               LauncherDiscoveryRequestBuilder.request()
                   .selectors(selectors(test, product))
-                  .filters(
-                      EngineFilter.includeEngines("junit-jupiter"), TagFilter.excludeTags("full"))
+                  .filters(EngineFilter.includeEngines("junit-jupiter"))
                   .build(),
               listener);
     } finally {

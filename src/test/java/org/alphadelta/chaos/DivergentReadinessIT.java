@@ -18,6 +18,7 @@ import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.Waiting;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * than it voted for. It must not be counted, and every other validator must report it long before
  * the activation height.
  */
+@Tag("full")
 class DivergentReadinessIT {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
   @TempDir private Path directory;

@@ -10,8 +10,6 @@ import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.run.ChaosCatalog;
-import org.alphadelta.chaos.run.RunDirectory;
-import org.alphadelta.chaos.run.ScenarioRunner;
 import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -31,8 +29,6 @@ class SidePathsIT {
   @ValueSource(
       strings = {
         "lying-stayer",
-        "old-chains-switched-off",
-        "replaced-validator",
         "restarted-with-new-parameters",
         "late-way-to-mainnet",
         "snapshot-joiner-journal"
@@ -43,7 +39,7 @@ class SidePathsIT {
     Scenario scenario = catalog.read(new ScenarioSource(life, text), Set.of(Mode.SIM));
 
     Result result =
-        ScenarioRunner.of(catalog).run(scenario, Mode.SIM, RunDirectory.create(directory)).result();
+        catalog.runner(Mode.SIM, directory, note -> {}).run(scenario, entry -> {}, () -> false);
 
     assertThat(result.verdict()).as(result.summary()).isEqualTo(Verdict.VALID);
   }

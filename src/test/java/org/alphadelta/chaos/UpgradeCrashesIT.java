@@ -62,9 +62,6 @@ class UpgradeCrashesIT {
                       }
                     }));
 
-    System.out.printf(
-        "%s: %s of %s cases, of which these did not strike: %s%n",
-        part, chosen.size(), all.size(), missed);
     assertThat(missed).hasSizeLessThanOrEqualTo(chosen.size() / 4);
   }
 }

@@ -6,8 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /** Drives production classes with the actions of a specification. */
@@ -25,12 +24,12 @@ interface SpecReplay {
    * @return the names of the actions that were taken
    */
   static Set<String> all(List<TlaValue> states, Function<TlaValue, SpecReplay> begin) {
-    SortedMap<String, Integer> counts = new TreeMap<>();
+    Set<String> taken = new TreeSet<>();
     List<Object> trace = new ArrayList<>();
     SpecReplay code = null;
     for (TlaValue seen : states) {
       TlaValue action = seen.get("last");
-      counts.merge(action.text("action"), 1, Integer::sum);
+      taken.add(action.text("action"));
       try {
         if (action.text("action").equals("Init")) {
           trace.clear();
@@ -44,8 +43,7 @@ interface SpecReplay {
         throw new AssertionError(failure.getMessage() + "\nafter the steps " + trace, failure);
       }
     }
-    System.out.println("replayed " + states.size() + " states: " + counts);
-    return counts.keySet();
+    return taken;
   }
 
   /** Returns the specification's goals that are true in none of these states. */

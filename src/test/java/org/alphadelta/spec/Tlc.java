@@ -91,10 +91,6 @@ final class Tlc {
         .as("errors in %s; spec/README.md says how to run it", config)
         .isEmpty();
     assertThat(output.contains(end)).as("TLC has finished %s", config).isTrue();
-    output
-        .lines()
-        .filter(line -> line.matches("\\d+ states generated.*"))
-        .forEach(line -> System.out.println(config + ": " + line));
     return output;
   }
 

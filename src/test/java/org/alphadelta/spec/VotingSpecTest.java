@@ -25,6 +25,7 @@ class VotingSpecTest {
   }
 
   @Test
+  @Tag("full")
   void theCodeFollowsRandomWalksThroughEveryAction() throws Exception {
     List<TlaValue> states =
         new Tlc(scratch, "Voting", "Walks").walks(Integer.getInteger("spec.walks", 15), 70);

@@ -28,6 +28,7 @@ class SwapSpecTest {
   }
 
   @Test
+  @Tag("full")
   void theCodeFollowsRandomWalksThroughEveryAction() throws Exception {
     List<TlaValue> states =
         new Tlc(scratch, "Swap", "Walks").walks(Integer.getInteger("spec.walks", 6), 110);

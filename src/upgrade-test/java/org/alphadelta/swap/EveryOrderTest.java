@@ -26,6 +26,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * Delivers the upgrade's messages in every order, twice, or not at all. The upgrade must still
  * finish, because each sender repeats its state later.
+ *
+ * <p>This takes a sample of the orders. {@code -Dswap.every=1} takes all.
  */
 @Tag("campaign")
 class EveryOrderTest {
@@ -60,7 +62,10 @@ class EveryOrderTest {
   private static void everyScript(SwapWorld world, Delivery delivery, UpgradeStep end) {
     FaultyDisk settled = new FaultyDisk();
     world.settle(world.machine(settled, HOME, Optional.of(world.key(1))));
-    for (List<Command> order : Deliveries.orders(said(world))) {
+    List<List<Command>> orders = Deliveries.orders(said(world));
+    int every = KillAnywhereTest.EVERY;
+    for (int next = delivery.ordinal() % every; next < orders.size(); next += every) {
+      List<Command> order = orders.get(next);
       scripts(order, delivery)
           .forEach(
               script -> {

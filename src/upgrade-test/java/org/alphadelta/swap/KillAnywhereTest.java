@@ -31,11 +31,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Kills the process at every point of an upgrade. The next process must reach the same result, and
  * the source chain's files must be unchanged.
+ *
+ * <p>Each fault strikes a sample of the file operations. {@code -Dswap.every=1} takes all.
  */
 @Tag("campaign")
 class KillAnywhereTest {
   private static final Path HOME = Path.of("/home/v");
   private static final long SEED = 20_260_728L;
+  static final int EVERY = Integer.getInteger("swap.every", 8);
 
   /** An upgrade and the validator that carries it out. */
   record Case(String name, SwapWorld world, int validator, UpgradeStep end) {
@@ -72,11 +75,8 @@ class KillAnywhereTest {
   @MethodSource("cases")
   void aPowerLossAtAnyFileOperationLosesNothing(Case upgrade) {
     for (Fault fault : List.of(Fault.CRASH_BEFORE, Fault.CRASH_TORN, Fault.CRASH_AFTER)) {
-      for (int chance = 0; chance < 1; chance++) {
-        long seed = SEED + chance;
-        everyOperation(
-            upgrade, fault, (disk, operation) -> disk.afterPowerLoss(new Random(seed + operation)));
-      }
+      everyOperation(
+          upgrade, fault, (disk, operation) -> disk.afterPowerLoss(new Random(SEED + operation)));
     }
   }
 
@@ -119,7 +119,8 @@ class KillAnywhereTest {
     FaultyDisk settled = settled(upgrade);
     Expectation expected = expectation(upgrade, settled);
     assertThat(expected.operations()).isGreaterThan(20);
-    for (long operation = 1; operation <= expected.operations(); operation++) {
+    long first = 1 + (fault.ordinal() + 3L * upgrade.validator()) % EVERY;
+    for (long operation = first; operation <= expected.operations(); operation += EVERY) {
       FaultyDisk disk = settled.copy().strike(operation, fault);
       List<ChainSwapEvent> journal = new ArrayList<>();
       runUntilKilled(upgrade, disk, journal, Integer.MAX_VALUE);

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("slow")
 class SearchCommandsTest {
   private static final String QUIET =
       "network.delta-starts-at = never, load.transfers-per-second = 0, end.height = 5\n";
@@ -22,6 +21,7 @@ class SearchCommandsTest {
   private final ChaosTerminal terminal = new ChaosTerminal();
 
   @Test
+  @Tag("campaign")
   void twoEquivocatorsAmongNoiseShrinkToAFileThatStillForks(@TempDir Path directory)
       throws IOException {
     Path noisy =
@@ -74,6 +74,7 @@ class SearchCommandsTest {
   }
 
   @Test
+  @Tag("slow")
   void exploreReportsAFailureWithTheSameKeysAsNone(@TempDir Path directory) throws IOException {
     Path failing =
         Files.writeString(directory.resolve("a.conf"), QUIET + "expect.evidence-against = [v4]");
@@ -85,14 +86,17 @@ class SearchCommandsTest {
             failing,
             "--on",
             "engine",
-            "--for",
-            "4m",
+            "--runs",
+            "1",
+            "--shrink-for",
+            "0",
             "--out",
             directory.resolve("a"));
     JsonNode none =
         terminal.json(
             ExitCode.DONE,
             "explore",
+            Files.writeString(directory.resolve("b.conf"), QUIET),
             "--on",
             "engine",
             "--runs",
@@ -109,6 +113,7 @@ class SearchCommandsTest {
     terminal.type("explore", "--for", "10").exitsWith(ExitCode.USAGE);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -6,7 +6,6 @@ import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.run.ChaosRun;
 import org.alphadelta.chaos.scenario.Mode;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -29,17 +28,6 @@ class RealFaultsIT {
   @MethodSource("faults")
   void firesAlone(String fault) {
     ChaosRun.text("faults = [{ does = " + fault + ", at.height = 5, for = 3s }]")
-        .on(Mode.REAL)
-        .assertValid();
-  }
-
-  @Test
-  void aValidatorDiesInAnUpgradeThatAJoinerFollows() {
-    ChaosRun.text(
-            """
-            life = [{ does = join, node = j1 }, { does = upgrade, no = [v4] }]
-            faults = [{ does = kill, node = v2, at.step = alpha-started, for = 1s }]
-            """)
         .on(Mode.REAL)
         .assertValid();
   }

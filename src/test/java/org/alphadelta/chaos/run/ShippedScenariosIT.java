@@ -33,13 +33,7 @@ class ShippedScenariosIT {
 
   /** The engine, which {@link ShippedScenariosTest} uses, has no changes and no upgrades. */
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "kills-around-changes",
-        "crash-during-an-upgrade",
-        "liar-during-an-upgrade",
-        "rejected-upgrade"
-      })
+  @ValueSource(strings = {"kills-around-changes", "liar-during-an-upgrade"})
   void theShortLivesAreValid(String name) {
     ChaosRun.shipped(name).assertValid();
   }

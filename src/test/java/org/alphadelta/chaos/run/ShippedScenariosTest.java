@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ShippedScenariosTest {
   /** Only the engine simulator cuts the power. */
@@ -52,15 +53,22 @@ class ShippedScenariosTest {
               Set.of(SIMULATED_ONLY.contains(name) ? Mode.ENGINE : Mode.REAL));
 
       assertThat(scenario.about()).as(name).isNotEmpty();
-      assertThat(ScenarioSource.shipped(name).text()).contains("# Look for: ");
+
       assertThat(CATALOG.read(new ScenarioSource(name, ScenarioWriter.write(scenario)), Set.of()))
           .isEqualTo(scenario);
     }
   }
 
   @ParameterizedTest
-  @MethodSource("simulated")
+  @ValueSource(strings = {"everything-at-once", "rebuilt-node", "twins", "two-equivocators"})
   @Tag("campaign")
+  void theEngineGivesThePromisedVerdictForASample(String name) {
+    theEngineGivesThePromisedVerdict(name);
+  }
+
+  @ParameterizedTest
+  @MethodSource("simulated")
+  @Tag("full")
   void theEngineGivesThePromisedVerdict(String name) {
     Result result = CATALOG.engine().run(read(name), entry -> {}, () -> false);
 

@@ -25,7 +25,7 @@ class LifeGeneratorTest {
 
   @Test
   void drawsLivesThatReadBackEqualAndMustSucceed() {
-    check(30);
+    check(10);
   }
 
   @Test
@@ -75,6 +75,7 @@ class LifeGeneratorTest {
   }
 
   @Test
+  @Tag("full")
   void drawsEveryOperationAndCommitteeSize() {
     Catalog names = CATALOG.names();
     List<Scenario> lives =

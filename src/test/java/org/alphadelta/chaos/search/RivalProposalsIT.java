@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 @NotInMainnetBuild
-@Tag("simulated")
+@Tag("full")
 @ResourceLock(Simulated.SANDBOX)
 class RivalProposalsIT {
   @Test

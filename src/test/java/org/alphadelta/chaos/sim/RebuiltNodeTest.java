@@ -14,6 +14,7 @@ import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Hash;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Simulated validators that lose their node's disk and keep their remote signer (consensus rule
  * 31).
  */
+@Tag("campaign")
 class RebuiltNodeTest {
   private static Run run(int size, int heights, String text) {
     return Run.of(
