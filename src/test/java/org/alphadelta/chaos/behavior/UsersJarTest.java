@@ -62,7 +62,7 @@ class UsersJarTest {
     return jar;
   }
 
-  static ChaosRun example(Path directory) {
+  private static ChaosRun example(Path directory) {
     return ChaosRun.file(EXAMPLE.resolve("late-precommits.conf")).withJar(exampleJar(directory));
   }
 
