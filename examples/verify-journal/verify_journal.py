@@ -693,8 +693,7 @@ Transaction chain:ChainId sender:key sequence:u64 | transfer_public:TransferPubl
     propose_change:ProposeChange | vote_on_change:VoteOnChange | confirm_sync:ConfirmSync
 SignedTransaction transaction:Transaction signature:signature
 
-Manifest size:u64 chunks:hash*
-Attestation pair:GenesisPairId alpha:Manifest delta:Manifest governor:key
+Attestation pair:GenesisPairId governor:key
 SignedAttestation attestation:Attestation signature:signature
 DoubleAttestation first:SignedAttestation second:SignedAttestation
 UpgradeCertificate source:GenesisHeader committee:Committee attestations:SignedAttestation* proposal:hash
@@ -752,7 +751,7 @@ node.condition-started.1 code:text subject:text since_millis:u64 sentence:text v
 node.condition-changed.1 code:text subject:text sentence:text validators:key*
 node.condition-ended.1 code:text subject:text lasted_millis:u64?
 
-Obstacle kind:1-12 subject:text found:text expected:text
+Obstacle kind:1-11 subject:text found:text expected:text
 succession.preflighted.1 proposal:hash source:GenesisPairId target:GenesisPairId activation_height:u64
 succession.activated.1 proposal:hash source:GenesisPairId height:u64 block:hash certificate:UpgradeCertificate
     chosen:0-1
@@ -1051,17 +1050,14 @@ def check_certificate(certificate: Value, genesis: Value) -> None:
 
 def check_attestations(certificate: Value, genesis: Value, chain: bytes) -> None:
     governors = keys_of(certificate["committee"], GOVERNOR)
-    answers = set()
     signers = [one["attestation"]["governor"] for one in certificate["attestations"]]
     require(signers == sorted(set(signers)), "attestations are not sorted by key, or repeat a key")
     for one in certificate["attestations"]:
         attestation = one["attestation"]
-        answers.add((attestation["pair"].raw, attestation["alpha"].raw, attestation["delta"].raw))
         require(attestation["governor"] in governors, "an attestation is not from a governor")
         genuine = signed("attestation", chain, attestation.raw, attestation["governor"], one["signature"])
         require(attestation["pair"].raw == genesis.raw, "an attestation is for a different genesis")
         require(genuine, "an attestation has an invalid signature")
-    require(len(answers) == 1, "the attestations disagree")
     require(satisfies_67_percent(len(signers), len(governors)), "too few governors attested the source")
 
 

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.genesis.HeapShortage;
 import org.alphadelta.governance.GovernanceRejections;
 
 /**
@@ -16,14 +15,12 @@ import org.alphadelta.governance.GovernanceRejections;
  * a block is valid.
  *
  * @param mib the disk space for the two parameter files and the accounts that they name, in MiB
- * @param heapBytes the maximum size of the Java heap
  * @param diskShortage supplies a warning while the disk is too full for downloads
  */
-public record ProposalBudget(int mib, long heapBytes, Supplier<Optional<String>> diskShortage) {
+public record ProposalBudget(int mib, Supplier<Optional<String>> diskShortage) {
   /** The default budget, on a disk that never fills up. */
   public static final ProposalBudget STANDARD =
-      new ProposalBudget(
-          ConfigKeys.STANDARD_PROPOSAL_MIB, Runtime.getRuntime().maxMemory(), Optional::empty);
+      new ProposalBudget(ConfigKeys.STANDARD_PROPOSAL_MIB, Optional::empty);
 
   /** An upper bound on the disk space of one valid account, in bytes, including file overhead. */
   private static final long ACCOUNT_BYTES = 128;
@@ -50,21 +47,6 @@ public record ProposalBudget(int mib, long heapBytes, Supplier<Optional<String>>
                 "The proposal's %s accounts need up to %s MiB, and this node allows %s MiB for a"
                     + " proposal. To vote Yes, set %s to at least %s and restart the node.",
                 accounts, needed, mib, ConfigKeys.PROPOSAL_MIB.key(), needed));
-  }
-
-  /**
-   * Returns the reason not to build a proposal's genesis, or empty if the heap suffices.
-   *
-   * @param genesisBytes the total size of the running genesis and the proposal's parameter files
-   */
-  public Optional<Rejection> checkRebuild(long genesisBytes) {
-    return HeapShortage.of(genesisBytes, heapBytes)
-        .flatMap(
-            shortage ->
-                tooLarge(
-                    "The proposed genesis does not fit in memory beside the running one ("
-                        + shortage.sentence()
-                        + ")."));
   }
 
   /** Returns the reason to pause the download of accounts, or empty if the disk has room. */

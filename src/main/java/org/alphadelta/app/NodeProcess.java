@@ -422,7 +422,6 @@ final class NodeProcess {
     ProposalBudget budget =
         new ProposalBudget(
             config.settings().get(ConfigKeys.PROPOSAL_MIB),
-            Runtime.getRuntime().maxMemory(),
             new FreeSpaceCheck(home.state(), freeSpace.warnBelowMib())::warning);
     NodeEnvironment environment =
         new NodeEnvironment(disk, home, verifier, Optional.empty(), pins)

@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.genesis.HeapShortage;
 import org.alphadelta.log.LogFormat;
 
 /**
@@ -114,10 +113,9 @@ public final class ConfigKeys {
       KEYS.add(
           "adn.p2p.memory-percent",
           "40",
-          ValueFormat.integer(10, HeapShortage.MAX_FOR_PEERS),
+          ValueFormat.integer(10, 50),
           "Percentage of the heap reserved for peer messages. The node refuses to start "
-              + "if the largest messages do not fit in this share, or if the genesis does not "
-              + "fit in the rest.");
+              + "if the largest messages do not fit in this share.");
   public static final Setting<String> REST_HOST =
       KEYS.add(
           "adn.rest.host",

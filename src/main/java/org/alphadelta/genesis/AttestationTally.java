@@ -3,38 +3,35 @@ package org.alphadelta.genesis;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
 import java.util.stream.Stream;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 
 /**
- * Counts the governors' signed statements (attestations) about a genesis, to decide whether 67 % of
- * the governors that the operator trusts agree. Every valid attestation counts for exactly the pair
- * and the manifests that it names, in any order. A second attestation of a governor is evidence,
- * and takes nothing from the first: a founder's key can sign one long after it has left. Immutable;
- * the caller limits how many attestations it adds.
+ * Counts attestations, to decide whether 67 % of the trusted governors agree on a genesis. Every
+ * valid attestation counts for the pair that it names, in any order. A second attestation of a
+ * governor is evidence, and takes nothing from the first: a founder's key can sign one long after
+ * it has left. Immutable; the caller limits how many attestations it adds.
  */
 public final class AttestationTally {
+  private static final Comparator<GenesisPairId> BY_HASHES =
+      Comparator.comparing(GenesisPairId::alpha).thenComparing(GenesisPairId::delta);
+
   private final Pins pins;
+  private final SortedMap<GenesisPairId, Answer> answers = new TreeMap<>(BY_HASHES);
 
-  /** The answers by {@link Attestation#subject}. */
-  private final SortedMap<Hash, Answer> answers;
-
-  private AttestationTally(Pins pins, SortedMap<Hash, Answer> answers) {
+  private AttestationTally(Pins pins) {
     this.pins = pins;
-    this.answers = answers;
   }
 
   public static AttestationTally of(Pins pins) {
-    return new AttestationTally(pins, new TreeMap<>());
+    return new AttestationTally(pins);
   }
 
   /**
@@ -51,45 +48,18 @@ public final class AttestationTally {
 
   /** Whether enough trusted governors attest one pair, none, or several. */
   public sealed interface Result {
-    /**
-     * At least 67 % of the trusted governors attest the same Alpha and Delta genesis. The manifests
-     * list the chunks in which the two genesis files are downloaded.
-     */
-    record Agreed(
-        GenesisPairId pair, Manifest alpha, Manifest delta, List<SignedAttestation> attestations)
-        implements Result {
-      public Agreed {
-        attestations = List.copyOf(attestations);
-      }
-
-      public Manifest manifest(ChainKind kind) {
-        return switch (kind) {
-          case ALPHA -> alpha;
-          case DELTA -> delta;
-        };
-      }
-
-      /** Returns the total size of the Alpha and Delta genesis files in bytes. */
-      public long size() {
-        return alpha.size() + delta.size();
-      }
-    }
+    /** At least 67 % of the trusted governors attest the same pair. */
+    record Agreed(GenesisPairId pair, List<SignedAttestation> attestations) implements Result {}
 
     /**
-     * No genesis is attested by enough governors yet. {@code have} is the number of attestations
-     * for the most attested genesis that the pins admit, and {@code answers} lists every genesis
-     * attested so far.
+     * No pair has enough attestations yet.
+     *
+     * @param have the attestations of the most attested pair that the pins admit
+     * @param answers every attested pair, the most attested first
      */
     @SuppressWarnings("JavaLangClash")
     record Short(long have, long needed, List<Answer> answers) implements Result {
-      public Short {
-        answers = List.copyOf(answers);
-      }
-
-      /**
-       * Returns the number of attestations received and required, for display, such as "4 of 5
-       * needed".
-       */
+      /** Returns a text such as "4 of 5 needed". */
       public String words() {
         return have + " of " + needed + " needed";
       }
@@ -97,10 +67,6 @@ public final class AttestationTally {
 
     /** Several pairs have reached the threshold. Only a pin with the genesis hashes can decide. */
     record Disputed(List<GenesisPairId> pairs) implements Result {
-      public Disputed {
-        pairs = List.copyOf(pairs);
-      }
-
       /** Names two of the pairs, and the operator's next step. */
       public String words() {
         return "enough pinned governors attest both "
@@ -112,20 +78,11 @@ public final class AttestationTally {
     }
   }
 
-  /** A genesis that at least one governor attests, with the signed attestations for it. */
-  public record Answer(
-      GenesisPairId pair, Manifest alpha, Manifest delta, List<SignedAttestation> by) {
-    public Answer {
-      by = List.copyOf(by);
-    }
-
-    private static Answer of(List<SignedAttestation> by) {
-      Attestation first = by.getFirst().attestation();
-      return new Answer(first.pair(), first.alpha(), first.delta(), by);
-    }
-
+  /** A pair that at least one governor attests, with its attestations sorted by governor. */
+  public record Answer(GenesisPairId pair, List<SignedAttestation> by) {
     private Answer plus(Answer other) {
-      return of(
+      return new Answer(
+          pair,
           Stream.concat(by.stream(), other.by.stream())
               .sorted(Comparator.comparing(one -> one.attestation().governor()))
               .toList());
@@ -136,21 +93,17 @@ public final class AttestationTally {
     }
   }
 
-  /**
-   * Returns whether an attestation could change the count and is therefore worth verifying. It must
-   * be new and for the expected network and generation. Its governor must be trusted.
-   */
+  /** Returns whether an attestation could change the count, and is therefore worth verifying. */
   public boolean isNews(SignedAttestation signed) {
     Attestation attestation = signed.attestation();
     return pins.governors().contains(attestation.governor())
         && pins.areOf(attestation.pair())
-        && !counts(signed);
+        && !isCounted(attestation);
   }
 
-  /** Returns whether this governor has been counted for this subject. */
-  public boolean counts(SignedAttestation signed) {
-    Answer answer = answers.get(signed.attestation().subject());
-    return answer != null && answer.governors().contains(signed.attestation().governor());
+  private boolean isCounted(Attestation attestation) {
+    Answer answer = answers.get(attestation.pair());
+    return answer != null && answer.governors().contains(attestation.governor());
   }
 
   /**
@@ -163,12 +116,12 @@ public final class AttestationTally {
       return refused(GenesisRejections.notAGovernor(attestation.governor()));
     }
     GenesisPairId pair = attestation.pair();
-    if (pair.network() != pins.network() || pair.generation() != pins.generation()) {
+    if (!pins.areOf(pair)) {
       return refused(
           GenesisRejections.wrongNetwork(
               pair.network(), pair.generation(), pins.network(), pins.generation()));
     }
-    if (counts(signed)) {
+    if (isCounted(attestation)) {
       return new Added(this, Optional.empty(), Optional.empty());
     }
     if (!signed.verify(verifier)) {
@@ -179,25 +132,24 @@ public final class AttestationTally {
             .filter(before -> before.attestation().governor().equals(attestation.governor()))
             .findFirst()
             .map(before -> new DoubleAttestation(before, signed));
-    SortedMap<Hash, Answer> more = new TreeMap<>(answers);
-    more.merge(attestation.subject(), Answer.of(List.of(signed)), Answer::plus);
-    return new Added(new AttestationTally(pins, more), Optional.empty(), evidence);
+    AttestationTally more = of(pins);
+    more.answers.putAll(answers);
+    more.answers.merge(pair, new Answer(pair, List.of(signed)), Answer::plus);
+    return new Added(more, Optional.empty(), evidence);
   }
 
-  /** Returns this tally with only the attestations whose subject and governor pass the test. */
-  public AttestationTally retaining(BiPredicate<Hash, PublicKey> wanted) {
-    SortedMap<Hash, Answer> kept = new TreeMap<>();
+  /** Returns this tally with only the given attestations. */
+  public AttestationTally retaining(Set<Attestation> wanted) {
+    AttestationTally kept = of(pins);
     answers.forEach(
-        (subject, answer) -> {
+        (pair, answer) -> {
           List<SignedAttestation> by =
-              answer.by().stream()
-                  .filter(one -> wanted.test(subject, one.attestation().governor()))
-                  .toList();
+              answer.by().stream().filter(one -> wanted.contains(one.attestation())).toList();
           if (!by.isEmpty()) {
-            kept.put(subject, Answer.of(by));
+            kept.answers.put(pair, new Answer(pair, by));
           }
         });
-    return new AttestationTally(pins, kept);
+    return kept;
   }
 
   /** Returns this tally with the given attestations added. Invalid attestations are skipped. */
@@ -211,11 +163,7 @@ public final class AttestationTally {
     return counting;
   }
 
-  /**
-   * Lets the verifier check the signatures of these genesis attestations as one batch. Call it
-   * before adding them one by one, to make that faster. Attestations that cannot change the tally
-   * are left out.
-   */
+  /** Lets the verifier check these signatures as one batch, which makes {@link #with} faster. */
   void expect(List<SignedAttestation> attestations, SignatureVerifier verifier) {
     verifier.expect(attestations.stream().filter(this::isNews).toList(), SignedAttestation::verify);
   }
@@ -225,36 +173,23 @@ public final class AttestationTally {
     return answers.values().stream().flatMap(answer -> answer.by().stream()).toList();
   }
 
-  /**
-   * Returns the answers that the pins admit and that have reached the threshold, by subject. One
-   * pair may occur with several manifests, of which only its content shows the true ones.
-   */
-  public SortedMap<Hash, Result.Agreed> agreed() {
-    long total = pins.governors().size();
-    SortedMap<Hash, Result.Agreed> agreed = new TreeMap<>();
-    answers.forEach(
-        (subject, answer) -> {
-          if (pins.admits(answer.pair()) && Quorum.governance(answer.by().size(), total)) {
-            agreed.put(
-                subject,
-                new Result.Agreed(answer.pair(), answer.alpha(), answer.delta(), answer.by()));
-          }
-        });
-    return agreed;
+  /** Returns the pairs that the pins admit and that have reached the threshold. */
+  public List<Result.Agreed> agreed() {
+    return answers.values().stream()
+        .filter(
+            one ->
+                pins.admits(one.pair())
+                    && Quorum.governance(one.by().size(), pins.governors().size()))
+        .map(one -> new Result.Agreed(one.pair(), one.by()))
+        .toList();
   }
 
-  /** Returns the attestations of exactly this genesis, if they have reached the threshold. */
-  public Optional<Result.Agreed> agreed(GenesisPair pair) {
-    return Optional.ofNullable(
-        agreed().get(Attestation.of(pair, pins.governors().first()).subject()));
-  }
-
-  /** Returns the outcome for the pairs. Use {@link #agreed()} where the manifests matter. */
   public Result result() {
-    List<Result.Agreed> agreed = List.copyOf(agreed().values());
-    List<GenesisPairId> pairs = agreed.stream().map(Result.Agreed::pair).distinct().toList();
-    if (!pairs.isEmpty()) {
-      return pairs.size() == 1 ? agreed.getFirst() : new Result.Disputed(pairs);
+    List<Result.Agreed> agreed = agreed();
+    if (!agreed.isEmpty()) {
+      return agreed.size() == 1
+          ? agreed.getFirst()
+          : new Result.Disputed(agreed.stream().map(Result.Agreed::pair).toList());
     }
     List<Answer> largestFirst =
         answers.values().stream().sorted(Comparator.comparingInt(one -> -one.by().size())).toList();

@@ -74,11 +74,6 @@ public final class ChunkRequests<P, K> {
     this.vouched = vouched;
   }
 
-  /** Returns the number of missing chunks. */
-  public int missing() {
-    return missing.size();
-  }
-
   /**
    * Advances the request timeouts by one tick, and returns the chunk requests to send now. Call it
    * every {@link #TICK_MILLIS} milliseconds.

@@ -4,18 +4,14 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.core.codec.Codec;
-import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
 /**
  * Evidence that a governor signed two different genesis attestations for one network and
  * generation, which no honest governor does. It does not matter which attestation is {@code first}.
  */
-@Encoded(maxBytes = DoubleAttestation.MAX_BYTES)
 public record DoubleAttestation(
     @Field(1) SignedAttestation first, @Field(2) SignedAttestation second) implements Canonical {
-  public static final int MAX_BYTES = 2 * Attestation.MAX_BYTES + Codec.SMALL_BYTES;
 
   public PublicKey offender() {
     return first.attestation().governor();

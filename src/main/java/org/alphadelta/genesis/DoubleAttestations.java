@@ -8,10 +8,6 @@ import java.util.List;
  * order of discovery. A governor appears at most once per network and generation.
  */
 public record DoubleAttestations(List<DoubleAttestation> all) {
-  /**
-   * The maximum number of pieces of evidence in the list. Each can be large, because it holds two
-   * attestations with all the chunk hashes of their genesis files.
-   */
   static final int MAX = 256;
 
   public static final DoubleAttestations NONE = new DoubleAttestations(List.of());

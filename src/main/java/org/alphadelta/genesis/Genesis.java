@@ -11,11 +11,16 @@ import org.alphadelta.core.codec.Field;
 @Encoded(maxBytes = Genesis.MAX_BYTES)
 public record Genesis(@Field(1) GenesisHeader header, @Field(2) GenesisParameters parameters)
     implements Canonical {
-  public static final int MAX_BYTES = (int) Manifest.MAX_SIZE;
+  public static final int MAX_BYTES = GenesisParameters.MAX_FILE_BYTES + 2 * Codec.SMALL_BYTES;
 
   public static final Codec<Genesis> CODEC = Codec.of(Genesis.class);
 
   public Hash hash() {
     return header.hash();
+  }
+
+  /** Returns whether the parameters are those whose hash is in the header. */
+  public boolean hasItsParameters() {
+    return parameters.cid().digest().equals(header.parameters());
   }
 }

@@ -26,15 +26,12 @@ public sealed interface GenesisEvent extends Canonical {
    * {@code pinned} is the total number of trusted governors, and {@code attestations} are those
    * that were counted.
    */
-  @Encoded(maxBytes = GenesisAccepted.MAX_BYTES)
+  @Encoded(maxBytes = Committee.MAX_MEMBERS * Codec.SMALL_BYTES)
   record GenesisAccepted(
       @Field(1) GenesisPairId pair,
       @Field(2) int pinned,
       @Field(value = 3, max = Committee.MAX_MEMBERS) List<SignedAttestation> attestations)
       implements GenesisEvent {
-    /** The size limit in bytes, enough for an attestation from every committee member. */
-    public static final int MAX_BYTES =
-        Committee.MAX_MEMBERS * Attestation.MAX_BYTES + Codec.SMALL_BYTES;
 
     public GenesisAccepted {
       attestations = List.copyOf(attestations);
@@ -44,7 +41,6 @@ public sealed interface GenesisEvent extends Canonical {
   /**
    * This node, as a governor, signed an attestation that vouches for this Alpha and Delta genesis.
    */
-  @Encoded(maxBytes = Attestation.MAX_BYTES)
   record GenesisAttested(@Field(1) GenesisPairId pair, @Field(2) SignedAttestation attestation)
       implements GenesisEvent {}
 
@@ -52,7 +48,6 @@ public sealed interface GenesisEvent extends Canonical {
    * A governor signed two conflicting genesis attestations for one network and generation. Each
    * still counts for the genesis that it names.
    */
-  @Encoded(maxBytes = DoubleAttestation.MAX_BYTES)
   record AttestedTwice(@Field(1) DoubleAttestation evidence) implements GenesisEvent {
 
     @Override

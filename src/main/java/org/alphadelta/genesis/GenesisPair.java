@@ -17,11 +17,7 @@ import org.alphadelta.core.codec.Field;
  */
 @Encoded(maxBytes = GenesisPair.MAX_BYTES)
 public record GenesisPair(@Field(1) Genesis alpha, @Field(2) Genesis delta) implements Canonical {
-  /**
-   * The size limit for encoding the Alpha and Delta genesis together. It is effectively unlimited,
-   * because each genesis has its own limit.
-   */
-  public static final int MAX_BYTES = Integer.MAX_VALUE;
+  public static final int MAX_BYTES = 2 * Genesis.MAX_BYTES + Codec.SMALL_BYTES;
 
   public static final Codec<GenesisPair> CODEC = Codec.of(GenesisPair.class);
 

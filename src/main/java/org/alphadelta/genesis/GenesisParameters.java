@@ -32,7 +32,7 @@ import org.alphadelta.core.codec.Field;
  * @param inherits whether the chain starts from the accounts that its predecessor has at the
  *     upgrade (see {@link Inheritance}); if so, there are neither listed nor stored accounts
  */
-@Encoded(maxBytes = Genesis.MAX_BYTES)
+@Encoded(maxBytes = GenesisParameters.MAX_FILE_BYTES)
 public record GenesisParameters(
     @Field(1) NetworkId network,
     @Field(2) int generation,
@@ -45,13 +45,13 @@ public record GenesisParameters(
     @Field(value = 9, name = "inherits_accounts") boolean inherits)
     implements Canonical {
   /**
-   * The maximum size in bytes of a parameter file that adn writes, stores or exchanges. It is also
-   * the largest block that IPFS exchanges, and holds about 50,000 accounts.
+   * The maximum size of a parameter file in bytes. Peers exchange the file in one frame, and it is
+   * the largest block that IPFS exchanges. It holds about 50,000 accounts.
    */
   public static final int MAX_FILE_BYTES = 2 << 20;
 
-  /** The maximum number of accounts that a genesis can list. */
-  public static final int MAX_ACCOUNTS = 200_000;
+  /** More accounts than this never fit in a parameter file. */
+  private static final int MAX_ACCOUNTS = 60_000;
 
   public static final Codec<GenesisParameters> CODEC = Codec.of(GenesisParameters.class);
 
@@ -61,10 +61,7 @@ public record GenesisParameters(
     accounts = List.copyOf(accounts);
     checkArgument(
         committee.parameters().isEmpty(), "the committee of a genesis must not carry parameters");
-    if (accounts.size() > MAX_ACCOUNTS) {
-      throw new IllegalArgumentException(
-          "a genesis may list at most " + MAX_ACCOUNTS + " accounts, found " + accounts.size());
-    }
+
     if (stored.isPresent() && !accounts.isEmpty()) {
       throw new IllegalArgumentException(
           lenientFormat(

@@ -4,7 +4,6 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.SortedSet;
 import java.util.stream.Collectors;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Anchor;
@@ -70,27 +69,6 @@ final class GenesisRejections {
     return Rejection.of(
         "attestation-bad-signature",
         "The attestation has an invalid signature from governor " + key.hex() + ".");
-  }
-
-  /** Rejects a chunk that does not match the hash that the governors attested. */
-  static Rejection wrongChunk(Download.Piece piece, Hash is, Hash attested) {
-    return Rejection.of(
-        "genesis-wrong-chunk",
-        "chunk " + piece.index() + " of " + piece.kind() + " with hash " + is.brief(),
-        attested.brief() + ", which the governors attest");
-  }
-
-  /**
-   * Rejects a governor's attestation because the governor has already signed a different one for
-   * the same network and generation.
-   */
-  static Rejection conflicting(DoubleAttestation evidence) {
-    Attestation second = evidence.second().attestation();
-    return Rejection.of(
-        "attestation-conflicting",
-        lenientFormat(
-            "Governor %s signed two different attestations, for %s and for %s.",
-            second.governor().brief(), evidence.first().attestation().pair(), second.pair()));
   }
 
   /** Rejects an upgrade certificate in which a field does not have its required value. */

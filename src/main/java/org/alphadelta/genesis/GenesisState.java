@@ -1,17 +1,16 @@
 package org.alphadelta.genesis;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.genesis.GenesisCommand.Decision;
 
 /**
  * The state that this node rebuilds from the {@code genesis} stream of its journal: each accepted
@@ -26,8 +25,8 @@ import org.alphadelta.genesis.GenesisCommand.Decision;
  *   <li>Evidence is recorded that a governor signed two conflicting attestations.
  * </ul>
  *
- * <p>All three changes are final. Repeating a command changes nothing, and a different genesis or
- * attestation is rejected. A genesis stays accepted even if its stored copy is later found damaged.
+ * <p>All three changes are final. Repeating one adds no event. A genesis stays accepted even if its
+ * stored copy is later found damaged.
  */
 public final class GenesisState {
   public static final GenesisState EMPTY =
@@ -75,34 +74,40 @@ public final class GenesisState {
         .isPresent();
   }
 
-  /**
-   * Returns the genesis attestation that this node signed as a governor for a network and
-   * generation, if any.
-   */
-  public Optional<SignedAttestation> attested(NetworkId network, int generation) {
-    return Optional.ofNullable(attested.get(new Slot(network, generation)));
-  }
-
   public DoubleAttestations contradictions() {
     return contradictions;
   }
 
-  public Decision decide(GenesisCommand command) {
-    return switch (command) {
-      case GenesisCommand.Import c ->
-          accept(
-              c.pair().id(),
-              GenesisGenerator.check(c.pair(), c.pins()),
-              new GenesisEvent.GenesisImported(c.pair().id()));
-      case GenesisCommand.Accept c ->
-          accept(
-              c.pair().id(),
-              checkAccepted(c),
-              new GenesisEvent.GenesisAccepted(
-                  c.pair().id(), c.pins().governors().size(), c.agreed().attestations()));
-      case GenesisCommand.Attest c -> attest(c.attestation());
-      case GenesisCommand.Accuse c -> new Decision.Decided(accuse(c.evidence()));
-    };
+  /** Returns why a genesis cannot be accepted, if another one of its generation has been. */
+  public Optional<Rejection> conflict(GenesisPairId pair) {
+    return accepted(pair.network(), pair.generation())
+        .map(GenesisEvent::pair)
+        .filter(before -> !before.equals(pair))
+        .map(before -> GenesisRejections.otherPairAccepted(pair, before));
+  }
+
+  /**
+   * Returns the events that record the acceptance of a verified genesis, as far as they are new.
+   *
+   * @param counted the attestations that have proven it; empty if the operator has imported it
+   * @param own this validator's attestation of it
+   * @throws IllegalStateException if there is a {@link #conflict}
+   */
+  public List<GenesisEvent> accept(
+      GenesisPair pair, List<SignedAttestation> counted, Optional<SignedAttestation> own) {
+    GenesisPairId id = pair.id();
+    checkState(conflict(id).isEmpty(), "another genesis than %s is already accepted", id);
+    List<GenesisEvent> events = new ArrayList<>();
+    if (!hasAccepted(id)) {
+      events.add(
+          counted.isEmpty()
+              ? new GenesisEvent.GenesisImported(id)
+              : new GenesisEvent.GenesisAccepted(id, Pins.of(pair).governors().size(), counted));
+    }
+    if (own.isPresent() && !attested.containsKey(Slot.of(id))) {
+      events.add(new GenesisEvent.GenesisAttested(id, own.get()));
+    }
+    return events;
   }
 
   /**
@@ -131,36 +136,11 @@ public final class GenesisState {
     };
   }
 
-  private Decision accept(GenesisPairId pair, Optional<Rejection> broken, GenesisEvent event) {
-    if (broken.isPresent()) {
-      return new Decision.Refused(broken.get());
-    }
-    GenesisEvent before = accepted.get(Slot.of(pair));
-    if (before == null) {
-      return new Decision.Decided(List.of(event));
-    }
-    return before.pair().equals(pair)
-        ? new Decision.Decided(List.of())
-        : new Decision.Refused(GenesisRejections.otherPairAccepted(pair, before.pair()));
-  }
-
-  private Decision attest(SignedAttestation signed) {
-    GenesisPairId pair = signed.attestation().pair();
-    SignedAttestation before = attested.get(Slot.of(pair));
-    if (before == null) {
-      return new Decision.Decided(List.of(new GenesisEvent.GenesisAttested(pair, signed)));
-    }
-    return before.attestation().equals(signed.attestation())
-        ? new Decision.Decided(List.of())
-        : new Decision.Refused(
-            GenesisRejections.conflicting(new DoubleAttestation(before, signed)));
-  }
-
   /**
    * Returns an event for each piece of evidence of conflicting attestations that is not in the
    * journal yet. There is at most one event per governor, network and generation.
    */
-  private List<GenesisEvent> accuse(List<DoubleAttestation> found) {
+  public List<GenesisEvent> accuse(List<DoubleAttestation> found) {
     List<GenesisEvent> events = new ArrayList<>();
     GenesisState state = this;
     for (DoubleAttestation one : found) {
@@ -171,26 +151,6 @@ public final class GenesisState {
       }
     }
     return events;
-  }
-
-  /** Checks that a downloaded genesis is valid, fits the pins, and is the attested one. */
-  public static Optional<Rejection> checkAccepted(GenesisCommand.Accept c) {
-    GenesisPair pair = c.pair();
-    return GenesisGenerator.check(pair, c.pins())
-        .or(() -> same(ChainKind.ALPHA, "hash", pair.id().alpha(), c.agreed().pair().alpha()))
-        .or(() -> same(ChainKind.DELTA, "hash", pair.id().delta(), c.agreed().pair().delta()))
-        .or(() -> same(ChainKind.ALPHA, "manifest", manifest(pair.alpha()), c.agreed().alpha()))
-        .or(() -> same(ChainKind.DELTA, "manifest", manifest(pair.delta()), c.agreed().delta()));
-  }
-
-  private static Manifest manifest(Genesis genesis) {
-    return Manifest.of(genesis.canonical());
-  }
-
-  private static Optional<Rejection> same(ChainKind kind, String field, Object is, Object wanted) {
-    return Objects.equals(is, wanted)
-        ? Optional.empty()
-        : Optional.of(new GenesisDifference(kind, field, is.toString(), wanted.toString()));
   }
 
   private static <K, V> SortedMap<K, V> put(SortedMap<K, V> map, K key, V value) {

@@ -76,17 +76,17 @@ public final class UpgradeCertificates {
   private static List<SignedAttestation> enough(
       GenesisHeader source, Committee founders, List<SignedAttestation> attestations) {
     SortedSet<PublicKey> governors = founders.keys(Role.GOVERNOR);
-    SortedMap<Hash, SortedMap<PublicKey, SignedAttestation>> bySubject = new TreeMap<>();
+    SortedMap<Hash, SortedMap<PublicKey, SignedAttestation>> byDelta = new TreeMap<>();
     for (SignedAttestation signed : attestations) {
       Attestation one = signed.attestation();
       if (governors.contains(one.governor())
           && one.pair().chain(ChainKind.ALPHA).equals(source.chain())) {
-        bySubject
-            .computeIfAbsent(one.subject(), key -> new TreeMap<>())
+        byDelta
+            .computeIfAbsent(one.pair().delta(), key -> new TreeMap<>())
             .put(one.governor(), signed);
       }
     }
-    return bySubject.values().stream().max(Comparator.comparingInt(SortedMap::size)).stream()
+    return byDelta.values().stream().max(Comparator.comparingInt(SortedMap::size)).stream()
         .flatMap(equal -> equal.values().stream())
         .limit(Quorum.governanceNeeded(governors.size()))
         .toList();

@@ -89,8 +89,8 @@ public enum LogCode {
 
   // Joining a network
   GENESIS_FETCHING(INFO, FEW, "The node has no genesis, and asks its peers."),
-  GENESIS_PROGRESS(INFO, FEW, "Counts the attestations or chunks received so far."),
-  GENESIS_ATTESTATION_IGNORED(DEBUG, VARIED, "A peer's attestation does not count."),
+  GENESIS_PROGRESS(INFO, FEW, "Counts the attestations received so far."),
+  GENESIS_UNUSABLE(WARN, FEW, "The governors attest files that are no valid genesis."),
   GENESIS_INHERITANCE_FETCHED(INFO, FEW, "The accounts that a chain inherits have arrived."),
   GENESIS_INHERITANCE_DISPUTED(WARN, FEW, "Retired keys prove two sets of inherited accounts."),
   GENESIS_IMPORTED(INFO, ALL, "The node uses the genesis that the operator imported."),

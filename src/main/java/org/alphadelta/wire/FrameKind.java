@@ -46,8 +46,6 @@ import org.alphadelta.wire.GenesisMessage.AttestationsRequest;
 import org.alphadelta.wire.GenesisMessage.Certificates;
 import org.alphadelta.wire.GenesisMessage.CertificatesRequest;
 import org.alphadelta.wire.GenesisMessage.Endpoints;
-import org.alphadelta.wire.GenesisMessage.GenesisChunk;
-import org.alphadelta.wire.GenesisMessage.GenesisChunkRequest;
 import org.alphadelta.wire.GenesisMessage.ParametersRequest;
 import org.alphadelta.wire.GenesisMessage.ParametersResponse;
 import org.alphadelta.wire.HandshakeMessage.Proof;
@@ -111,20 +109,23 @@ public enum FrameKind {
       19,
       Attestations.class,
       REST,
-      smallOrAnswers(ATTESTATIONS_REQUEST, Limits.MAX_ATTESTATIONS),
+      smallOrAnswers(ATTESTATIONS_REQUEST, 1),
       checks(1),
       GENESIS_SEARCH,
       GENESIS_STORE),
-  GENESIS_CHUNK_REQUEST(20, GenesisChunkRequest.class, REST, UNASKED, reads(4), GENESIS_STORE),
-  GENESIS_CHUNK(
-      21, GenesisChunk.class, REST, answers(GENESIS_CHUNK_REQUEST), NOTHING, GENESIS_SEARCH),
   /**
    * A request for a parameter file. It is expensive, because the whole file is read and hashed for
    * the response.
    */
   PARAMETERS_REQUEST(22, ParametersRequest.class, REST, UNASKED, reads(50), GENESIS_STORE),
   PARAMETERS_RESPONSE(
-      23, ParametersResponse.class, REST, answers(PARAMETERS_REQUEST), NOTHING, GENESIS_STORE),
+      23,
+      ParametersResponse.class,
+      REST,
+      answers(PARAMETERS_REQUEST),
+      NOTHING,
+      GENESIS_SEARCH,
+      GENESIS_STORE),
   CERTIFICATES_REQUEST(24, CertificatesRequest.class, REST, UNASKED, reads(50), GENESIS_STORE),
   CERTIFICATES(25, Certificates.class, REST, answers(CERTIFICATES_REQUEST), NOTHING, GENESIS_STORE),
   ENDPOINTS(26, Endpoints.class, REST, UNASKED, checks(1), ADDRESSES),

@@ -3,15 +3,14 @@ package org.alphadelta.wire;
 import java.util.List;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
-import org.alphadelta.core.Hash;
-import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.genesis.GenesisParameters;
-import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
 
@@ -23,7 +22,6 @@ import org.alphadelta.genesis.UpgradeCertificate;
 public sealed interface GenesisMessage extends PeerMessage
     permits GenesisMessage.Request,
         GenesisMessage.Attestations,
-        GenesisMessage.GenesisChunk,
         GenesisMessage.ParametersResponse,
         GenesisMessage.Certificates,
         GenesisMessage.Endpoints,
@@ -31,7 +29,6 @@ public sealed interface GenesisMessage extends PeerMessage
   /** A request for data. All other genesis messages are responses or gossip. */
   sealed interface Request extends GenesisMessage
       permits AttestationsRequest,
-          GenesisChunkRequest,
           ParametersRequest,
           CertificatesRequest,
           StateMessage.OutlineRequest,
@@ -41,60 +38,40 @@ public sealed interface GenesisMessage extends PeerMessage
           StateMessage.AncestorRequest,
           StateMessage.InheritanceRequest {}
 
+  /** Requests the attestations and the two genesis headers of a generation. */
   record AttestationsRequest(@Field(1) NetworkId network, @Field(2) int generation)
-      implements Request {}
+      implements Request {
+    public boolean matches(GenesisPairId pair) {
+      return pair.network() == network && pair.generation() == generation;
+    }
+  }
 
   /**
-   * Carries attestations. The sender includes its own attestation and those that it has collected
-   * from others.
+   * Carries attestations, as gossip or as a response.
+   *
+   * @param headers in a response, the headers of the sender's Alpha and Delta genesis. They name
+   *     the parameter files, which are all that a joiner still lacks.
    */
   @Encoded(maxBytes = Limits.UNASKED_BYTES)
   record Attestations(
-      @Field(value = 1, max = Limits.MAX_ATTESTATIONS) List<SignedAttestation> attestations)
+      @Field(value = 1, max = MAX) List<SignedAttestation> attestations,
+      @Field(value = 2, max = 2) List<GenesisHeader> headers)
       implements GenesisMessage {
+    /** The attestations of the largest committee fit, and evidence against a quarter of it. */
+    public static final int MAX = Committee.MAX_MEMBERS * 3 / 2;
 
     public Attestations {
-      attestations = Bounds.limited(attestations, Limits.MAX_ATTESTATIONS);
+      attestations = Bounds.limited(attestations, MAX);
+      headers = Bounds.limited(headers, 2);
     }
 
-    /** Splits a list of attestations into messages that each fit in one frame. */
-    public static List<Attestations> batches(List<SignedAttestation> attestations) {
-      return Batches.split(
-              attestations, Limits.MAX_ATTESTATIONS, Limits.UNASKED_BYTES - Codec.SMALL_BYTES)
-          .stream()
-          .map(Attestations::new)
-          .toList();
+    public Attestations(List<SignedAttestation> attestations) {
+      this(attestations, List.of());
     }
 
     @Override
     public int items() {
       return attestations.size();
-    }
-  }
-
-  /** Requests chunk {@code index} (from 0) of one genesis; see {@link Manifest}. */
-  record GenesisChunkRequest(
-      @Field(1) GenesisPairId pair, @Field(2) ChainKind chain, @Field(3) int index)
-      implements Request {
-
-    public GenesisChunkRequest {
-      Bounds.require(index >= 0 && index < Manifest.MAX_CHUNKS, "a chunk index", index);
-    }
-  }
-
-  /**
-   * Carries one chunk of an Alpha or Delta genesis. {@code alpha} is the Alpha genesis hash, which
-   * identifies both chains. Empty {@code content} means that the sender does not have the chunk.
-   */
-  record GenesisChunk(
-      @Field(1) Hash alpha,
-      @Field(2) ChainKind chain,
-      @Field(3) int index,
-      @Field(value = 4, max = Manifest.CHUNK_BYTES) Bytes content)
-      implements GenesisMessage {
-
-    public GenesisChunk {
-      Bounds.require(index >= 0 && index < Manifest.MAX_CHUNKS, "a chunk index", index);
     }
   }
 

@@ -22,7 +22,7 @@ public final class Limits {
   static final int REFUSED_CERTIFICATES_BYTES = 512 * 1024;
 
   public static final int MAX_GOSSIPED_TRANSACTIONS = 100;
-  public static final int MAX_ATTESTATIONS = Committee.MAX_MEMBERS;
+
   public static final int MAX_ENDPOINTS = Committee.MAX_MEMBERS;
   public static final int MAX_CERTIFICATES = 4;
 

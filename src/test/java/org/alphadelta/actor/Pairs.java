@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.chain.ChainSettings;
 import org.alphadelta.actor.chain.MemberHeights;
@@ -24,6 +25,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.chain.RulesVersion;
@@ -34,7 +36,6 @@ import org.alphadelta.genesis.GenesisAccount;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
-import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.Standings;
@@ -56,6 +57,7 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.store.signing.SigningOrigin;
+import org.alphadelta.wire.GenesisMessage;
 
 /** Test fixtures for genesis pairs, attestations, homes and governance snapshots. */
 public final class Pairs {
@@ -65,9 +67,9 @@ public final class Pairs {
   private static final ChainParameters NUMBERS =
       new ChainParameters(400, 5, 20, 2, 100, 3, 1, 0, 0, 0);
 
-  /** Unused accounts that make each genesis span several chunks. */
+  /** Unused accounts that make a parameter file too large for an unrequested frame. */
   private static final List<GenesisAccount> OTHERS =
-      IntStream.range(0, 7_000)
+      IntStream.range(0, 2_000)
           .mapToObj(i -> Sha256.plain(Bytes.utf8("account " + i)))
           .map(hash -> new GenesisAccount(new PublicKey(hash.bytes()), 1))
           .toList();
@@ -83,8 +85,8 @@ public final class Pairs {
     return pair(network, 0, committee, 1000, List.of(), Optional.empty());
   }
 
-  /** Returns a pair with two chunks per genesis, for tests that send or store a genesis. */
-  public static GenesisPair ofChunks(Committee committee, long balance) {
+  /** Returns a pair with parameter files of 76 KB. */
+  public static GenesisPair large(Committee committee, long balance) {
     return pair(NetworkId.TESTNET, 0, committee, balance, OTHERS, Optional.empty());
   }
 
@@ -118,7 +120,11 @@ public final class Pairs {
   }
 
   public static SignedAttestation attestation(GenesisPair pair, KeyPair governor) {
-    Attestation attestation = Attestation.of(pair, governor.publicKey());
+    return attestation(pair.id(), governor);
+  }
+
+  public static SignedAttestation attestation(GenesisPairId pair, KeyPair governor) {
+    Attestation attestation = new Attestation(pair, governor.publicKey());
     return new SignedAttestation(attestation, governor.sign(attestation.signingBytes()));
   }
 
@@ -274,10 +280,28 @@ public final class Pairs {
     return chains.alpha.state().governance().openOf(Actors.v(proposer)).orElseThrow().id();
   }
 
-  /** Returns a valid attestation of the true genesis hashes, with another manifest for Alpha. */
-  public static SignedAttestation withManifest(GenesisPair pair, KeyPair governor, Manifest alpha) {
-    Attestation lie = Records.with(Attestation.of(pair, governor.publicKey()), "alpha", alpha);
-    return new SignedAttestation(lie, governor.sign(lie.signingBytes()));
+  /** Returns the id of a pair with the true Alpha and a Delta that does not exist. */
+  public static GenesisPairId withFalseDelta(GenesisPair pair, String variant) {
+    return Records.with(pair.id(), "delta", Sha256.plain(Bytes.utf8(variant)));
+  }
+
+  /** Returns the response with which a holder of the pair sends these attestations. */
+  public static GenesisMessage.Attestations offer(
+      GenesisPair pair, List<SignedAttestation> attestations) {
+    return new GenesisMessage.Attestations(
+        attestations, List.of(pair.alpha().header(), pair.delta().header()));
+  }
+
+  /** Returns the response of a holder of the pair to a request for a parameter file. */
+  public static GenesisMessage.ParametersResponse file(
+      GenesisPair pair, GenesisMessage.ParametersRequest request) {
+    return new GenesisMessage.ParametersResponse(
+        request.cid(),
+        Stream.of(pair.alpha(), pair.delta())
+            .filter(genesis -> genesis.header().parameters().equals(request.cid().digest()))
+            .map(genesis -> genesis.parameters().canonical())
+            .findFirst()
+            .orElse(Bytes.EMPTY));
   }
 
   /** Returns the standings of a node that runs {@code pair} and follows no upgrade by itself. */

@@ -14,6 +14,7 @@ import java.util.stream.LongStream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Journaled;
+import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.actor.governance.Governor;
@@ -43,10 +44,8 @@ import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.ValidatorKeys;
-import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.Genesis;
-import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Ballot;
@@ -206,14 +205,14 @@ public final class FakeNode implements NodePort {
                 ChainKind.ALPHA,
                 new Evidence.DepartedSignature(
                     alpha, vote(alpha, 9, Optional.of(world.pair.delta().hash())), 8)),
-            new Offence.OnGenesis(new DoubleAttestation(attestation(1), attestation(2)))));
+            new Offence.OnGenesis(
+                new DoubleAttestation(
+                    attestation(world.pair.id()),
+                    attestation(Pairs.withFalseDelta(world.pair, "false"))))));
   }
 
-  private SignedAttestation attestation(int size) {
-    KeyPair key = world.key(3);
-    Manifest manifest = new Manifest(size, List.of(world.pair.alpha().hash()));
-    Attestation attestation = new Attestation(world.pair.id(), manifest, manifest, key.publicKey());
-    return new SignedAttestation(attestation, key.sign(attestation.signingBytes()));
+  private SignedAttestation attestation(GenesisPairId pair) {
+    return Pairs.attestation(pair, world.key(3));
   }
 
   private SignedVote vote(ChainId chain, long height, Optional<Hash> value) {

@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,10 +25,10 @@ import org.alphadelta.actor.genesis.GenesisSource;
 import org.alphadelta.chaos.attack.Attacks;
 import org.alphadelta.chaos.behavior.FakeHost;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Cid;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.governance.Actors;
@@ -42,13 +43,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests joining over real sockets. The joiner pins seven governors, of whom five must agree. Each
- * genesis has two chunks.
- */
+/** Tests joining over real sockets. The joiner pins seven governors, of whom five must agree. */
 class ByzantineGenesisIT {
-  private static final GenesisPair RIGHT = Pairs.ofChunks(Actors.committee(7, 0), 1000);
-  private static final GenesisPair WRONG = Pairs.ofChunks(Actors.committee(7, 0), 999);
+  private static final GenesisPair RIGHT = Pairs.large(Actors.committee(7, 0), 1000);
+  private static final GenesisPair WRONG = Pairs.large(Actors.committee(7, 0), 999);
   private static final List<SignedAttestation> ALL = Pairs.attestations(RIGHT, 1, 7);
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -102,18 +100,18 @@ class ByzantineGenesisIT {
     }
   }
 
-  /** Returns a peer that sends all attestations and leaves chunk requests to {@code chunks}. */
-  private static GenesisPeer.Conduct attesting(GenesisPeer.Conduct chunks) {
-    return attesting(ALL, chunks);
+  /** Returns a peer that sends all attestations and leaves file requests to {@code files}. */
+  private static GenesisPeer.Conduct attesting(GenesisPeer.Conduct files) {
+    return attesting(ALL, files);
   }
 
   private static GenesisPeer.Conduct attesting(
-      List<SignedAttestation> attestations, GenesisPeer.Conduct chunks) {
+      List<SignedAttestation> attestations, GenesisPeer.Conduct files) {
     return (message, joiner) -> {
       if (message instanceof GenesisMessage.AttestationsRequest) {
-        joiner.send(new GenesisMessage.Attestations(attestations));
-      } else if (message instanceof GenesisMessage.GenesisChunkRequest) {
-        chunks.answer(message, joiner);
+        joiner.send(Pairs.offer(RIGHT, attestations));
+      } else if (message instanceof GenesisMessage.ParametersRequest) {
+        files.answer(message, joiner);
       }
     };
   }
@@ -138,7 +136,7 @@ class ByzantineGenesisIT {
       assertThat(joiner.staysUnverified(Duration.ofSeconds(2))).isTrue();
     }
     assertThat(peers)
-        .allSatisfy(p -> assertThat(p.heard(GenesisMessage.GenesisChunkRequest.class)).isEmpty());
+        .allSatisfy(p -> assertThat(p.heard(GenesisMessage.ParametersRequest.class)).isEmpty());
     peer(GenesisPeer.honest(RIGHT, Pairs.attestations(RIGHT, 5, 5)));
     joins(PATIENCE);
   }
@@ -150,13 +148,13 @@ class ByzantineGenesisIT {
     GenesisPair pair = Pairs.first(network, Actors.committee(7, 0));
     List<SignedAttestation> five = Pairs.attestations(pair, 1, 5);
     AtomicInteger told = new AtomicInteger(4);
-    GenesisPeer.Conduct chunks = GenesisPeer.honest(pair, List.of());
+    GenesisPeer.Conduct files = GenesisPeer.honest(pair, List.of());
     GenesisPeer.Conduct conduct =
         (message, joiner) -> {
           if (message instanceof GenesisMessage.AttestationsRequest) {
-            joiner.send(new GenesisMessage.Attestations(five.subList(0, told.get())));
+            joiner.send(Pairs.offer(pair, five.subList(0, told.get())));
           } else {
-            chunks.answer(message, joiner);
+            files.answer(message, joiner);
           }
         };
     peers.add(new GenesisPeer(InetAddress.getLoopbackAddress(), pair.id(), conduct));
@@ -187,15 +185,9 @@ class ByzantineGenesisIT {
   }
 
   private static List<SignedAttestation> ownGovernors() {
-    Attestation wrong = Pairs.attestation(WRONG, 1).attestation();
-    List<SignedAttestation> own = new ArrayList<>();
-    for (int i = 0; i < 7; i++) {
-      KeyPair key = KeyPair.generate(new java.security.SecureRandom());
-      Attestation said =
-          new Attestation(wrong.pair(), wrong.alpha(), wrong.delta(), key.publicKey());
-      own.add(new SignedAttestation(said, key.sign(said.signingBytes())));
-    }
-    return own;
+    return Stream.generate(() -> Pairs.attestation(WRONG, KeyPair.generate(new SecureRandom())))
+        .limit(7)
+        .toList();
   }
 
   /** Half of the silent peers never complete the handshake. The others send attestations first. */
@@ -208,21 +200,19 @@ class ByzantineGenesisIT {
     List<GenesisPeer> silent = List.copyOf(peers);
     peer(
         honestOnce(
-            () -> silent.stream().filter(ByzantineGenesisIT::wasAskedForAChunk).count() > 8, ALL));
+            () -> silent.stream().filter(ByzantineGenesisIT::wasAskedForAFile).count() > 8, ALL));
     joins(AMONG_HUNDREDS);
   }
 
-  /** Returns an honest peer that sends no chunk before the attackers have had their turn. */
+  /** Returns an honest peer that sends no file before the attackers have had their turn. */
   private static GenesisPeer.Conduct honestOnce(
       BooleanSupplier attacked, List<SignedAttestation> attestations) {
     return GenesisPeer.holding(
-        GenesisMessage.GenesisChunkRequest.class,
-        attacked,
-        GenesisPeer.honest(RIGHT, attestations));
+        GenesisMessage.ParametersRequest.class, attacked, GenesisPeer.honest(RIGHT, attestations));
   }
 
-  private static boolean wasAskedForAChunk(GenesisPeer peer) {
-    return !peer.heard(GenesisMessage.GenesisChunkRequest.class).isEmpty();
+  private static boolean wasAskedForAFile(GenesisPeer peer) {
+    return !peer.heard(GenesisMessage.ParametersRequest.class).isEmpty();
   }
 
   private static boolean wasAskedToAttest(GenesisPeer peer) {
@@ -236,13 +226,13 @@ class ByzantineGenesisIT {
     GenesisPair next =
         Pairs.pair(1, Actors.committee(7, 0), 1000, java.util.Optional.of(RIGHT.id().alpha()));
     Set<WireClient> liedTo = ConcurrentHashMap.newKeySet();
-    GenesisPeer other = peer(attesting(GenesisPeer.honest(WRONG, ALL)));
+    GenesisPeer lacking = peer(attesting(GenesisPeer.honest(WRONG, ALL)));
     GenesisPeer wrong =
         peer(
             attesting(
                 (ask, joiner) -> {
                   liedTo.add(joiner);
-                  neverRight(ask, joiner);
+                  otherFile(ask, joiner);
                 }));
     GenesisPeer split = peer(GenesisPeer.honest(WRONG, two));
     GenesisPeer replaying = peer(attesting(Pairs.attestations(next, 1, 7), SILENT));
@@ -253,32 +243,27 @@ class ByzantineGenesisIT {
     BooleanSupplier allHaveActed =
         () ->
             Stream.of(split, replaying).allMatch(ByzantineGenesisIT::wasAskedToAttest)
-                && Stream.of(other, wrong, huge, slow, silent)
-                    .allMatch(ByzantineGenesisIT::wasAskedForAChunk)
+                && Stream.of(lacking, wrong, huge, slow, silent)
+                    .allMatch(ByzantineGenesisIT::wasAskedForAFile)
                 && Stream.of(wrong, huge).allMatch(GenesisPeer::wasDropped);
     peer(honestOnce(allHaveActed, Pairs.attestations(RIGHT, 1, 5)));
 
     joins(PATIENCE);
 
     assertThat(allHaveActed.getAsBoolean()).isTrue();
-    assertThat(wrong.accusation()).contains("chunk", "which the governors attest");
+    assertThat(wrong.accusation()).startsWith("parameters-wrong");
     assertThat(liedTo).as("connections on which the liar was asked").hasSize(1);
   }
 
-  /**
-   * Sends bytes that belong to no genesis. Another pair would not do, because it may share chunks
-   * with the right one.
-   */
-  private static void neverRight(PeerMessage message, WireClient joiner) throws IOException {
-    GenesisMessage.GenesisChunkRequest ask = (GenesisMessage.GenesisChunkRequest) message;
+  private static void otherFile(PeerMessage message, WireClient joiner) throws IOException {
+    Cid asked = ((GenesisMessage.ParametersRequest) message).cid();
     joiner.send(
-        new GenesisMessage.GenesisChunk(
-            ask.pair().alpha(), ask.chain(), ask.index(), Bytes.utf8("wrong")));
+        new GenesisMessage.ParametersResponse(asked, WRONG.alpha().parameters().canonical()));
   }
 
   /** Announces a frame of 1 GiB, and sends as much of it as the joiner reads. */
   private static void endless(PeerMessage ask, WireClient joiner) throws IOException {
-    joiner.write(new byte[] {0x40, 0, 0, 0, (byte) 0xAA, 0x01});
+    joiner.write(new byte[] {0x40, 0, 0, 0, (byte) 0xBA, 0x01});
     while (true) {
       joiner.write(new byte[1 << 16]);
     }
@@ -286,7 +271,7 @@ class ByzantineGenesisIT {
 
   /** Sends a frame that never ends, one byte at a time. */
   private static void slow(PeerMessage ask, WireClient joiner) throws IOException {
-    joiner.write(new byte[] {0, 4, 0, 0, (byte) 0xAA, 0x01});
+    joiner.write(new byte[] {0, 4, 0, 0, (byte) 0xBA, 0x01});
     try {
       while (true) {
         Thread.sleep(100);
@@ -347,8 +332,8 @@ class ByzantineGenesisIT {
 
   private static void awaitRefusal(String lie, GenesisPeer liar, SocketJoiner joiner) {
     switch (lie) {
-      case "forged-genesis" ->
-          assertThat(liar.accusation()).contains("chunk", "which the governors attest");
+      case "forged-genesis", "huge-genesis" ->
+          assertThat(liar.accusation()).startsWith("parameters-wrong");
       case "lying-governors" -> {
         assertThat(liar.accusation()).contains("invalid signature");
         joiner.awaitsProgress(now -> now.have() == 1 && now.unpinned().size() == 4, PATIENCE);
@@ -356,10 +341,10 @@ class ByzantineGenesisIT {
       case "slow-genesis", "withheld-genesis" ->
           await("a request that is repeated after its timeout")
               .atMost(PATIENCE)
-              .until(() -> liar.heard(GenesisMessage.GenesisChunkRequest.class).size() > 1);
+              .until(() -> liar.heard(GenesisMessage.ParametersRequest.class).size() > 2);
       default -> {
         assertThat(joiner.awaitsProgress("1 of", PATIENCE)).isEqualTo("1 of 3 needed");
-        assertThat(wasAskedForAChunk(liar)).isFalse();
+        assertThat(wasAskedForAFile(liar)).isFalse();
       }
     }
   }
@@ -391,12 +376,12 @@ class ByzantineGenesisIT {
     joins(PATIENCE);
     Path cache = home.resolve("genesis.cache");
     Bytes before = Bytes.of(Files.readAllBytes(cache));
-    int asked = honest.heard(GenesisMessage.GenesisChunkRequest.class).size();
+    int asked = honest.heard(GenesisMessage.ParametersRequest.class).size();
     byte[] flipped = before.toArray();
     flipped[flipped.length / 3] ^= 4;
     Files.write(cache, flipped);
     joins(PATIENCE);
-    assertThat(honest.heard(GenesisMessage.GenesisChunkRequest.class).size()).isGreaterThan(asked);
+    assertThat(honest.heard(GenesisMessage.ParametersRequest.class).size()).isGreaterThan(asked);
     assertThat(Files.readAllBytes(home.resolve("quarantine").resolve("genesis.cache.1")))
         .isEqualTo(flipped);
     assertThat(Bytes.of(Files.readAllBytes(cache))).isEqualTo(before);

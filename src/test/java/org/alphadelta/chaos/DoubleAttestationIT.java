@@ -88,29 +88,14 @@ class DoubleAttestationIT {
             pair.delta());
     try (WireClient line =
         WireClient.dial(witness.p2pPort(), pair, villain.nodeKeys(), Optional.of(key))) {
-      Attestation honest = heard(line, pair);
-      say(line, new Attestation(pair, honest.alpha(), honest.delta(), key.publicKey()), key);
+
+      say(line, new Attestation(pair, key.publicKey()), key);
       await(() -> attested(witness) == 4, witness);
       assertThat(proofs(witness)).isEmpty();
-      Attestation second =
-          new Attestation(another, honest.alpha(), honest.delta(), key.publicKey());
+      Attestation second = new Attestation(another, key.publicKey());
       say(line, second, key);
       say(line, second, key);
       await(() -> proofs(witness).size() == 1, witness);
-    }
-  }
-
-  /**
-   * Returns an honest governor's attestation of the real genesis pair, as received on this
-   * connection.
-   */
-  private static Attestation heard(WireClient line, GenesisPairId pair) throws IOException {
-    line.send(new GenesisMessage.AttestationsRequest(pair.network(), pair.generation()));
-    while (true) {
-      if (line.next() instanceof GenesisMessage.Attestations attestations
-          && !attestations.attestations().isEmpty()) {
-        return attestations.attestations().getFirst().attestation();
-      }
     }
   }
 

@@ -14,13 +14,13 @@ import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Cid;
+import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.genesis.Attestation;
-import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.JoinerProcess;
@@ -38,12 +38,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** A founder's key sends valid attestations of false things to real nodes. */
 @NotInMainnetBuild
 class FalseAttestationIT {
-  private static final Manifest FALSE = Manifest.of(Bytes.utf8("false"));
 
   @TempDir private Path directory;
 
   @Test
-  void falseChunkHashesOfOneGovernorDoNotStopAnUpgrade() throws Exception {
+  void aFalseDeltaHashOfOneGovernorDoesNotStopAnUpgrade() throws Exception {
     try (LiveNetwork network =
         LiveNetwork.found(directory.resolve("homes"), 4, ChainTiming.ON_DEMAND)) {
       // A certificate takes the lowest keys.
@@ -54,7 +53,8 @@ class FalseAttestationIT {
           network.members().stream().filter(one -> !one.equals(liar)).toList();
       honest.forEach(network::start);
       network.start(liar, withholding());
-      SignedAttestation lie = Pairs.withManifest(network.genesis(), liar.validatorKeys(), FALSE);
+      SignedAttestation lie =
+          Pairs.attestation(Pairs.withFalseDelta(network.genesis(), "false"), liar.validatorKeys());
       for (LiveMember member : honest) {
         ProposedUpgrade.await("the true attestations", () -> attested(member) == 3);
         send(network, member, lie);
@@ -88,9 +88,9 @@ class FalseAttestationIT {
       ProposedUpgrade.await("blocks", () -> founder.height(ChainKind.DELTA) > 0);
       ProposedUpgrade.adn("validator", "rotate-key", "--home", founder.home(), "--yes");
       ProposedUpgrade.await("the rotation", () -> founder.has("validators", "delta-followed"));
-      GenesisPairId other = Records.with(network.pair(), "alpha", FALSE.chunks().getFirst());
-      Attestation second = new Attestation(other, FALSE, FALSE, old.publicKey());
-      SignedAttestation lie = new SignedAttestation(second, old.sign(second.signingBytes()));
+      GenesisPairId other =
+          Records.with(network.pair(), "alpha", Sha256.plain(Bytes.utf8("false")));
+      SignedAttestation lie = Pairs.attestation(other, old);
       send(network, founder, lie);
       awaitEvidence(founder, lie);
 
@@ -200,8 +200,8 @@ class FalseAttestationIT {
         WireClient.dial(
             to.p2pPort(), pair, KeyPair.generate(new SecureRandom()), Optional.empty())) {
       line.send(new GenesisMessage.Attestations(List.of(attestation)));
-      line.send(new GenesisMessage.GenesisChunkRequest(pair, ChainKind.ALPHA, 0));
-      while (!(line.next() instanceof GenesisMessage.GenesisChunk)) {
+      line.send(new GenesisMessage.ParametersRequest(Cid.ofContent(Bytes.EMPTY)));
+      while (!(line.next() instanceof GenesisMessage.ParametersResponse)) {
         // Skips the node's own requests.
       }
     }

@@ -19,13 +19,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.harness.WireClient;
 import org.alphadelta.wire.GenesisMessage;
@@ -81,22 +80,15 @@ public final class GenesisPeer implements AutoCloseable {
 
   static Function<PeerMessage, Optional<PeerMessage>> answers(
       GenesisPair pair, List<SignedAttestation> attestations) {
-    Bytes alpha = pair.alpha().canonical();
-    Bytes delta = pair.delta().canonical();
     return message -> {
-      if (message instanceof GenesisMessage.GenesisChunkRequest ask) {
-        Bytes content = ask.chain() == ChainKind.ALPHA ? alpha : delta;
-        int from = Math.min(content.length(), ask.index() * Manifest.CHUNK_BYTES);
-        int to = Math.min(content.length(), from + Manifest.CHUNK_BYTES);
-        return Optional.of(
-            new GenesisMessage.GenesisChunk(
-                ask.pair().alpha(), ask.chain(), ask.index(), content.slice(from, to)));
+      if (message instanceof GenesisMessage.ParametersRequest ask) {
+        return Optional.of(Pairs.file(pair, ask));
       }
       if (message instanceof StateMessage.ChangesRequest ask) {
         return Optional.of(new StateMessage.ChangesResponse(ask.chain(), Bytes.EMPTY, 0));
       }
       return message instanceof GenesisMessage.AttestationsRequest
-          ? Optional.of(new GenesisMessage.Attestations(attestations))
+          ? Optional.of(Pairs.offer(pair, attestations))
           : Optional.empty();
     };
   }

@@ -11,9 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
@@ -41,7 +39,6 @@ class AttestationTallyTest {
     Result.Agreed agreed = (Result.Agreed) agreement.result();
     assertThat(agreed.pair()).isEqualTo(PAIR.id());
     assertThat(agreed.attestations()).hasSize(5);
-    assertThat(agreed.alpha()).isEqualTo(Manifest.of(PAIR.alpha().canonical()));
   }
 
   @ParameterizedTest
@@ -97,7 +94,7 @@ class AttestationTallyTest {
 
   @Test
   void aForgedAttestationDoesNotBlockTheRealOne() {
-    Attestation attestation = Attestation.of(OTHER, v(1));
+    Attestation attestation = new Attestation(OTHER.id(), v(1));
     SignedAttestation forged = TestGenesis.sign(attestation, pair(2));
     assertThat(code(forged)).isEqualTo("attestation-bad-signature");
     receive(1, 2, 3, 4, 5);
@@ -128,7 +125,7 @@ class AttestationTallyTest {
   void theOrderOfConflictingAttestationsDoesNotMatter() {
     agreement = agreement.with(Pairs.attestation(OTHER, 5), VERIFIER).tally();
     receive(1, 2, 3, 4, 5);
-    assertThat(agreement.agreed(PAIR)).isPresent();
+    assertThat(agreement.agreed()).extracting(Result.Agreed::pair).containsExactly(PAIR.id());
   }
 
   @Test
@@ -147,18 +144,18 @@ class AttestationTallyTest {
   }
 
   @Test
-  void anotherManifestForTheSamePairIsAnotherAnswer() {
+  void theTrueAlphaWithAnotherDeltaIsAnotherAnswer() {
     receive(1, 2, 3, 4);
-    Attestation lie =
-        Records.with(Attestation.of(PAIR, v(5)), "alpha", Manifest.of(Bytes.utf8("endless")));
-    agreement = agreement.with(TestGenesis.sign(lie, pair(5)), VERIFIER).tally();
+    SignedAttestation lie = Pairs.attestation(Pairs.withFalseDelta(PAIR, "false"), pair(5));
+    agreement = agreement.with(lie, VERIFIER).tally();
     assertThat(((Result.Short) agreement.result()).have()).isEqualTo(4);
   }
 
   @Test
   void anAttestationIsValidForOneGenesisOnly() {
     SignedAttestation real = Pairs.attestation(PAIR, 1);
-    SignedAttestation moved = new SignedAttestation(Attestation.of(OTHER, v(1)), real.signature());
+    SignedAttestation moved =
+        new SignedAttestation(new Attestation(OTHER.id(), v(1)), real.signature());
     assertThat(code(moved)).isEqualTo("attestation-bad-signature");
   }
 

@@ -1,14 +1,13 @@
 package org.alphadelta.genesis;
 
 import static org.alphadelta.governance.Actors.committee;
-import static org.alphadelta.governance.Actors.pair;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
-import org.alphadelta.genesis.GenesisCommand.Decision;
 import org.junit.jupiter.api.Test;
 
 class GenesisStateTest {
@@ -19,49 +18,24 @@ class GenesisStateTest {
   private GenesisState state = GenesisState.EMPTY;
 
   @Test
-  void anImportThatFitsThePinsIsAcceptedOnce() {
-    assertThat(take(state.decide(new GenesisCommand.Import(PAIR, PINS))))
+  void anImportIsRecordedOnceAndRulesOutEveryOtherPairOfItsGeneration() {
+    assertThat(take(state.accept(PAIR, List.of(), Optional.empty())))
         .containsExactly(new GenesisEvent.GenesisImported(PAIR.id()));
-    assertThat(take(state.decide(new GenesisCommand.Import(PAIR, PINS)))).isEmpty();
-    assertThat(state.accepted(NetworkId.TESTNET, 0).orElseThrow().pair()).isEqualTo(PAIR.id());
+    assertThat(state.accept(PAIR, TestGenesis.attestations(PAIR), Optional.empty())).isEmpty();
     assertThat(state.accepted(NetworkId.TESTNET, 1)).isEmpty();
+    assertThat(state.conflict(PAIR.id())).isEmpty();
+    assertThat(state.conflict(OTHER.id()).orElseThrow().code()).isEqualTo("genesis-contradiction");
   }
 
   @Test
-  void anotherPairForAnAcceptedGenerationIsAContradiction() {
-    take(state.decide(new GenesisCommand.Import(PAIR, PINS)));
-    assertThat(code(state.decide(new GenesisCommand.Import(OTHER, PINS))))
-        .isEqualTo("genesis-contradiction");
-    assertThat(code(state.decide(new GenesisCommand.Accept(OTHER, agreed(OTHER), PINS))))
-        .isEqualTo("genesis-contradiction");
-  }
-
-  @Test
-  void anImportThatContradictsThePinsIsRefused() {
-    GenesisPair five = TestGenesis.testnet(0, committee(5, 0));
-    assertThat(code(state.decide(new GenesisCommand.Import(five, PINS))))
-        .isEqualTo("genesis-governors-differ");
-  }
-
-  @Test
-  void anAcceptedPairIsTheOneTheGovernorsMeant() {
-    assertThat(take(state.decide(new GenesisCommand.Accept(PAIR, agreed(PAIR), PINS))))
-        .hasSize(1)
-        .first()
-        .isInstanceOf(GenesisEvent.GenesisAccepted.class);
-    GenesisState empty = GenesisState.EMPTY;
-    assertThat(code(empty.decide(new GenesisCommand.Accept(OTHER, agreed(PAIR), PINS))))
-        .isEqualTo("genesis-field-differs");
-  }
-
-  @Test
-  void aGovernorAttestsOnceAGeneration() {
-    SignedAttestation attestation = Pairs.attestation(PAIR, 1);
-    assertThat(take(state.decide(new GenesisCommand.Attest(attestation)))).hasSize(1);
-    assertThat(take(state.decide(new GenesisCommand.Attest(attestation)))).isEmpty();
-    assertThat(code(state.decide(new GenesisCommand.Attest(Pairs.attestation(OTHER, 1)))))
-        .isEqualTo("attestation-conflicting");
-    assertThat(state.attested(NetworkId.TESTNET, 0)).contains(attestation);
+  void recordsTheCountedAttestationsAndTheOwnOneOnce() {
+    List<SignedAttestation> counted = Pairs.attestations(PAIR, 2, 4);
+    SignedAttestation own = Pairs.attestation(PAIR, 1);
+    assertThat(take(state.accept(PAIR, counted, Optional.of(own))))
+        .containsExactly(
+            new GenesisEvent.GenesisAccepted(PAIR.id(), 4, counted),
+            new GenesisEvent.GenesisAttested(PAIR.id(), own));
+    assertThat(state.accept(PAIR, counted, Optional.of(own))).isEmpty();
   }
 
   @Test
@@ -113,35 +87,20 @@ class GenesisStateTest {
   }
 
   private List<GenesisEvent> accuse(DoubleAttestation... found) {
-    return take(state.decide(new GenesisCommand.Accuse(List.of(found))));
+    return take(state.accuse(List.of(found)));
   }
 
   @Test
   void aDamagedCacheDoesNotUndoTheAcceptance() {
-    take(state.decide(new GenesisCommand.Import(PAIR, PINS)));
+    take(state.accept(PAIR, List.of(), Optional.empty()));
     List<GenesisEvent> events = state.quarantine(PINS, "one bit");
     assertThat(events).containsExactly(new GenesisEvent.CacheQuarantined(PAIR.id(), "one bit"));
     events.forEach(e -> state = state.after(e));
     assertThat(state.accepted(NetworkId.TESTNET, 0)).isPresent();
   }
 
-  private static AttestationTally.Result.Agreed agreed(GenesisPair pair) {
-    AttestationTally agreement = AttestationTally.of(Pairs.pins(pair));
-    for (SignedAttestation one : TestGenesis.attestations(pair)) {
-      agreement = agreement.with(one, Ed25519.verifier()).tally();
-    }
-    return (AttestationTally.Result.Agreed) agreement.result();
-  }
-
-  private List<GenesisEvent> take(Decision decision) {
-    assertThat(decision).isInstanceOf(Decision.Decided.class);
-    List<GenesisEvent> events = ((Decision.Decided) decision).events();
+  private List<GenesisEvent> take(List<GenesisEvent> events) {
     events.forEach(e -> state = state.after(e));
     return events;
-  }
-
-  private static String code(Decision decision) {
-    assertThat(decision).isInstanceOf(Decision.Refused.class);
-    return ((Decision.Refused) decision).rejection().code();
   }
 }

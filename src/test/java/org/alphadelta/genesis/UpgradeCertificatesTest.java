@@ -284,8 +284,7 @@ class UpgradeCertificatesTest {
     List<SignedAttestation> offered = new ArrayList<>(GOOD.attestations().reversed());
     for (int i = 1; i <= 4; i++) {
       offered.add(
-          Pairs.withManifest(
-              UPGRADE.source(), Actors.pair(i), Manifest.of(Bytes.utf8("false " + i))));
+          Pairs.attestation(Pairs.withFalseDelta(UPGRADE.source(), "false " + i), Actors.pair(i)));
     }
     offered.add(Pairs.attestation(UPGRADE.source(), 5));
     offered.addAll(Pairs.attestations(UPGRADE.target(), 1, 4));

@@ -21,7 +21,6 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.GenesisEvent;
-import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Ballot;
@@ -203,8 +202,8 @@ public final class Histories {
   }
 
   public static SignedAttestation attestation(int governor, GenesisPairId pair) {
-    Manifest manifest = new Manifest(1, List.of(hash("chunk")));
-    Attestation attestation = new Attestation(pair, manifest, manifest, Actors.v(governor));
+
+    Attestation attestation = new Attestation(pair, Actors.v(governor));
     return new SignedAttestation(
         attestation, Actors.pair(governor).sign(attestation.signingBytes()));
   }

@@ -96,9 +96,10 @@ final class Liar implements Remote {
     NetworkStory usual = truthful.contains(message.getClass()) ? truth : story;
     NetworkStory told =
         !dice.chance(erraticPercent) ? usual : dice.chance(50) ? truth : dice.pick(stories);
-    // Requests for state are rare, so more of their answers are corrupted.
-    boolean isState =
-        message instanceof StateMessage.ChunkRequest
+    // Requests for files and state are rare, so more of their answers are corrupted.
+    boolean isRare =
+        message instanceof GenesisMessage.ParametersRequest
+            || message instanceof StateMessage.ChunkRequest
             || message instanceof StateMessage.OutlineRequest;
     Optional<PeerMessage> answer =
         new StoryServer(told)
@@ -107,8 +108,7 @@ final class Liar implements Remote {
             .map(
                 one ->
                     dice.chance(
-                            erraticPercent
-                                + (isState && slowestTicks + erraticPercent > 0 ? 30 : 0))
+                            erraticPercent + (isRare && slowestTicks + erraticPercent > 0 ? 30 : 0))
                         ? corrupted(one)
                         : one);
     if (!answer.equals(new StoryServer(truth).answer(message, pair))) {
@@ -119,8 +119,8 @@ final class Liar implements Remote {
 
   private PeerMessage corrupted(PeerMessage message) {
     return switch (message) {
-      case GenesisMessage.GenesisChunk chunk ->
-          Records.with(chunk, "content", flipped(chunk.content()));
+      case GenesisMessage.ParametersResponse file ->
+          Records.with(file, "content", flipped(file.content()));
       case StateMessage.ChunkResponse chunk ->
           Records.with(chunk, "content", flipped(chunk.content()));
       case StateMessage.OutlineResponse outline ->
@@ -151,7 +151,7 @@ final class Liar implements Remote {
                                   proof.ancestor().height(),
                                   new Hash(flipped(proof.ancestor().hash().bytes()))))));
       case GenesisMessage.Attestations all ->
-          new GenesisMessage.Attestations(some(all.attestations()));
+          new GenesisMessage.Attestations(some(all.attestations()), some(all.headers()));
       case GenesisMessage.Certificates all ->
           new GenesisMessage.Certificates(all.certificates().stream().map(this::spliced).toList());
       default -> message;

@@ -183,7 +183,6 @@ final class NodeRun {
     switch (notification) {
       case Peers.Bootstrap search -> searching = search.to().isPresent();
       case GenesisFetcher.Verified genesis -> open(genesis.pair(), genesis.attestations());
-      case GenesisFetcher.Followed later -> notified(later.genesis());
       case GenesisFetcher.InheritanceFound found -> inherited(found);
       case GenesisFetcher.Contradicted contradicted -> safetyStop(contradicted.reason());
       case GenesisFetcher.Progress progress -> waitsFor = progress.sentence();

@@ -21,7 +21,6 @@ import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Actors;
@@ -213,11 +212,13 @@ final class StoryForger {
   private List<SignedAttestation> attestations(PairVersion base) {
     List<SignedAttestation> all = new ArrayList<>();
     while (dice.chance(50)) {
-      Manifest wrong = new Manifest(base.pair().alpha().canonical().length(), List.of(dice.hash()));
+      Hash wrong = dice.hash();
       String chain = dice.pick(List.of("alpha", "delta"));
       all.addAll(
           dice.chance(50)
-              ? attest(base.pair(), right -> Records.with(right, chain, wrong))
+              ? attest(
+                  base.pair(),
+                  right -> Records.with(right, "pair", Records.with(right.pair(), chain, wrong)))
               : attest(otherGenesis(base.pair()), UnaryOperator.identity()));
     }
     if (dice.chance(50)) {
@@ -238,7 +239,7 @@ final class StoryForger {
     List<PublicKey> held = keys.held(governors, index);
     return (dice.chance(15) ? governors : held)
         .stream()
-            .map(key -> edit.apply(Attestation.of(pair, key)))
+            .map(key -> edit.apply(new Attestation(pair.id(), key)))
             .map(
                 one ->
                     new SignedAttestation(

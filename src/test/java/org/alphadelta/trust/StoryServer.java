@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -54,25 +55,19 @@ final class StoryServer {
   private PeerMessage answer(GenesisMessage.Request request) {
     return switch (request) {
       case GenesisMessage.AttestationsRequest ask ->
-          new GenesisMessage.Attestations(
-              story
-                  .find(ask.network(), ask.generation())
-                  .map(PairVersion::attestations)
-                  .orElse(List.of()));
+          story
+              .find(ask.network(), ask.generation())
+              .map(one -> Pairs.offer(one.pair(), one.attestations()))
+              .orElse(new GenesisMessage.Attestations(List.of()));
       case GenesisMessage.CertificatesRequest ask ->
           new GenesisMessage.Certificates(
               story.certificates().stream().filter(ask::matches).toList());
-      case GenesisMessage.GenesisChunkRequest ask ->
-          new GenesisMessage.GenesisChunk(
-              ask.pair().alpha(),
-              ask.chain(),
-              ask.index(),
-              bytes(
-                  story
-                      .find(ask.pair().network(), ask.pair().generation())
-                      .map(one -> one.pair().of(ask.chain()))));
       case GenesisMessage.ParametersRequest ask ->
-          new GenesisMessage.ParametersResponse(ask.cid(), Bytes.EMPTY);
+          story.generations().stream()
+              .map(one -> Pairs.file(one.pair(), ask))
+              .filter(response -> !response.content().isEmpty())
+              .findFirst()
+              .orElse(new GenesisMessage.ParametersResponse(ask.cid(), Bytes.EMPTY));
       case StateMessage.SnapshotRequest ask ->
           new StateMessage.SnapshotResponse(
               bytes(story.find(ask.pair()).flatMap(PairVersion::snapshot)));

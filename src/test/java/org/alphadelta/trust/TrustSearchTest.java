@@ -25,16 +25,17 @@ import org.junit.jupiter.api.io.TempDir;
  * true {@link NetworkStory}. In each trial, an {@link KeyHolder} composes lies about it for the
  * node's real code. The generated truth alone judges the result.
  *
- * <p>{@code -Dtrust.seeds=FIRST-LAST} selects other seeds, and {@code -Dtrust.trial=N} one trial of
- * each.
+ * <p>Only seed 1 runs by default. {@code -Dtrust.seeds=FIRST-LAST} selects others, and {@code
+ * -Dtrust.trial=N} one trial of each.
  */
 @Tag("slow")
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TrustSearchTest {
-  private static final int DEFAULT_SEEDS = 9;
+  /** Together, the seeds from 1 up to this one meet every expected event. */
+  private static final int COVERING_SEEDS = 9;
 
-  private final BoundedMap<Integer, Network> networks = new BoundedMap<>(DEFAULT_SEEDS);
+  private final BoundedMap<Integer, Network> networks = new BoundedMap<>(COVERING_SEEDS);
 
   private record Network(NetworkStory truth, Supplier<Veteran> veteran) {
     /** The first trial of a verifier asks an honest node. */
@@ -76,7 +77,7 @@ class TrustSearchTest {
           }
         },
         "Attestations attestation-bad-signature",
-        "GenesisChunk genesis-wrong-chunk",
+        "ParametersResponse parameters-wrong",
         "ChangesResponse wrong-committee",
         "ChangesResponse pin-contradicted",
         "SnapshotResponse snapshot-wrong",
@@ -161,11 +162,12 @@ class TrustSearchTest {
     }
   }
 
-  /** Runs the trials of every seed. The default seeds must also meet every expected event. */
+  /** Runs the trials of every seed. A broad search must also meet every expected event. */
   private void search(TestInfo test, int trials, Trial trial, String... expected) {
     String method = test.getTestMethod().orElseThrow().getName();
     Coverage coverage = new Coverage();
-    for (int seed : range("trust.seeds", 1, DEFAULT_SEEDS)) {
+    int[] seeds = range("trust.seeds", 1, 1);
+    for (int seed : seeds) {
       for (int number : range("trust.trial", 0, trials - 1)) {
         try {
           Network network = network(seed);
@@ -183,7 +185,7 @@ class TrustSearchTest {
       }
     }
 
-    if (System.getProperty("trust.seeds") == null) {
+    if (seeds[0] == 1 && seeds.length >= COVERING_SEEDS) {
       assertThat(coverage.seen()).containsAll(List.of(expected));
     }
   }

@@ -39,7 +39,7 @@ class ExpectedFramesTest {
     int most = FrameKind.BLOCKS_RESPONSE.cap();
     assertThat(takes(PeerClass.UNTRUSTED, FrameKind.BLOCKS_RESPONSE, most)).isTrue();
     assertThat(takes(PeerClass.UNTRUSTED, FrameKind.BLOCKS_RESPONSE, most + 1)).isFalse();
-    assertThat(takes(PeerClass.UNTRUSTED, FrameKind.GENESIS_CHUNK, 100)).isFalse();
+    assertThat(takes(PeerClass.UNTRUSTED, FrameKind.PARAMETERS_RESPONSE, 100)).isFalse();
     expected.arrived(FrameKind.BLOCKS_RESPONSE);
     assertThat(takes(PeerClass.UNTRUSTED, FrameKind.BLOCKS_RESPONSE, 100)).isFalse();
   }

@@ -25,15 +25,16 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.DisplayName;
+import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.Attestation;
-import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.ProposalTerms;
@@ -109,26 +110,36 @@ class LimitsTest {
   }
 
   @Test
-  void attestationsOfTheLargestGenesisFitAndAreSpreadOverFrames() {
-    SignedAttestation largest = attestation((int) Manifest.MAX_SIZE, key(1));
-    assertThat(largest.canonical().length()).isLessThanOrEqualTo(Attestation.MAX_BYTES);
-    var batches =
-        GenesisMessage.Attestations.batches(Collections.nCopies(Committee.MAX_MEMBERS, largest));
-    assertThat(batches.stream().mapToInt(b -> b.attestations().size()).sum())
-        .isEqualTo(Committee.MAX_MEMBERS);
-    assertThat(batches).allMatch(LimitsTest::fits);
+  void theLongestListOfAttestationsFitsAFrameWithItsHeaders() {
+
+    GenesisHeader header =
+        new GenesisHeader(
+            NetworkId.DEVNET,
+            ROUND,
+            ChainKind.DELTA,
+            Optional.of(hash(1)),
+            hash(2),
+            hash(3),
+            hash(4),
+            HEIGHT,
+            Optional.of(new Anchor(0, hash(5))));
+    assertThat(
+            fits(
+                new GenesisMessage.Attestations(
+                    Collections.nCopies(GenesisMessage.Attestations.MAX, attestation(key(1))),
+                    List.of(header, header))))
+        .isTrue();
   }
 
   @Test
-  void anUpgradeCertificateOfHundredGovernorsFitsARefusalAndTheLargestAnAnswer() {
-    UpgradeCertificate usual = certificate(8 << 20);
-    UpgradeCertificate large = certificate(100 << 20);
+  void anUpgradeCertificateOfTheLargestCommitteeFitsARefusalAndAnAnswer() {
+    UpgradeCertificate large = certificate();
 
     assertThat(UpgradeCertificate.CODEC.decode(large.canonical()).orThrow()).isEqualTo(large);
     GenesisPairId pair = new Samples(2).of(GenesisPairId.class);
     HandshakeMessage.Refusal refusal =
         HandshakeMessage.Refusal.wrongGenesis(
-            new Wanted.Pair(pair), Optional.of(pair), Collections.nCopies(9, usual));
+            new Wanted.Pair(pair), Optional.of(pair), Collections.nCopies(9, large));
     assertThat(refusal.certificates()).isNotEmpty();
     assertThat(refusal.found()).contains(pair.alpha().hex(), pair.delta().hex());
     assertThat(fits(refusal)).isTrue();
@@ -138,12 +149,12 @@ class LimitsTest {
     assertThat(fits(answer)).isTrue();
   }
 
-  private static UpgradeCertificate certificate(int genesisBytes) {
+  private static UpgradeCertificate certificate() {
     UpgradeCertificate some = new Samples(1).of(UpgradeCertificate.class);
     return new UpgradeCertificate(
         some.source(),
         committee(),
-        keys(100).map(k -> attestation(genesisBytes, k)).toList(),
+        keys(Committee.MAX_MEMBERS).map(LimitsTest::attestation).toList(),
         some.proposal(),
         terms(),
         some.proposer(),
@@ -275,11 +286,9 @@ class LimitsTest {
     return new SignedTransaction(new Transaction(some.chain(), sender, HEIGHT, payload), SIGNATURE);
   }
 
-  private static SignedAttestation attestation(int size, PublicKey governor) {
-    int chunks = (int) (((long) size + Manifest.CHUNK_BYTES - 1) / Manifest.CHUNK_BYTES);
-    Manifest manifest = new Manifest(size, Collections.nCopies(chunks, hash(1)));
+  private static SignedAttestation attestation(PublicKey governor) {
     GenesisPairId pair = new GenesisPairId(NetworkId.DEVNET, ROUND, hash(1), hash(2));
-    return new SignedAttestation(new Attestation(pair, manifest, manifest, governor), SIGNATURE);
+    return new SignedAttestation(new Attestation(pair, governor), SIGNATURE);
   }
 
   /** Returns distinct keys in ascending order. */

@@ -21,7 +21,6 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Rationale;
 import org.alphadelta.ledger.Block;
@@ -112,8 +111,6 @@ public final class Samples {
       long height = number(Long.MAX_VALUE);
       return new BlockTree(
           height, Stream.generate(() -> of(Hash.class)).limit(Long.bitCount(height)).toList());
-    } else if (raw == Manifest.class) {
-      return manifest();
     } else if (raw == Transaction.class) {
       return new Transaction(
           of(ChainId.class), of(PublicKey.class), of(Long.class), of(Payload.class));
@@ -212,16 +209,6 @@ public final class Samples {
             form >= 2 ? amount / 2 : 0,
             form == 3,
             form == 1 ? 0 : amount / 3);
-  }
-
-  private Manifest manifest() {
-    List<Hash> chunks = new ArrayList<>();
-    for (int i = random.nextInt(3); i >= 0; i--) {
-      chunks.add(new Hash(bytes(Hash.LENGTH)));
-    }
-    long size =
-        (chunks.size() - 1L) * Manifest.CHUNK_BYTES + 1 + random.nextInt(Manifest.CHUNK_BYTES);
-    return new Manifest(size, chunks);
   }
 
   private long number(long greatest) {

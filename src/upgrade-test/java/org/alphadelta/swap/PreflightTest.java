@@ -9,8 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.stream.LongStream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
@@ -23,7 +21,6 @@ import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
-import org.alphadelta.genesis.HeapShortage;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ipfs.FakeGateway;
 import org.alphadelta.ledger.Account;
@@ -47,7 +44,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class PreflightTest {
   private static final SwapWorld WORLD = new SwapWorld();
-  private static final OptionalLong HEAP = OptionalLong.of(512L << 20);
 
   @TempDir private Path home;
   private NodeEnvironment environment;
@@ -59,7 +55,7 @@ class PreflightTest {
   }
 
   private List<Check> genesis() throws Exception {
-    return new Preflight(environment, 1, HEAP)
+    return new Preflight(environment, 1, true)
         .genesisChecks(WORLD.sourceId(), WORLD.proposal.terms());
   }
 
@@ -70,7 +66,7 @@ class PreflightTest {
   @Test
   void aPreparedMachineIsReady() throws Exception {
     assertThat(genesis()).extracting(Check::answer).containsOnly(Answer.OK);
-    assertThat(new Preflight(environment, 1, HEAP).machineChecks())
+    assertThat(new Preflight(environment, 1, true).machineChecks())
         .extracting(Check::answer)
         .containsOnly(Answer.OK);
   }
@@ -81,11 +77,11 @@ class PreflightTest {
     Path aside = home.resolve("aside");
     Files.move(signing, aside);
     Files.writeString(signing, "no folder");
-    assertThat(answer(new Preflight(environment, 1, HEAP).machineChecks(), "home"))
+    assertThat(answer(new Preflight(environment, 1, true).machineChecks(), "home"))
         .isEqualTo(Answer.FAILS);
     Files.delete(signing);
     Files.move(aside, signing);
-    assertThat(answer(new Preflight(environment, 1, HEAP).machineChecks(), "home"))
+    assertThat(answer(new Preflight(environment, 1, true).machineChecks(), "home"))
         .isEqualTo(Answer.OK);
     try (var files = Files.walk(home)) {
       assertThat(files.map(Path::toString)).noneMatch(name -> name.endsWith(".new"));
@@ -162,7 +158,7 @@ class PreflightTest {
   @Test
   void aProposalOfAnotherSourceFailsWithTheDifferingField() throws Exception {
     List<Check> checks =
-        new Preflight(environment, 1, HEAP).genesisChecks(WORLD.targetId(), WORLD.proposal.terms());
+        new Preflight(environment, 1, true).genesisChecks(WORLD.targetId(), WORLD.proposal.terms());
 
     Check genesis = checks.get(2);
     assertThat(genesis.answer()).isEqualTo(Answer.FAILS);
@@ -176,7 +172,7 @@ class PreflightTest {
     WORLD.pin(environment, target.delta().parameters());
 
     Check genesis =
-        new Preflight(environment, 1, HEAP)
+        new Preflight(environment, 1, true)
             .genesisChecks(WORLD.sourceId(), WORLD.terms(target, SwapWorld.MIN_ALPHA_BLOCKS))
             .get(2);
 
@@ -186,30 +182,10 @@ class PreflightTest {
 
   @Test
   void aFullDiskFails() {
-    List<Check> checks = new Preflight(environment, Integer.MAX_VALUE, HEAP).machineChecks();
+    List<Check> checks = new Preflight(environment, Integer.MAX_VALUE, true).machineChecks();
 
     assertThat(answer(checks, "disk")).isEqualTo(Answer.FAILS);
     assertThat(answer(checks, "home")).isEqualTo(Answer.OK);
-  }
-
-  @Test
-  void theHeapOfTheRunningNodeHasToHoldBothPairs() throws Exception {
-    long genesis = WORLD.source.canonical().length() + (long) WORLD.target.canonical().length();
-    long least =
-        LongStream.iterate(1 << 20, heap -> heap + 1024)
-            .dropWhile(heap -> HeapShortage.of(genesis, heap).isPresent())
-            .findFirst()
-            .orElseThrow();
-    assertThat(heap(OptionalLong.of(least))).isEqualTo(Answer.OK);
-    assertThat(heap(OptionalLong.of(least - 1024))).isEqualTo(Answer.FAILS);
-    assertThat(heap(OptionalLong.empty())).isEqualTo(Answer.NOT_YET);
-  }
-
-  private Answer heap(OptionalLong bytes) throws Exception {
-    return answer(
-        new Preflight(environment, 1, bytes)
-            .genesisChecks(WORLD.sourceId(), WORLD.proposal.terms()),
-        "heap");
   }
 
   private ProposalTerms pinned(GenesisParameters alpha) {
@@ -224,7 +200,7 @@ class PreflightTest {
   private Answer agreed(ProposalTerms terms) throws Exception {
     Answer answer =
         answer(
-            new Preflight(environment, 1, HEAP).genesisChecks(WORLD.sourceId(), terms), "genesis");
+            new Preflight(environment, 1, true).genesisChecks(WORLD.sourceId(), terms), "genesis");
     assertThat(
             new GenesisRebuild(environment.disk(), environment.home())
                 .rebuild(WORLD.sourceId().alpha(), terms)
@@ -260,16 +236,13 @@ class PreflightTest {
   void accountsThatDoNotFitOnTheDiskFailBothPreflights() throws Exception {
     SwapFiles node = new SwapFiles(environment);
     ProposalTerms few = withAccounts(10_000);
-    assertThat(node.preflight(WORLD.sourceId(), few, HEAP.getAsLong()))
-        .isInstanceOf(RebuiltPair.Ready.class);
+    assertThat(node.preflight(WORLD.sourceId(), few)).isInstanceOf(RebuiltPair.Ready.class);
 
     ProposalTerms many = withAccounts(home.toFile().getTotalSpace() / 100);
-    assertThat(node.preflight(WORLD.sourceId(), many, HEAP.getAsLong()))
-        .asString()
-        .contains("too little free space");
+    assertThat(node.preflight(WORLD.sourceId(), many)).asString().contains("too little free space");
     assertThat(
             answer(
-                new Preflight(environment, 1, HEAP).genesisChecks(WORLD.sourceId(), many),
+                new Preflight(environment, 1, true).genesisChecks(WORLD.sourceId(), many),
                 "accounts"))
         .isEqualTo(Answer.FAILS);
   }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,13 +34,11 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.HeapShortage;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.harness.InterceptedDisk;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
-import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.genesis.CertificateStore;
@@ -57,8 +54,6 @@ class SwapFilesTest {
   private static final Path HOME = Path.of("/home/v");
   private static final HomeLayout LAYOUT = new HomeLayout(HOME);
   private static final SwapWorld WORLD = new SwapWorld();
-
-  private static final long HEAP = 1L << 30;
 
   private final FaultyDisk disk = new FaultyDisk();
   private final List<ChainSwapEvent> journal = new ArrayList<>();
@@ -78,7 +73,7 @@ class SwapFilesTest {
     ProposalTerms wrong = Records.with(right, "alphaParams", other.alpha().parameters().cid());
     long operations = disk.operations();
 
-    RebuiltPair check = new SwapFiles(environment).preflight(WORLD.sourceId(), wrong, HEAP);
+    RebuiltPair check = new SwapFiles(environment).preflight(WORLD.sourceId(), wrong);
 
     assertThat(disk.operations()).isEqualTo(operations);
     Obstacle obstacle = ((RebuiltPair.Obstructed) check).obstacle();
@@ -185,7 +180,7 @@ class SwapFilesTest {
     disk.flip(LAYOUT.parameters(WORLD.proposal.terms().alphaParams()), 5, 3);
 
     RebuiltPair check =
-        new SwapFiles(environment).preflight(WORLD.sourceId(), WORLD.proposal.terms(), HEAP);
+        new SwapFiles(environment).preflight(WORLD.sourceId(), WORLD.proposal.terms());
 
     assertThat(((RebuiltPair.Obstructed) check).obstacle().kind())
         .isEqualTo(Obstacle.Kind.PARAMETERS_DAMAGED);
@@ -197,7 +192,7 @@ class SwapFilesTest {
     disk.fill(1000);
 
     RebuiltPair check =
-        new SwapFiles(environment).preflight(WORLD.sourceId(), WORLD.proposal.terms(), HEAP);
+        new SwapFiles(environment).preflight(WORLD.sourceId(), WORLD.proposal.terms());
 
     assertThat(((RebuiltPair.Obstructed) check).obstacle().kind())
         .isEqualTo(Obstacle.Kind.DISK_FAILED);
@@ -223,42 +218,8 @@ class SwapFilesTest {
         .isEqualTo(Obstacle.Kind.DISK_FAILED);
   }
 
-  @Test
-  void beforeAVoteParametersThatTheHeapCannotHoldAreNotRead(@TempDir Path home) throws IOException {
-    NodeEnvironment environment = WORLD.machine(new FileDisk(), home, 1);
-    WORLD.settle(environment);
-    Path parameters = environment.home().parameters(WORLD.proposal.terms().alphaParams());
-    try (RandomAccessFile sparse = new RandomAccessFile(parameters.toFile(), "rw")) {
-      sparse.setLength(Runtime.getRuntime().maxMemory());
-    }
-
-    RebuiltPair check = foreseen(environment);
-
-    assertThat(((RebuiltPair.Obstructed) check).obstacle().kind())
-        .isEqualTo(Obstacle.Kind.HEAP_TOO_SMALL);
-  }
-
   private static RebuiltPair foreseen(NodeEnvironment environment) {
-    return new SwapWork(environment, network -> true).foresee(WORLD.sourceId(), WORLD.proposal);
-  }
-
-  @Test
-  void aHeapThatCannotHoldBothPairsIsFoundDaysBefore() {
-    NodeEnvironment environment = settled(WORLD, 1);
-    long both = WORLD.source.canonical().length() + WORLD.target.canonical().length();
-    long needed = HeapShortage.of(both, 0).orElseThrow().needed();
-    SwapFiles files = new SwapFiles(environment);
-
-    assertThat(files.preflight(WORLD.sourceId(), WORLD.proposal.terms(), needed))
-        .isInstanceOf(RebuiltPair.Ready.class);
-    assertThat(files.obstacleToRebuild(WORLD.sourceId(), WORLD.proposal.terms(), needed)).isEmpty();
-    assertThat(
-            files.obstacleToRebuild(WORLD.sourceId(), WORLD.proposal.terms(), needed - 64 * 1024))
-        .isPresent();
-    RebuiltPair check = files.preflight(WORLD.sourceId(), WORLD.proposal.terms(), needed - 1);
-
-    assertThat(((RebuiltPair.Obstructed) check).obstacle().kind())
-        .isEqualTo(Obstacle.Kind.HEAP_TOO_SMALL);
+    return new SwapWork(environment, network -> true).preflight(WORLD.sourceId(), WORLD.proposal);
   }
 
   /** For every directory, the operator is warned before the chain decides. */
@@ -280,7 +241,7 @@ class SwapFilesTest {
 
       RebuiltPair check =
           new SwapFiles(WORLD.machine(refusing, HOME, 1))
-              .preflight(WORLD.sourceId(), WORLD.proposal.terms(), HEAP);
+              .preflight(WORLD.sourceId(), WORLD.proposal.terms());
 
       Obstacle obstacle = ((RebuiltPair.Obstructed) check).obstacle();
       assertThat(obstacle.kind()).isEqualTo(Obstacle.Kind.DISK_FAILED);

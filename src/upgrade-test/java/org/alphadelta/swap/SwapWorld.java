@@ -240,7 +240,7 @@ final class SwapWorld {
   }
 
   SignedAttestation attestation(GenesisPair pair, int validator) {
-    Attestation attestation = Attestation.of(pair, key(validator).publicKey());
+    Attestation attestation = new Attestation(pair.id(), key(validator).publicKey());
     return new SignedAttestation(attestation, key(validator).sign(attestation.signingBytes()));
   }
 

@@ -82,7 +82,7 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
     this.timers = timers;
     this.node = node;
     this.work = work;
-    this.earlyPreflight = new EarlyPreflight(work::foresee, MonotonicClock.system());
+    this.earlyPreflight = new EarlyPreflight(work::preflight, MonotonicClock.system());
   }
 
   @Override

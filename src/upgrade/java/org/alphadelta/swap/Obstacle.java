@@ -18,7 +18,6 @@ import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisDifference;
-import org.alphadelta.genesis.HeapShortage;
 import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.swap.ChainSwapEvent.Blocked;
@@ -54,10 +53,9 @@ public record Obstacle(
     OTHER_ATTESTED(6, "other-genesis-attested"),
     DISK_FAILED(7, "disk-failed"),
     OTHER_BUILD(8, "other-build"),
-    HEAP_TOO_SMALL(9, "heap-too-small"),
-    CLOCK_WRONG(10, "clock-wrong"),
-    SIGNER_AWAITED(11, "signer-awaited"),
-    RECOVERY_NEEDED(12, "recovery-needed");
+    CLOCK_WRONG(9, "clock-wrong"),
+    SIGNER_AWAITED(10, "signer-awaited"),
+    RECOVERY_NEEDED(11, "recovery-needed");
 
     /** Encodes this enum as a field of a {@code Codec}. */
     public static final FieldType<Kind> TYPE = Numbered.type("obstacle", Kind.class);
@@ -180,14 +178,6 @@ public record Obstacle(
         neededMib + " MiB for the accounts of the new genesis");
   }
 
-  static Obstacle heap(HeapShortage shortage) {
-    return of(
-        Kind.HEAP_TOO_SMALL,
-        "java heap",
-        shortage.found() + " bytes",
-        shortage.needed() + " bytes to hold the source and target genesis");
-  }
-
   /**
    * If the upgrade is blocked by a missing or damaged parameter file, returns that file's content
    * id so that it can be fetched from peers.
@@ -201,7 +191,6 @@ public record Obstacle(
           OTHER_ATTESTED,
           DISK_FAILED,
           OTHER_BUILD,
-          HEAP_TOO_SMALL,
           CLOCK_WRONG,
           SIGNER_AWAITED,
           RECOVERY_NEEDED ->

@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.config.IpfsKeys;
@@ -17,7 +16,6 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.ProposalTerms;
@@ -34,9 +32,9 @@ import org.alphadelta.store.genesis.ParameterStore;
  * Checks whether this machine could carry out an upgrade now. It leaves no files behind.
  *
  * @param freeSpaceMib the free disk space that the operator requires on each volume, in MiB
- * @param heapBytes the maximum heap size of the running node, or empty if it is stopped
+ * @param isRunning whether the node runs
  */
-public record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalLong heapBytes) {
+public record Preflight(NodeEnvironment environment, int freeSpaceMib, boolean isRunning) {
   private static final long MIB = 1024 * 1024;
 
   public enum Answer {
@@ -109,7 +107,7 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalL
   /**
    * Checks that this node has the two parameter files from which a proposal's Alpha and Delta
    * genesis blocks are generated. A missing file is fetched from the IPFS gateways, but not stored.
-   * With both files, it rebuilds the genesis and checks heap and disk space.
+   * With both files, it rebuilds the genesis and checks the disk space.
    */
   public List<Check> genesisChecks(GenesisPairId source, ProposalTerms terms)
       throws IOException, InterruptedException {
@@ -135,7 +133,7 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalL
     switch (rebuild.check(source, terms)) {
       case RebuiltPair.Ready ready -> {
         checks.add(new Check("genesis", Answer.OK, "rebuilt as expected: " + ready.pair().id()));
-        checks.add(heap(files, source, ready.pair()));
+
         files
             .spaceShortage(source, ready.pair())
             .ifPresent(full -> checks.add(new Check("accounts", Answer.FAILS, full.sentence())));
@@ -148,22 +146,6 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalL
                   obstacle.sentence()));
     }
     return checks;
-  }
-
-  private Check heap(SwapFiles files, GenesisPairId source, GenesisPair target) {
-    if (heapBytes.isEmpty()) {
-      return new Check("heap", Answer.NOT_YET, "cannot be checked while the node is stopped");
-    }
-    return files
-        .heapShortage(source, target, heapBytes.getAsLong())
-        .map(shortage -> new Check("heap", Answer.FAILS, shortage.sentence()))
-        .orElseGet(
-            () ->
-                new Check(
-                    "heap",
-                    Answer.OK,
-                    heapBytes.getAsLong() / MIB
-                        + " MiB are enough for the source and target genesis"));
   }
 
   /** Checks a parameter file, and adds it to {@code found} if it matches its content id. */
@@ -201,7 +183,7 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalL
     // A running node refuses a Yes until it has stored the file itself.
     return new Check(
         name,
-        heapBytes.isPresent() ? Answer.NOT_YET : Answer.OK,
+        isRunning ? Answer.NOT_YET : Answer.OK,
         cid + " is on the IPFS gateway " + file.get().gateway() + ", but not yet in the home");
   }
 }

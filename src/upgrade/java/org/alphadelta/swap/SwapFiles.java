@@ -15,7 +15,6 @@ import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
-import org.alphadelta.genesis.HeapShortage;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
@@ -84,19 +83,13 @@ public final class SwapFiles {
 
   /**
    * Checks in advance whether this machine could carry out an upgrade. It rebuilds the new genesis
-   * and checks the heap size and the free disk space. It also writes a test file to every directory
-   * that the upgrade needs.
-   *
-   * @param heapBytes the maximum heap size of this process
+   * and checks the free disk space. It also writes a test file to every directory that the upgrade
+   * needs.
    */
-  public RebuiltPair preflight(GenesisPairId source, ProposalTerms terms, long heapBytes) {
+  public RebuiltPair preflight(GenesisPairId source, ProposalTerms terms) {
     try {
       RebuiltPair check = rebuild(source, terms);
       if (check instanceof RebuiltPair.Ready ready) {
-        Optional<HeapShortage> shortage = heapShortage(source, ready.pair(), heapBytes);
-        if (shortage.isPresent()) {
-          return new RebuiltPair.Obstructed(Obstacle.heap(shortage.get()));
-        }
         Optional<Obstacle> full = spaceShortage(source, ready.pair());
         if (full.isPresent()) {
           return new RebuiltPair.Obstructed(full.get());
@@ -139,35 +132,6 @@ public final class SwapFiles {
     return copies
         ? new FileTree(environment.disk(), pages).bytes() >> 20
         : parameters.stored().map(AccountsRoot::count).orElse(0L) / ACCOUNTS_PER_MIB;
-  }
-
-  /**
-   * Returns the shortage if the heap cannot hold the genesis of both the old and the new chains.
-   * During an upgrade both are in memory, until this validator has finished its work on the old
-   * chains.
-   */
-  Optional<HeapShortage> heapShortage(GenesisPairId source, GenesisPair target, long heapBytes) {
-    return HeapShortage.of(genesisBytes(source) + target.canonical().length(), heapBytes);
-  }
-
-  /**
-   * Returns an obstacle if rebuilding the genesis of a proposal would need more heap than this
-   * process has. The estimate uses the sizes of the parameter files, without loading them.
-   */
-  Optional<Obstacle> obstacleToRebuild(GenesisPairId source, ProposalTerms terms, long heapBytes) {
-    long files =
-        Stream.of(terms.alphaParams(), terms.deltaParams())
-            .mapToLong(cid -> environment.home().parameters(cid).toFile().length())
-            .sum();
-    try {
-      return HeapShortage.of(genesisBytes(source) + files, heapBytes).map(Obstacle::heap);
-    } catch (DiskFailure failure) {
-      return Optional.of(Obstacle.disk(failure));
-    }
-  }
-
-  private long genesisBytes(GenesisPairId pair) {
-    return directory(pair).genesis().map(found -> found.canonical().length()).orElse(0);
   }
 
   /**

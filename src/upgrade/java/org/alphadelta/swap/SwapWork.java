@@ -58,7 +58,6 @@ import org.alphadelta.swap.ChainSwapEvent.SourceClosed;
  * notifications for the node. It is not thread-safe.
  */
 final class SwapWork {
-  private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
   private final NodeEnvironment environment;
   private final SwapFiles files;
@@ -310,24 +309,13 @@ final class SwapWork {
     return Optional.of(new SwapCommand.Prepare(c.source(), proposal, c.proposal().terms(), check));
   }
 
-  /**
-   * Checks whether this machine could carry out a proposal on which the validator has not voted
-   * Yes. Anyone in the committee can submit a proposal, so the sizes of its parameter files are
-   * checked first. Loading oversized files could exhaust the heap.
-   */
-  RebuiltPair foresee(GenesisPairId source, Proposal proposal) {
-    return files
-        .obstacleToRebuild(source, proposal.terms(), HEAP_BYTES)
-        .<RebuiltPair>map(RebuiltPair.Obstructed::new)
-        .orElseGet(() -> preflight(source, proposal));
-  }
-
-  private RebuiltPair preflight(GenesisPairId source, Proposal proposal) {
+  /** Checks whether this machine could carry out a proposal. */
+  RebuiltPair preflight(GenesisPairId source, Proposal proposal) {
     return Obstacle.ofBuilds(
             runs, Launcher.ofProcess(), UpgradeCertificates.successor(proposal.terms()))
         .or(() -> Obstacle.ofClock(clockAheadMillis))
         .<RebuiltPair>map(RebuiltPair.Obstructed::new)
-        .orElseGet(() -> files.preflight(source, proposal.terms(), HEAP_BYTES));
+        .orElseGet(() -> files.preflight(source, proposal.terms()));
   }
 
   private SwapCommand step(Upgrade due) {

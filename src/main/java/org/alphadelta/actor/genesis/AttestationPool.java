@@ -1,6 +1,7 @@
 package org.alphadelta.actor.genesis;
 
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,6 @@ import java.util.stream.Stream;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.Attestation;
@@ -23,37 +23,34 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.store.genesis.AttestationFile;
-import org.alphadelta.store.genesis.StoredGenesis;
 
 /**
- * Holds the genesis pairs (Alpha and Delta genesis blocks) that this node serves to peers, and
- * persists their attestations. It stores at most one valid attestation from each governor of a
- * genesis pair.
+ * Holds the genesis pairs that this node serves to peers, and persists one valid attestation from
+ * each of their governors.
  *
- * <p>If a governor attests a different genesis or other chunk hashes for the same network and
- * generation, that attestation is kept in memory, so that double attestations can be detected. It
- * never takes the place of the true one.
+ * <p>If a governor attests another genesis for the same network and generation, that attestation is
+ * kept in memory, so that double attestations can be detected. It never takes the place of the true
+ * one.
  */
 final class AttestationPool {
+  /** {@code elsewhere} has each governor's first attestation of a rival pair. */
   private record Held(
       GenesisPair pair,
-      StoredGenesis stored,
-      SortedMap<PublicKey, SignedAttestation> attestations) {
-    boolean isNamedBy(Attestation attested) {
-      return attested.pair().equals(pair.id())
-          && attested.alpha().equals(stored.manifest(ChainKind.ALPHA))
-          && attested.delta().equals(stored.manifest(ChainKind.DELTA));
-    }
-
+      SortedMap<PublicKey, SignedAttestation> attestations,
+      Map<PublicKey, SignedAttestation> elsewhere) {
     boolean governs(PublicKey key) {
       return pair.committee().role(key).equals(Optional.of(Role.GOVERNOR));
+    }
+
+    Stream<SignedAttestation> seen(PublicKey governor) {
+      return Stream.of(attestations, elsewhere)
+          .flatMap(known -> Stream.ofNullable(known.get(governor)));
     }
   }
 
   private final NodeEnvironment environment;
   private final Map<GenesisPairId, Held> pairs = new LinkedHashMap<>();
-  private final Map<GenesisPairId, SortedMap<PublicKey, SignedAttestation>> elsewhere =
-      new LinkedHashMap<>();
+
   private DoubleAttestations contradictions = DoubleAttestations.NONE;
 
   AttestationPool(NodeEnvironment environment) {
@@ -67,14 +64,7 @@ final class AttestationPool {
    */
   List<SignedAttestation> hold(GenesisPair pair, List<SignedAttestation> attestations) {
     GenesisPairId id = pair.id();
-    Held held =
-        pairs.computeIfAbsent(
-            id,
-            key ->
-                new Held(
-                    pair,
-                    StoredGenesis.open(environment.disk(), environment.home(), id),
-                    new TreeMap<>()));
+    Held held = pairs.computeIfAbsent(id, key -> new Held(pair, new TreeMap<>(), new HashMap<>()));
     List<SignedAttestation> stored = file(id).read();
     List<SignedAttestation> kept =
         Stream.concat(stored.stream(), attestations.stream())
@@ -88,21 +78,26 @@ final class AttestationPool {
     return kept;
   }
 
-  /**
-   * Returns whether a received attestation is worth verifying. It must be new to this node. This
-   * node must also serve a genesis for the same network and generation that lists the signer as a
-   * governor.
-   */
+  /** Returns whether a received attestation is relevant and unknown, and so worth verifying. */
   boolean isNew(SignedAttestation attestation) {
     Attestation attested = attestation.attestation();
-    return pairs.values().stream()
-        .filter(held -> DoubleAttestation.sameSlot(held.pair().id(), attested.pair()))
+    return (pairs.containsKey(attested.pair()) || !contradictions.accuse(attested))
+        && concerned(attested).stream()
+            .anyMatch(
+                held ->
+                    held.seen(attested.governor())
+                        .noneMatch(one -> one.attestation().equals(attested)));
+  }
+
+  /**
+   * Returns the held pair of an attestation's generation, if that lists its signer as a governor.
+   */
+  private Optional<Held> concerned(Attestation attested) {
+    return pairs.entrySet().stream()
+        .filter(one -> DoubleAttestation.sameSlot(one.getKey(), attested.pair()))
+        .map(Map.Entry::getValue)
         .filter(held -> held.governs(attested.governor()))
-        .filter(held -> held.isNamedBy(attested) || !contradictions.accuse(attested))
-        .anyMatch(
-            held ->
-                seen(held, attested.governor())
-                    .noneMatch(one -> one.attestation().equals(attested)));
+        .findFirst();
   }
 
   /** Stores an attestation. Returns false if it is invalid, irrelevant or already known. */
@@ -125,7 +120,6 @@ final class AttestationPool {
     if (held == null
         || held.attestations().containsKey(governor)
         || !held.governs(governor)
-        || !held.isNamedBy(attestation.attestation())
         || !attestation.verify(environment.verifier())) {
       return false;
     }
@@ -140,41 +134,21 @@ final class AttestationPool {
    */
   Optional<DoubleAttestation> contradiction(SignedAttestation attestation) {
     Attestation attested = attestation.attestation();
-    if (contradictions.accuse(attested)) {
+    Optional<Held> held = concerned(attested).filter(any -> !contradictions.accuse(attested));
+    if (held.isEmpty() || !attestation.verify(environment.verifier())) {
       return Optional.empty();
     }
-    for (Held held : pairs.values()) {
-      GenesisPairId id = held.pair().id();
-      if (DoubleAttestation.sameSlot(id, attested.pair()) && held.governs(attested.governor())) {
-        for (SignedAttestation before : seen(held, attested.governor()).toList()) {
-          if (!before.attestation().equals(attested)
-              && attestation.verify(environment.verifier())) {
-            return Optional.of(new DoubleAttestation(before, attestation));
-          }
-        }
-        if (!held.isNamedBy(attested)
-            && !elsewhere(id).containsKey(attested.governor())
-            && attestation.verify(environment.verifier())) {
-          elsewhere(id).put(attested.governor(), attestation);
-        }
-      }
+    if (!pairs.containsKey(attested.pair())) {
+      held.get().elsewhere().putIfAbsent(attested.governor(), attestation);
     }
-    return Optional.empty();
+    return held.get()
+        .seen(attested.governor())
+        .filter(before -> !before.attestation().equals(attested))
+        .findFirst()
+        .map(before -> new DoubleAttestation(before, attestation));
   }
 
-  private SortedMap<PublicKey, SignedAttestation> elsewhere(GenesisPairId id) {
-    return elsewhere.computeIfAbsent(id, key -> new TreeMap<>());
-  }
-
-  private Stream<SignedAttestation> seen(Held held, PublicKey governor) {
-    return Stream.of(held.attestations(), elsewhere(held.pair().id()))
-        .flatMap(known -> Stream.ofNullable(known.get(governor)));
-  }
-
-  /**
-   * Replaces the known double attestations (proofs that a governor attested two different genesis
-   * pairs), which are served to peers. Returns the double attestations that were not known before.
-   */
+  /** Replaces the double attestations that are served to peers, and returns the new ones. */
   List<DoubleAttestation> contradicted(DoubleAttestations now) {
     List<DoubleAttestation> fresh =
         now.all().stream().filter(found -> !contradictions.all().contains(found)).toList();
@@ -194,10 +168,7 @@ final class AttestationPool {
         .findFirst();
   }
 
-  /**
-   * Returns the attestations to send to peers. If a governor has attested two different genesis
-   * pairs, both attestations are included as evidence.
-   */
+  /** Returns the attestations to send to peers: those of the held pairs, and then the evidence. */
   List<SignedAttestation> attestations() {
     Stream<SignedAttestation> kept =
         pairs.values().stream()
@@ -206,13 +177,6 @@ final class AttestationPool {
     Stream<SignedAttestation> twice =
         contradictions.all().stream().flatMap(c -> Stream.of(c.first(), c.second()));
     return Stream.concat(kept, twice).distinct().toList();
-  }
-
-  /** Returns the files of the served genesis pairs. */
-  Map<GenesisPairId, StoredGenesis> files() {
-    Map<GenesisPairId, StoredGenesis> files = new LinkedHashMap<>();
-    pairs.forEach((id, held) -> files.put(id, held.stored()));
-    return files;
   }
 
   Optional<ServedGenesis> served(GenesisPairId id, List<UpgradeCertificate> certificates) {

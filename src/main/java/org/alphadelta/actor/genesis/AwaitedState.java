@@ -16,8 +16,8 @@ import org.alphadelta.store.chain.InheritedStores;
 import org.alphadelta.store.chain.SnapshotFiles;
 
 /**
- * Delays the start from an accepted genesis until the initial chain state has been downloaded. That
- * is a peer's snapshot, or else the accounts that the genesis references by root hash.
+ * Decides what a node must download before it can start from an accepted genesis. That is a peer's
+ * snapshot, or else the accounts that the genesis references by root hash.
  */
 final class AwaitedState {
   private final NodeEnvironment environment;
@@ -27,7 +27,6 @@ final class AwaitedState {
   private Optional<GenesisPairId> polled = Optional.empty();
 
   private Optional<GenesisPairId> searched = Optional.empty();
-  private Optional<GenesisFetcher.Verified> genesis = Optional.empty();
 
   AwaitedState(GenesisFetcher.Joiner joiner, ActorRef<StateFetcher.Fetched> replyTo) {
     this.joiner = joiner;
@@ -36,13 +35,8 @@ final class AwaitedState {
     this.replyTo = replyTo;
   }
 
-  /** Returns the accepted genesis whose initial chain state is still being downloaded, if any. */
-  Optional<GenesisFetcher.Verified> genesis() {
-    return genesis;
-  }
-
   void forget() {
-    genesis = Optional.empty();
+
     searched = Optional.empty();
     polled = Optional.empty();
   }
@@ -54,17 +48,8 @@ final class AwaitedState {
         joiner.poll(pair, joiner.start() == Start.SNAPSHOT), OptionalLong.empty(), replyTo);
   }
 
-  /**
-   * Returns the downloads (a snapshot or the genesis accounts) that must finish before the chains
-   * can start. If there are any, remembers {@code accepted} so that {@link #genesis} returns it.
-   */
-  List<StateFetcher.Command> missing(GenesisFetcher.Verified accepted) {
-    List<StateFetcher.Command> missing = missing(accepted.pair(), accepted.source());
-    genesis = missing.isEmpty() ? Optional.empty() : Optional.of(accepted);
-    return missing;
-  }
-
-  private List<StateFetcher.Command> missing(GenesisPair pair, GenesisSource source) {
+  /** Returns the downloads that must finish before the chains can start. */
+  List<StateFetcher.Command> missing(GenesisPair pair, GenesisSource source) {
     boolean begun =
         new InheritedStores(environment.disk(), environment.home())
             .isReady(pair.id(), ChainKind.ALPHA);

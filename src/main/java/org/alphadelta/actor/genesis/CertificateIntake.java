@@ -1,9 +1,9 @@
 package org.alphadelta.actor.genesis;
 
 import akka.actor.typed.ActorRef;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.genesis.GenesisStore.CertificatesContradict;
 import org.alphadelta.actor.genesis.GenesisStore.Contested;
@@ -21,23 +21,11 @@ import org.alphadelta.wire.GoodbyeReason;
  * and store them, drops peers that send invalid ones, and tells the node about conflicts.
  */
 final class CertificateIntake {
-  /** The store's reactions to a change. */
-  interface Listener {
-    /** A new certificate is proven, and can be served. */
-    void proven();
-
-    /** The list of the certificates on disk has changed. */
-    void stored(List<UpgradeCertificate> held);
-  }
 
   private final NodeEnvironment environment;
   private final HeldCertificates certificates;
   private final AttestationPool pool;
   private final ActorRef<GenesisStore.Notification> node;
-  private final Listener listener;
-
-  /** The certificates that the listener was last sent. */
-  private List<UpgradeCertificate> announced = List.of();
 
   private Optional<ImportedUpgrade> imported = Optional.empty();
   private Optional<String> contradiction = Optional.empty();
@@ -46,30 +34,22 @@ final class CertificateIntake {
       NodeEnvironment environment,
       HeldCertificates certificates,
       AttestationPool pool,
-      ActorRef<GenesisStore.Notification> node,
-      Listener listener) {
+      ActorRef<GenesisStore.Notification> node) {
     this.environment = environment;
     this.certificates = certificates;
     this.pool = pool;
     this.node = node;
-    this.listener = listener;
-  }
-
-  /** Reports the certificates that were stored before this start. */
-  void start() {
-    announce();
-    writeCertificates();
   }
 
   void await(GenesisStore.AwaitUpgrade await) {
-    imported = Optional.of(new ImportedUpgrade(environment, await.pair(), await.replyTo()::tell));
+    imported = Optional.of(new ImportedUpgrade(environment, await.pair(), await.replyTo()));
   }
 
   void genesisAccepted() {
     imported.ifPresent(ImportedUpgrade::proven);
   }
 
-  void tick(Collection<PeerConnection> connections) {
+  void tick(Set<PeerConnection> connections) {
     imported = imported.filter(search -> search.tick(connections));
     writeCertificates();
   }
@@ -85,10 +65,7 @@ final class CertificateIntake {
   boolean certified(List<UpgradeCertificate> found) {
     for (UpgradeCertificate certificate : Succession.oldestFirst(found)) {
       switch (certificates.keep(certificate)) {
-        case Trust.Verdict.New kept -> {
-          listener.proven();
-          writeCertificates();
-        }
+        case Trust.Verdict.New kept -> writeCertificates();
         case Trust.Verdict.RuledOut rival ->
             certificates.contested().ifPresent(why -> node.tell(new Contested(why)));
         case Trust.Verdict.Invalid(Rejection why) -> {
@@ -124,23 +101,16 @@ final class CertificateIntake {
   }
 
   /** Also runs on each tick, because other actors can rule a certificate out or dispute it. */
-  private void writeCertificates() {
+  void writeCertificates() {
     if (certificates.mustWrite()) {
       certificates.write();
     } else {
       GenesisStore.toleratingDiskFailure(certificates::write);
     }
-    if (!certificates.all().equals(announced)) {
-      announce();
-    }
+
     if (contradiction.isEmpty()) {
       contradiction = certificates.contradiction();
       contradiction.ifPresent(reason -> node.tell(new CertificatesContradict(reason)));
     }
-  }
-
-  private void announce() {
-    announced = certificates.all();
-    listener.stored(announced);
   }
 }

@@ -1,7 +1,8 @@
 package org.alphadelta.actor.genesis;
 
+import akka.actor.typed.ActorRef;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.actor.SignatureChecks;
 import org.alphadelta.actor.peer.PeerConnection;
@@ -11,27 +12,20 @@ import org.alphadelta.genesis.SignedAttestation;
 record CheckedAttestations(
     PeerConnection.Received message, SignatureChecks.Checked<SignedAttestation> result) {
 
-  /**
-   * Verifies the attestations in a peer's message in the background, and passes the result to
-   * {@code then}. That callback runs on another thread, so it must only send an actor message. If
-   * {@code claims} is empty, the peer's message is acknowledged and {@code then} is not called.
-   */
-  static void check(
+  /** Verifies attestations from a peer's message in the background, and sends the result. */
+  static <C> void check(
       SignatureChecks checks,
       PeerConnection.Received message,
       List<SignedAttestation> claims,
-      Consumer<CheckedAttestations> then) {
-    if (claims.isEmpty()) {
-      message.done();
-      return;
-    }
+      ActorRef<C> replyTo,
+      Function<CheckedAttestations, C> wrap) {
     PeerConnection from = message.connection();
     checks.check(
         from.peerClass(),
         from.owner(),
         claims,
         SignedAttestation::verify,
-        result -> then.accept(new CheckedAttestations(message, result)));
+        result -> replyTo.tell(wrap.apply(new CheckedAttestations(message, result))));
   }
 
   PeerConnection from() {

@@ -6,23 +6,18 @@ import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.genesis.CachedGenesisCheck;
 import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisState;
+import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.Succession;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.store.chain.ChainPointer;
-import org.alphadelta.store.genesis.CachedGenesis;
 import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.signing.FileSignState;
 
-/**
- * Chooses which generation of the network this node joins. Each upgrade creates a new generation
- * with a new genesis. Starting from the generation in the operator's pin file, this class follows
- * the upgrade certificates, each of which proves one upgrade.
- */
+/** Chooses the generation that this node joins, by following upgrade certificates from its pins. */
 final class FollowedSuccession {
   private final NodeEnvironment environment;
   private final FollowRule rule;
@@ -103,10 +98,7 @@ final class FollowedSuccession {
         .isPresent();
   }
 
-  /**
-   * Returns the certificates of the successive upgrades that lead from the genesis that the
-   * operator trusts to the genesis that this node joins.
-   */
+  /** Returns the upgrades that lead from the pinned generation to the one that this node joins. */
   Succession joined() {
     return joined;
   }
@@ -115,22 +107,8 @@ final class FollowedSuccession {
     return joined.pins().areOf(pair.id());
   }
 
-  /**
-   * Verifies a genesis from the local cache. It must be the genesis that the operator trusts, or a
-   * successor of it that upgrade certificates prove. Returns the reason if the genesis cannot be
-   * trusted.
-   */
-  Optional<Rejection> check(CachedGenesis cached) {
-    GenesisPair pair = cached.pair();
-    Succession line = proven.until(pair.id()).orElse(proven.first(0));
-    return new CachedGenesisCheck(line, environment.verifier()).check(pair, cached.attestations());
-  }
-
-  /**
-   * Returns a checker for the genesis that this node joins. It verifies a cached genesis against
-   * the governors.
-   */
-  CachedGenesisCheck check() {
-    return new CachedGenesisCheck(joined, environment.verifier());
+  /** Returns the proven pins of a pair's generation, or else those of the pin file. */
+  Pins pinsOf(GenesisPairId pair) {
+    return proven.until(pair).orElse(proven.first(0)).pins();
   }
 }

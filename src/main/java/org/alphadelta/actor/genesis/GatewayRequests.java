@@ -1,5 +1,6 @@
 package org.alphadelta.actor.genesis;
 
+import akka.actor.typed.ActorRef;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -82,7 +83,7 @@ final class GatewayRequests {
   }
 
   /** Creates the schedule of an actor, which must pass each report on to {@link #receive}. */
-  static GatewayRequests of(Gateways gateways, Consumer<Report> actor) {
+  static GatewayRequests of(Gateways gateways, ActorRef<Report> actor) {
     return new GatewayRequests(
         gateways.isEmpty() ? Optional.empty() : Optional.of(onThreads(gateways, actor)),
         failure ->
@@ -95,17 +96,17 @@ final class GatewayRequests {
   /**
    * Returns a searcher that gives each search a thread. It reports {@link Ended} even on cancel.
    */
-  private static Searcher onThreads(Gateways gateways, Consumer<Report> actor) {
+  private static Searcher onThreads(Gateways gateways, ActorRef<Report> actor) {
     return cid -> {
       Runnable search =
           () -> {
             Optional<Gateways.Fetched> file = Optional.empty();
             try {
-              file = gateways.fetch(cid, failure -> actor.accept(new Failed(failure)));
+              file = gateways.fetch(cid, failure -> actor.tell(new Failed(failure)));
             } catch (InterruptedException cancelled) {
               Thread.currentThread().interrupt();
             } finally {
-              actor.accept(new Ended(cid, file));
+              actor.tell(new Ended(cid, file));
             }
           };
       return Thread.ofPlatform().daemon().name("adn-ipfs").start(search)::interrupt;

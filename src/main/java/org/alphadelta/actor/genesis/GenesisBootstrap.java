@@ -17,46 +17,86 @@ import org.alphadelta.actor.genesis.GenesisFetcher.InheritanceFound;
 import org.alphadelta.actor.genesis.GenesisFetcher.Joiner;
 import org.alphadelta.actor.genesis.GenesisFetcher.Links;
 import org.alphadelta.actor.genesis.GenesisFetcher.NeedsPeers;
-import org.alphadelta.actor.genesis.GenesisFetcher.TooLarge;
+import org.alphadelta.actor.genesis.GenesisFetcher.Notification;
 import org.alphadelta.actor.genesis.GenesisFetcher.Verified;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.Recipient;
 import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.genesis.AttestationTally;
-import org.alphadelta.genesis.ChunkRequests;
 import org.alphadelta.genesis.DoubleAttestation;
-import org.alphadelta.genesis.GenesisCommand;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisState;
-import org.alphadelta.genesis.HeapShortage;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.Succession;
 import org.alphadelta.log.LogCode;
-import org.alphadelta.store.genesis.ChunkFiles;
+import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.GenesisMessage;
 
 /**
- * Contains the logic with which a node obtains its genesis: it reads the local cache, searches
- * among peers if necessary, and downloads the initial chain state. It runs inside the {@link
- * GenesisFetcher} actor, which journals the events of each returned {@link Step}.
+ * The state machine with which a node obtains its genesis and its initial chain state. It runs
+ * inside {@link GenesisFetcher}, which journals the events of each returned {@link Step}.
+ *
+ * <pre>
+ * Starting        -> Searching        the cache is empty, damaged or outdated
+ *                 -> AwaitingUpgrade  the cache holds the imported genesis of an upgrade
+ *                 -> Accepting        the cache holds any other valid genesis
+ *                 -> Stopped          the pin file rules out an upgrade that the node has followed
+ * Searching       -> Polling          the attested pair is complete and valid
+ * AwaitingUpgrade -> Polling          the same, or peers have proven the upgrade
+ * Polling         -> Accepting        no peer has contradicted the pair's history in time
+ *                 -> Searching        a peer has
+ * Accepting       -> FetchingState    journaled; a snapshot or the accounts must be fetched
+ *                 -> Done             journaled; nothing is missing
+ *                 -> Stopped          the journal or the signing files forbid this genesis
+ * FetchingState   -> Done             the initial state is on disk
+ *                 -> Stopped          the accounts match their root, but are invalid
+ * Done            -> FetchingState    chains that an upgrade created need a snapshot
+ * </pre>
+ *
+ * <p>In any phase but Starting and Stopped, upgrade certificates may lead to another generation.
+ * The next phase is Done if the node already runs that generation or a later one, and otherwise
+ * Searching.
  */
 final class GenesisBootstrap {
   /** The events to journal, and the action to run once they are durable. */
   record Step(List<GenesisEvent> events, Consumer<GenesisState> then) {
     static final Step NONE = run(() -> {});
 
-    /** Returns a {@link Step} that runs {@code action} without journaling any event. */
     static Step run(Runnable action) {
       return new Step(List.of(), after -> action.run());
     }
   }
 
-  private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
-  private static final Duration TICK = Duration.ofMillis(ChunkRequests.TICK_MILLIS);
+  private sealed interface Phase {}
+
+  /** A phase in which attestations still count. A rival pair can thus stop the acceptance. */
+  private sealed interface Unaccepted extends Phase {}
+
+  private record Starting() implements Phase {}
+
+  private record Searching() implements Unaccepted {}
+
+  /** The search runs too, because attestations prove an upgrade just as well. */
+  private record AwaitingUpgrade(Verified genesis, Optional<String> lacks) implements Unaccepted {}
+
+  /** Accepting a genesis is final, so peers are first polled for rival histories. */
+  private record Polling(Verified genesis) implements Unaccepted {}
+
+  /** Lasts only while the node waits for its remote signer's attestation. */
+  private record Accepting(Verified genesis) implements Unaccepted {}
+
+  /** {@code reply} is sent to the node once the state is on disk. */
+  private record FetchingState(Verified genesis, Notification reply) implements Phase {}
+
+  private record Done() implements Phase {}
+
+  /** The node has been told to exit. */
+  private record Stopped() implements Phase {}
+
+  private static final Duration TICK = Duration.ofMillis(ParameterRequests.TICK_MILLIS);
 
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
@@ -64,8 +104,6 @@ final class GenesisBootstrap {
   private final NodeEnvironment environment;
   private final FollowedSuccession succession;
   private final GenesisSearch search;
-  private final GenesisAcceptance acceptance;
-
   private final AwaitedState state;
   private final ActorRef<InheritanceFound> inheritances;
 
@@ -73,29 +111,10 @@ final class GenesisBootstrap {
   private final SetMultimap<ChainId, ActorRef<InheritanceFound>> heirs =
       LinkedHashMultimap.create();
 
-  private GenesisFetcher.Progress reported;
-  private boolean begun;
-  private boolean verified;
+  private Phase phase = new Starting();
 
   /** The newest pair that the node has been told to run. */
   private Optional<GenesisPairId> running = Optional.empty();
-
-  /**
-   * Whether the running snapshot search ({@link #findState}) is for chains that this validator
-   * started by taking part in an upgrade, rather than for a genesis that it fetched.
-   */
-  private boolean forUpgraded;
-
-  /** A downloaded genesis. Accepting it is final, so peers are first polled for rival histories. */
-  private Optional<GenesisCandidate> polled = Optional.empty();
-
-  /** A verified genesis that waits for the remote signer's attestation. */
-  private Optional<GenesisCandidate> postponed = Optional.empty();
-
-  /** An imported genesis that is neither accepted nor attested until its upgrade is proven. */
-  private Optional<GenesisCandidate> imported = Optional.empty();
-
-  private Optional<String> importLacks = Optional.empty();
 
   GenesisBootstrap(
       ActorContext<Command> context, TimerScheduler<Command> timers, Joiner joiner, Links links) {
@@ -104,363 +123,300 @@ final class GenesisBootstrap {
     this.links = links;
     this.environment = joiner.environment();
     this.succession = new FollowedSuccession(environment, joiner.rule());
-    this.search =
-        new GenesisSearch(
-            environment.pins(), new ChunkFiles(environment.disk(), environment.home()), HEAP_BYTES);
-    this.reported = search.progress();
-    this.acceptance = new GenesisAcceptance(environment, succession);
-
+    this.search = new GenesisSearch(environment.pins());
     this.state =
         new AwaitedState(
             joiner,
             context.messageAdapter(StateFetcher.Fetched.class, GenesisFetcher.StateFetched::new));
     this.inheritances =
         context.messageAdapter(InheritanceFound.class, GenesisFetcher.Inherited::new);
-    links
-        .genesisStore()
-        .tell(
-            new GenesisStore.FollowContradictions(
-                context.messageAdapter(
-                    GenesisStore.ContradictionFound.class,
-                    found -> new GenesisFetcher.Accuse(found.evidence()))));
-    links
-        .genesisStore()
-        .tell(
-            new GenesisStore.FollowCertificates(
-                context.messageAdapter(
-                    GenesisStore.CertificatesHeld.class, held -> new GenesisFetcher.Certified())));
+    links.genesisStore().tell(new GenesisStore.Subscribe(context.getSelf()));
   }
 
-  Step tick(GenesisState journal) {
-    if (verified || polled.isPresent()) {
-      return Step.NONE;
-    }
-    return postponed.isPresent() ? accept(journal, postponed.get()) : found(journal, search.tick());
+  Step handle(GenesisState journal, Command command) {
+    return switch (command) {
+      case GenesisFetcher.Begin begin -> begin(journal);
+      case GenesisFetcher.TickDue due -> tick(journal);
+      case GenesisFetcher.Reconsider changed -> Step.run(this::reconsider);
+      case GenesisFetcher.Event(PeerConnection.Event event) -> Step.run(() -> onEvent(event));
+      case GenesisFetcher.Checked(CheckedAttestations checked) -> checked(journal, checked);
+      case GenesisFetcher.Accuse(DoubleAttestation evidence) ->
+          evidence.proves(environment.verifier()) ? accuse(journal, List.of(evidence)) : Step.NONE;
+      case GenesisFetcher.Upgraded(Optional<String> lacks) -> Step.run(() -> upgraded(lacks));
+      case GenesisFetcher.StateFetched(StateFetcher.Fetched fetched) ->
+          phase instanceof Polling(Verified genesis)
+                  && genesis.pair().alpha().hash().equals(fetched.root())
+              ? polled(journal, genesis)
+              : Step.run(() -> stateFetched(fetched));
+      case GenesisFetcher.FindState(GenesisPair upgraded) -> Step.run(() -> findState(upgraded));
+      case FindInheritance find -> Step.run(() -> findInheritance(find));
+      case GenesisFetcher.Inherited(InheritanceFound found) -> Step.run(() -> inherited(found));
+    };
   }
 
-  void findState(GenesisPair upgraded) {
-    if (verified && state.genesis().isEmpty()) {
-      forUpgraded = true;
-      verified(new Verified(upgraded, List.of(), GenesisSource.CACHE));
-    }
-  }
-
-  /** A chain that waits for its accounts dials nobody, so this dials as for a genesis. */
-  void findInheritance(FindInheritance find) {
-    heirs.put(find.pair().id().chain(find.kind()), find.replyTo());
-    dial();
-    FindInheritance own = new FindInheritance(find.pair(), find.kind(), inheritances);
-    fetchState(new StateFetcher.Inherit(own));
-  }
-
-  void inherited(InheritanceFound found) {
-    heirs.removeAll(found.pair().chain(found.proof().kind())).forEach(to -> to.tell(found));
-    stopDialingIfIdle();
-  }
-
-  private void stopDialingIfIdle() {
-    if (verified && state.genesis().isEmpty() && heirs.isEmpty()) {
-      links.peers().tell(new Peers.Bootstrap(Optional.empty()));
-    }
-  }
-
-  Step verifyAndAccuse(GenesisState journal, DoubleAttestation evidence) {
-    return evidence.proves(environment.verifier()) ? accuse(journal, List.of(evidence)) : Step.NONE;
-  }
-
-  Step begin(GenesisState journal) {
+  private Step begin(GenesisState journal) {
     Optional<String> misled = succession.misled(journal);
     if (misled.isPresent()) {
-      return Step.run(() -> links.node().tell(new Contradicted(misled.get())));
+      return Step.run(() -> stop(misled.get()));
     }
-    begun = true;
     journal
         .accepted(environment.pins().network(), environment.pins().generation())
         .ifPresent(event -> environment.trust().update(known -> known.accepted(event.pair())));
     succession.follow();
     search.begin(succession.joined());
     accused(journal);
-    Optional<HeapShortage> shortage = HeapShortage.of(acceptance.size(), HEAP_BYTES);
-    if (shortage.isPresent()) {
-      links.node().tell(new TooLarge(shortage.get()));
-      return Step.NONE;
-    }
-    return switch (acceptance.cached(journal)) {
-      case GenesisAcceptance.Usable(GenesisCandidate candidate) ->
-          acceptance.awaitsUpgrade(candidate)
-              ? Step.run(() -> awaitUpgrade(candidate))
-              : accept(journal, candidate);
-      case GenesisAcceptance.Missing(String why) -> Step.run(() -> fetch(why));
-      case GenesisAcceptance.Damaged(String reason, String sentence) -> {
-        LogCode.GENESIS_CACHE_DAMAGED.log(sentence);
-        yield new Step(
-            journal.quarantine(succession.joined().pins(), reason),
-            after -> fetch("the cache was damaged"));
-      }
+    return switch (new CachedGenesisCheck(environment, succession).read(journal)) {
+      case CachedGenesisCheck.Usable(Verified genesis) ->
+          awaitsUpgrade(genesis) ? Step.run(() -> awaitUpgrade(genesis)) : accept(journal, genesis);
+      case CachedGenesisCheck.Missing(String why) -> Step.run(() -> enter(new Searching(), why));
+      case CachedGenesisCheck.Damaged(String reason) ->
+          new Step(
+              journal.quarantine(succession.joined().pins(), reason),
+              after -> enter(new Searching(), "the cache was damaged"));
     };
   }
 
-  /**
-   * Restarts the search if the certificates now lead to another generation, even if the node
-   * already runs chains.
-   */
-  Step certified() {
-    return begun && succession.follow() ? Step.run(this::retarget) : Step.NONE;
+  /** Returns whether this is the imported genesis of an upgrade that may never take place. */
+  private boolean awaitsUpgrade(Verified genesis) {
+    return genesis.source() == GenesisSource.IMPORT
+        && genesis.pair().alpha().header().predecessor().isPresent()
+        && !new ChainDirectory(environment.disk(), environment.home(), genesis.pair().id())
+            .exists();
+  }
+
+  private void awaitUpgrade(Verified genesis) {
+    links.genesisStore().tell(new GenesisStore.AwaitUpgrade(genesis.pair(), context.getSelf()));
+    enter(
+        new AwaitingUpgrade(genesis, Optional.empty()),
+        "the imported genesis needs proof that its upgrade took place");
+  }
+
+  private void upgraded(Optional<String> lacks) {
+    if (phase instanceof AwaitingUpgrade awaiting) {
+      phase = new AwaitingUpgrade(awaiting.genesis(), lacks);
+      report();
+      if (lacks.isEmpty()) {
+        poll(awaiting.genesis());
+      }
+    }
+  }
+
+  private Step tick(GenesisState journal) {
+    if (phase instanceof Accepting(Verified genesis)) {
+      return accept(journal, genesis);
+    }
+    if (phase instanceof Unaccepted) {
+      search.tick();
+      pollIfFound();
+    }
+    return Step.NONE;
+  }
+
+  private void onEvent(PeerConnection.Event event) {
+    switch (event) {
+      case PeerConnection.Opened(PeerConnection peer) -> search.opened(peer);
+      case PeerConnection.Closed(PeerConnection peer) -> search.closed(peer);
+      case PeerConnection.Received received -> received(received);
+    }
+  }
+
+  private void received(PeerConnection.Received received) {
+    if (phase instanceof Unaccepted
+        && received.message() instanceof GenesisMessage.Attestations offer) {
+      List<SignedAttestation> news = search.news(received.connection(), offer.attestations());
+      if (!news.isEmpty()) {
+        CheckedAttestations.check(
+            environment.checks(), received, news, context.getSelf(), GenesisFetcher.Checked::new);
+        return;
+      }
+    }
+    advance(received);
+  }
+
+  private Step checked(GenesisState journal, CheckedAttestations checked) {
+    List<DoubleAttestation> evidence = List.of();
+    if (phase instanceof Unaccepted) {
+      evidence = search.count(checked.from(), checked.examined(), environment.verifier());
+      search.attested().forEach(pair -> environment.trust().update(known -> known.attested(pair)));
+    }
+    advance(checked.message());
+    return accuse(journal, evidence);
+  }
+
+  /** Gives the search the headers or the file in a message, and acknowledges that message. */
+  private void advance(PeerConnection.Received received) {
+    if (phase instanceof Unaccepted) {
+      if (received.message() instanceof GenesisMessage.Attestations offer) {
+        search.take(offer.headers());
+      } else if (received.message() instanceof GenesisMessage.ParametersResponse file) {
+        search.take(received.connection(), file);
+      }
+      report();
+      pollIfFound();
+    }
+    received.done();
+  }
+
+  private Step accuse(GenesisState journal, List<DoubleAttestation> evidence) {
+    List<GenesisEvent> events = journal.accuse(evidence);
+    return events.isEmpty() ? Step.NONE : new Step(events, this::accused);
+  }
+
+  private void accused(GenesisState journal) {
+    links.node().tell(new GenesisFetcher.AttestedTwice(journal.contradictions()));
+    links.genesisStore().tell(new GenesisStore.Contradicted(journal.contradictions()));
+  }
+
+  private void pollIfFound() {
+    if (phase instanceof Searching || phase instanceof AwaitingUpgrade) {
+      search.found().ifPresent(this::poll);
+    }
+  }
+
+  private void poll(Verified genesis) {
+    phase = new Polling(genesis);
+    fetchState(state.poll(genesis.pair()));
+  }
+
+  private Step polled(GenesisState journal, Verified genesis) {
+    phase = new Searching();
+    if (succession.follow()) {
+      return Step.run(this::retarget);
+    }
+    return environment.trust().get().dispute(genesis.pair().id()).isEmpty()
+        ? accept(journal, genesis)
+        : Step.NONE;
+  }
+
+  private Step accept(GenesisState journal, Verified genesis) {
+    phase = new Accepting(genesis);
+    return switch (new GenesisAcceptance(environment).accept(genesis, journal)) {
+      case GenesisAcceptance.Refused(String reason) -> Step.run(() -> stop(reason));
+      case GenesisAcceptance.Postponed(String reason) -> {
+        LogCode.SIGNER_AWAITED.log("cannot attest the genesis yet: {}", reason);
+        timers.startTimerWithFixedDelay(new GenesisFetcher.TickDue(), TICK);
+        yield Step.NONE;
+      }
+      case GenesisAcceptance.Accepted(List<GenesisEvent> events, Verified accepted) ->
+          new Step(events, after -> accepted(accepted));
+    };
+  }
+
+  private void accepted(Verified genesis) {
+    search.finished();
+    if (genesis.source() == GenesisSource.IMPORT) {
+      environment.trust().update(known -> known.accepted(genesis.pair().id()));
+    }
+    fetchMissing(new FetchingState(genesis, genesis));
+  }
+
+  private void findState(GenesisPair upgraded) {
+    if (phase instanceof Done) {
+      Verified genesis = new Verified(upgraded, List.of(), GenesisSource.CACHE);
+      fetchMissing(new FetchingState(genesis, new GenesisFetcher.Searched()));
+    }
+  }
+
+  private void stateFetched(StateFetcher.Fetched fetched) {
+    if (fetched.unusable().isPresent()) {
+      stop("the accounts of the genesis are invalid: " + fetched.unusable().get().sentence());
+    } else if (phase instanceof FetchingState fetching) {
+      fetchMissing(fetching);
+    }
+  }
+
+  private void fetchMissing(FetchingState next) {
+    List<StateFetcher.Command> missing =
+        state.missing(next.genesis().pair(), next.genesis().source());
+    if (missing.isEmpty()) {
+      running = Optional.of(next.genesis().pair().id());
+      finish(next.reply());
+    } else if (!(phase instanceof FetchingState)) {
+      enter(next, "the initial state is missing");
+    }
+    missing.forEach(this::fetchState);
+  }
+
+  private void reconsider() {
+    if (!(phase instanceof Starting || phase instanceof Stopped) && succession.follow()) {
+      retarget();
+    }
   }
 
   private void retarget() {
     Succession line = succession.joined();
     search.begin(line);
-    forUpgraded = false;
-    polled = Optional.empty();
-    imported = Optional.empty();
-    postponed = Optional.empty();
     state.forget();
-    verified = running.filter(pair -> !line.pins().retires(pair)).isPresent();
-    if (verified) {
-      rest();
-      links.node().tell(new GenesisFetcher.Searched());
+    if (running.filter(pair -> !line.pins().retires(pair)).isPresent()) {
+      finish(new GenesisFetcher.Searched());
     } else {
       fetchState(new StateFetcher.EndSearch());
-      fetch(
+      enter(
+          new Searching(),
           line.newest()
               .map(pair -> "upgrade certificates lead to " + pair)
               .orElse("an upgrade certificate is no longer trusted"));
     }
   }
 
-  /** The search for attestations runs too, because they are just as good a proof. */
-  private void awaitUpgrade(GenesisCandidate candidate) {
-    imported = Optional.of(candidate);
-    links
-        .genesisStore()
-        .tell(
-            new GenesisStore.AwaitUpgrade(
-                candidate.pair(),
-                context.messageAdapter(
-                    ImportedUpgrade.Status.class, GenesisFetcher.Upgraded::new)));
-    fetch("the imported genesis needs proof that its upgrade took place");
-  }
-
-  void upgraded(ImportedUpgrade.Status status) {
-    if (imported.isPresent()) {
-      importLacks = status.missing();
-      report();
-      imported.filter(any -> importLacks.isEmpty()).ifPresent(this::poll);
-    }
-  }
-
-  private GenesisFetcher.Progress progress() {
-    return importLacks
-        .filter(any -> imported.isPresent())
-        .map(search.progress()::noting)
-        .orElseGet(search::progress);
-  }
-
-  private void poll(GenesisCandidate candidate) {
-    if (polled.isEmpty() && postponed.isEmpty()) {
-      imported = Optional.empty();
-      polled = Optional.of(candidate);
-      fetchState(state.poll(candidate.pair()));
-    }
-  }
-
-  private void fetch(String why) {
+  /** Enters a phase that needs peers. */
+  private void enter(Phase next, String why) {
+    phase = next;
     links.node().tell(new NeedsPeers(why));
     dial();
     report();
     timers.startTimerWithFixedDelay(new GenesisFetcher.TickDue(), TICK);
   }
 
-  private void report() {
-    reported = progress();
-    links.node().tell(reported);
+  private void finish(Notification reply) {
+    phase = new Done();
+    timers.cancel(new GenesisFetcher.TickDue());
+    fetchState(new StateFetcher.EndSearch());
+    stopDialingIfIdle();
+    links.node().tell(reply);
+  }
+
+  private void stop(String reason) {
+    phase = new Stopped();
+    links.node().tell(new Contradicted(reason));
+  }
+
+  /** A chain that waits for its accounts dials nobody, so this dials as for a genesis. */
+  private void findInheritance(FindInheritance find) {
+    heirs.put(find.pair().id().chain(find.kind()), find.replyTo());
+    dial();
+    fetchState(
+        new StateFetcher.Inherit(new FindInheritance(find.pair(), find.kind(), inheritances)));
+  }
+
+  private void inherited(InheritanceFound found) {
+    heirs.removeAll(found.pair().chain(found.proof().kind())).forEach(to -> to.tell(found));
+    stopDialingIfIdle();
   }
 
   private void dial() {
+    var self =
+        Recipient.of(Destination.GENESIS_SEARCH, context.getSelf(), GenesisFetcher.Event::new);
+    links.peers().tell(new Peers.Bootstrap(Optional.of(self)));
+  }
+
+  private void stopDialingIfIdle() {
+    if (phase instanceof Done && heirs.isEmpty()) {
+      links.peers().tell(new Peers.Bootstrap(Optional.empty()));
+    }
+  }
+
+  private void report() {
+    GenesisFetcher.Progress progress = search.progress();
     links
-        .peers()
+        .node()
         .tell(
-            new Peers.Bootstrap(
-                Optional.of(
-                    Recipient.of(
-                        Destination.GENESIS_SEARCH,
-                        context.getSelf(),
-                        GenesisFetcher.Event::new))));
-  }
-
-  Step onEvent(GenesisState journal, PeerConnection.Event event) {
-    switch (event) {
-      case PeerConnection.Opened opened -> search.opened(opened.connection());
-      case PeerConnection.Closed closed -> search.closed(closed.connection());
-      case PeerConnection.Received received -> {
-        if (!verified && received.message() instanceof GenesisMessage.Attestations attestations) {
-          check(received, attestations.attestations());
-          return Step.NONE;
-        }
-
-        received.done();
-        if (!verified && received.message() instanceof GenesisMessage.GenesisChunk chunk) {
-          return found(journal, search.take(received.connection(), chunk));
-        }
-      }
-    }
-    return Step.NONE;
-  }
-
-  /**
-   * Verifies new attestations in the background. Known attestations are skipped without a signature
-   * check.
-   */
-  private void check(PeerConnection.Received received, List<SignedAttestation> attestations) {
-    List<SignedAttestation> news = search.news(received.connection(), attestations);
-    if (news.isEmpty()) {
-      report();
-    }
-    ActorRef<Command> self = context.getSelf();
-    CheckedAttestations.check(
-        environment.checks(),
-        received,
-        news,
-        checked -> self.tell(new GenesisFetcher.Checked(checked)));
-  }
-
-  Step checked(GenesisState journal, CheckedAttestations checked) {
-    PeerConnection from = checked.from();
-    checked.message().done();
-    if (verified) {
-      return Step.NONE;
-    }
-    List<AttestationTally.Added> heard =
-        search.count(from, checked.examined(), environment.verifier());
-    search.attested().forEach(pair -> environment.trust().update(known -> known.attested(pair)));
-    heard.stream()
-        .flatMap(h -> h.rejection().stream())
-        .forEach(
-            r ->
-                LogCode.GENESIS_ATTESTATION_IGNORED.log(
-                    "ignoring an attestation: {}", r.sentence()));
-    report();
-    List<DoubleAttestation> evidence = heard.stream().flatMap(h -> h.evidence().stream()).toList();
-    GenesisSearch.Found found = search.proceed();
-    return evidence.isEmpty() ? found(journal, found) : accuse(journal, evidence);
-  }
-
-  private Step accuse(GenesisState journal, List<DoubleAttestation> found) {
-    if (journal.decide(new GenesisCommand.Accuse(found))
-            instanceof GenesisCommand.Decision.Decided(List<GenesisEvent> events)
-        && !events.isEmpty()) {
-
-      return new Step(events, this::accused);
-    }
-    return Step.NONE;
-  }
-
-  private void accused(GenesisState state) {
-    links.node().tell(new GenesisFetcher.AttestedTwice(state.contradictions()));
-    links.genesisStore().tell(new GenesisStore.Contradicted(state.contradictions()));
-  }
-
-  private Step found(GenesisState journal, GenesisSearch.Found found) {
-    if (!progress().equals(reported)) {
-      report();
-    }
-    switch (found) {
-      case GenesisSearch.Nothing nothing -> {}
-      case GenesisSearch.WrongChunk wrong -> LogCode.PEER_BAD_DATA.log(wrong.sentence());
-
-      case GenesisSearch.Whole whole -> poll(GenesisCandidate.ofPeers(whole, succession.check()));
-    }
-    return Step.NONE;
-  }
-
-  private Step accept(GenesisState journal, GenesisCandidate candidate) {
-    postponed = Optional.empty();
-    return switch (acceptance.accept(candidate, journal)) {
-      case GenesisAcceptance.Refused(String reason) ->
-          Step.run(() -> links.node().tell(new Contradicted(reason)));
-      case GenesisAcceptance.Postponed(String reason) -> {
-        LogCode.SIGNER_AWAITED.log("cannot attest the genesis yet: {}", reason);
-        postponed = Optional.of(candidate);
-        timers.startTimerWithFixedDelay(new GenesisFetcher.TickDue(), TICK);
-        yield Step.NONE;
-      }
-      case GenesisAcceptance.Accepted accepted ->
-          new Step(
-              accepted.events(),
-              after ->
-                  verified(
-                      new Verified(candidate.pair(), accepted.attestations(), candidate.source())));
-    };
-  }
-
-  /**
-   * Starts downloading the initial chain state of an accepted genesis, if any of it is missing. The
-   * root actor is told about the genesis only once that state is on disk.
-   */
-  private void verified(Verified genesis) {
-    verified = true;
-    search.finished();
-    if (genesis.source() == GenesisSource.IMPORT) {
-      environment.trust().update(known -> known.accepted(genesis.pair().id()));
-    }
-    boolean waiting = state.genesis().isPresent();
-    List<StateFetcher.Command> missing = state.missing(genesis);
-    if (missing.isEmpty()) {
-      announce(genesis);
-    } else if (!waiting) {
-      fetch("the initial state is missing");
-    }
-    missing.forEach(this::fetchState);
+            phase instanceof AwaitingUpgrade awaiting
+                ? awaiting.lacks().map(progress::noting).orElse(progress)
+                : progress);
   }
 
   private void fetchState(StateFetcher.Command wanted) {
     links.genesisStore().tell(new GenesisStore.FetchState(wanted));
-  }
-
-  Step fetched(GenesisState journal, StateFetcher.Fetched fetched) {
-
-    Optional<GenesisCandidate> candidate =
-        polled.filter(one -> one.pair().id().alpha().equals(fetched.root()));
-    if (candidate.isEmpty()) {
-      return Step.run(() -> stateFetched(fetched));
-    }
-    polled = Optional.empty();
-    if (succession.follow()) {
-      return Step.run(this::retarget);
-    }
-    return environment.trust().get().dispute(candidate.get().pair().id()).isEmpty()
-        ? accept(journal, candidate.get())
-        : Step.NONE;
-  }
-
-  private void stateFetched(StateFetcher.Fetched fetched) {
-    fetched
-        .unusable()
-        .ifPresent(
-            why ->
-                links
-                    .node()
-                    .tell(
-                        new Contradicted(
-                            "the accounts of the genesis are invalid: " + why.sentence())));
-    state.genesis().filter(genesis -> fetched.unusable().isEmpty()).ifPresent(this::verified);
-  }
-
-  private void announce(Verified genesis) {
-    rest();
-    if (forUpgraded) {
-      links.node().tell(new GenesisFetcher.Searched());
-    } else {
-      links.node().tell(running.isPresent() ? new GenesisFetcher.Followed(genesis) : genesis);
-    }
-    forUpgraded = false;
-    running = Optional.of(genesis.pair().id());
-  }
-
-  private void rest() {
-    timers.cancel(new GenesisFetcher.TickDue());
-    fetchState(new StateFetcher.EndSearch());
-    stopDialingIfIdle();
   }
 }

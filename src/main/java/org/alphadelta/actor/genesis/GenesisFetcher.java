@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.persistence.typed.javadsl.Effect;
 import java.util.List;
+import java.util.Optional;
 import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.JournaledBehavior;
 import org.alphadelta.actor.Journaling;
@@ -24,7 +25,6 @@ import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisState;
-import org.alphadelta.genesis.HeapShortage;
 import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.journal.Linked;
@@ -33,23 +33,11 @@ import org.alphadelta.store.chain.Retention;
 
 /**
  * Obtains and verifies the node's genesis. It uses the local cache if that is valid. Otherwise it
- * collects attestations from peers, and downloads the genesis that enough trusted governors attest.
+ * collects attestations from peers, and fetches the genesis that enough trusted governors attest.
  * Any peer may supply the data. The trusted governors come from the operator's pin file and from
  * upgrade certificates.
  *
- * <pre>
- * starting       -> searching       the cache is empty, damaged, outdated, or awaits its upgrade
- * starting       -> accepted        the cache is valid
- * searching      -> polling         the attested pair is downloaded, or that upgrade is proven
- * polling        -> accepted        no peer has contradicted its history in time
- * accepted       -> awaiting state  a snapshot or the genesis accounts must be fetched
- * accepted       -> done            the initial state is present; the node is notified
- * awaiting state -> done            the download has finished
- * done           -> awaiting state  an upgraded chain needs a snapshot ({@link FindState})
- * any later one  -> searching       the certificates in use lead to another generation
- * </pre>
- *
- * <p>This actor journals the decisions, and {@link GenesisBootstrap} makes them.
+ * <p>This actor journals the decisions. {@link GenesisBootstrap} makes them, and lists its phases.
  */
 public final class GenesisFetcher
     extends JournaledBehavior<GenesisFetcher.Command, GenesisEvent, GenesisState> {
@@ -65,15 +53,15 @@ public final class GenesisFetcher
   public record Accuse(DoubleAttestation evidence) implements Command {}
 
   /**
-   * This validator has switched to new chains, or its keys have changed, so the fetcher must
-   * evaluate the stored upgrade certificates again.
+   * The upgrade certificates in use, this validator's chains or its keys have changed. Another
+   * generation may now be the one to join.
    */
-  public record Swapped() implements Command {}
+  public record Reconsider() implements Command {}
 
   /**
    * Asks the fetcher to find a state snapshot of the chains that an upgrade created, because this
    * node has none of their blocks. The reply is {@link Searched}. If another upgrade is discovered
-   * during the search, the reply is {@link Followed} instead.
+   * during the search, the reply is its {@link Verified} instead.
    */
   public record FindState(GenesisPair upgraded) implements Command {}
 
@@ -91,15 +79,12 @@ public final class GenesisFetcher
   /** A search that {@link FindInheritance} requested has ended. */
   record Inherited(InheritanceFound found) implements Command {}
 
-  /** News of the upgrade that must precede the acceptance of an imported genesis. */
-  record Upgraded(ImportedUpgrade.Status status) implements Command {}
+  /** Names what an imported genesis lacks to prove its upgrade; empty once that is proven. */
+  record Upgraded(Optional<String> lacks) implements Command {}
 
-  private record Begin() implements Command {}
+  record Begin() implements Command {}
 
   record TickDue() implements Command {}
-
-  /** The upgrade certificates in use have changed. */
-  record Certified() implements Command {}
 
   /** A download of the accepted genesis's initial state has finished. */
   record StateFetched(StateFetcher.Fetched fetched) implements Command {}
@@ -115,7 +100,7 @@ public final class GenesisFetcher
 
   /**
    * The count of attestations, for the node's status. {@code agreed} is true once enough governors
-   * attest the same genesis pair and its download has started.
+   * attest the same genesis pair.
    *
    * @param unpinned governors outside the pin file whose attestations peers have offered. Their
    *     signatures are not verified, because they only serve to explain a wrong pin file.
@@ -135,16 +120,10 @@ public final class GenesisFetcher
     }
   }
 
-  /** The verified genesis from which the node starts. */
+  /** The genesis from which the node starts, or a later one to which upgrades have led since. */
   public record Verified(
       GenesisPair pair, List<SignedAttestation> attestations, GenesisSource source)
       implements Notification {}
-
-  /**
-   * While the node was running, upgrade certificates proved that the network has moved to a newer
-   * genesis. That genesis has now been fetched and verified.
-   */
-  public record Followed(Verified genesis) implements Notification {}
 
   /** The search that {@link FindState} requested has ended, with or without a snapshot. */
   public record Searched() implements Notification {}
@@ -154,9 +133,6 @@ public final class GenesisFetcher
    * the journal is replayed, and again after each new case.
    */
   public record AttestedTwice(DoubleAttestations evidence) implements Notification {}
-
-  /** The genesis does not fit into this process's heap. */
-  public record TooLarge(HeapShortage shortage) implements Notification {}
 
   /**
    * The genesis is invalid, or conflicts with the upgrade certificates or with what this node
@@ -240,25 +216,8 @@ public final class GenesisFetcher
   @Override
   protected Effect<Linked<GenesisEvent>, Journaled<GenesisEvent, GenesisState>> onCommand(
       Journaled<GenesisEvent, GenesisState> journal, Command command) {
-    Step step = step(bootstrap, journal.state(), command);
+    Step step = bootstrap.handle(journal.state(), command);
     // The lambda keeps this actor's name in stack traces, by which fault injection finds it.
     return persist(journal, step.events(), after -> step.then().accept(after));
-  }
-
-  static Step step(GenesisBootstrap bootstrap, GenesisState state, Command command) {
-    return switch (command) {
-      case Begin begin -> bootstrap.begin(state);
-      case Upgraded(ImportedUpgrade.Status status) -> Step.run(() -> bootstrap.upgraded(status));
-      case TickDue due -> bootstrap.tick(state);
-      case Swapped swapped -> bootstrap.certified();
-      case FindState(GenesisPair upgraded) -> Step.run(() -> bootstrap.findState(upgraded));
-      case FindInheritance find -> Step.run(() -> bootstrap.findInheritance(find));
-      case Inherited(InheritanceFound found) -> Step.run(() -> bootstrap.inherited(found));
-      case Certified held -> bootstrap.certified();
-      case Event event -> bootstrap.onEvent(state, event.event());
-      case Checked(CheckedAttestations checked) -> bootstrap.checked(state, checked);
-      case StateFetched done -> bootstrap.fetched(state, done.fetched());
-      case Accuse found -> bootstrap.verifyAndAccuse(state, found.evidence());
-    };
   }
 }

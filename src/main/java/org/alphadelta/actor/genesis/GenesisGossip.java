@@ -1,13 +1,10 @@
 package org.alphadelta.actor.genesis;
 
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -20,44 +17,30 @@ import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
 
-/**
- * Keeps the {@link GenesisStore}'s peer connections. It gossips attestations over them, and sends
- * the store's requests for certificates.
- */
+/** Gossips attestations for the {@link GenesisStore}, and sends its requests for certificates. */
 final class GenesisGossip {
   /** The number of ticks between two requests for attestations that are still needed. */
   static final int REPEAT_TICKS = 5_000 / ParameterRequests.TICK_MILLIS;
 
-  private final Set<PeerConnection> connections = new LinkedHashSet<>();
+  private final Set<PeerConnection> connections;
 
   /** The committee of each running pair whose validators have changed. An upgrade adds a pair. */
   private final Map<GenesisPairId, Committee> committees = new HashMap<>();
 
   private final AttestationPool pool;
-  private final Runnable changed;
-  private final Consumer<DoubleAttestation> contradicted;
+
   private long ticks;
 
-  /**
-   * Creates the gossip for a pool of attestations.
-   *
-   * @param changed runs after the pool has changed
-   * @param contradicted receives each newly detected double attestation
-   */
-  GenesisGossip(AttestationPool pool, Runnable changed, Consumer<DoubleAttestation> contradicted) {
+  /** {@code connections} is a live view of the connected peers. */
+  GenesisGossip(AttestationPool pool, Set<PeerConnection> connections) {
     this.pool = pool;
-    this.changed = changed;
-    this.contradicted = contradicted;
+    this.connections = connections;
   }
 
   void opened(PeerConnection connection) {
-    connections.add(connection);
+
     pool.ids().forEach(id -> askAttestations(connection, id));
     askSuccessor(connection);
-  }
-
-  void closed(PeerConnection connection) {
-    connections.remove(connection);
   }
 
   /**
@@ -77,32 +60,17 @@ final class GenesisGossip {
     }
   }
 
-  Set<PeerConnection> connections() {
-    return Collections.unmodifiableSet(connections);
-  }
-
-  boolean isOpen(PeerConnection connection) {
-    return connections.contains(connection);
-  }
-
-  /**
-   * Gossips new evidence that a governor signed two conflicting genesis pairs, by sending both
-   * signatures to peers. Evidence that was already known is not sent again.
-   */
+  /** Gossips both halves of each double attestation that is new. */
   void publish(DoubleAttestations evidence) {
     for (DoubleAttestation found : pool.contradicted(evidence)) {
       passOn(found.first(), Optional.empty());
       passOn(found.second(), Optional.empty());
     }
-    changed.run();
   }
 
-  void hold(GenesisStore.Hold hold) {
-    pool.hold(hold.pair(), hold.attestations())
-        .forEach(attestation -> passOn(attestation, Optional.empty()));
-    changed.run();
-    hold.attestations().forEach(this::accuse);
-    connections.forEach(connection -> askAttestations(connection, hold.pair().id()));
+  void hold(GenesisPair pair, List<SignedAttestation> attestations) {
+    pool.hold(pair, attestations).forEach(attestation -> passOn(attestation, Optional.empty()));
+    connections.forEach(connection -> askAttestations(connection, pair.id()));
   }
 
   void checked(CheckedAttestations checked) {
@@ -110,18 +78,12 @@ final class GenesisGossip {
     for (SignedAttestation attestation : checked.result().valid()) {
       if (pool.keep(attestation)) {
         passOn(attestation, Optional.of(from));
-        changed.run();
       }
-      accuse(attestation);
     }
     if (checked.result().forged().isPresent()) {
       from.close(GoodbyeReason.MISBEHAVED, "an attestation has an invalid signature");
     }
     checked.message().done();
-  }
-
-  private void accuse(SignedAttestation attestation) {
-    pool.contradiction(attestation).ifPresent(contradicted);
   }
 
   void changed(GenesisPairId pair, Committee committee) {

@@ -6,10 +6,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.genesis.AttestationTally;
 import org.alphadelta.genesis.Pins;
 
-/**
- * Formats, for the node's status, how many trusted validators (governors) have signed a genesis and
- * how many must sign before the node accepts it.
- */
+/** Describes the count of attestations for the node's status. */
 final class GenesisProgress {
   /** Keeps the sentence short however many variants a key signs. */
   private static final int MAX_SIDES = 4;
@@ -23,7 +20,7 @@ final class GenesisProgress {
       case AttestationTally.Result.Agreed agreed -> {
         int have = agreed.attestations().size();
         yield new GenesisFetcher.Progress(
-            have, needed, count(have, needed), true, unpinned, List.of());
+            have, needed, have + " of " + needed + " needed", true, unpinned, List.of());
       }
       case AttestationTally.Result.Short few ->
           new GenesisFetcher.Progress(
@@ -53,10 +50,6 @@ final class GenesisProgress {
             .map(AttestationTally.Answer::governors)
             .orElse(List.of());
     return pins.governors().stream().filter(key -> !attested.contains(key)).toList();
-  }
-
-  private static String count(long have, long needed) {
-    return have + " of " + needed + " needed";
   }
 
   /**

@@ -1,14 +1,12 @@
 package org.alphadelta.actor.genesis;
 
-import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,22 +19,24 @@ import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.ledger.sync.AncestorQuery;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.InheritanceFiles;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.genesis.ParameterStore;
-import org.alphadelta.store.genesis.StoredGenesis;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.StateMessage;
 
 /**
- * Serves genesis chunks, attestations, parameter files, upgrade certificates, inherited accounts,
+ * Serves attestations, genesis headers, parameter files, upgrade certificates, inherited accounts,
  * ancestor proofs and state snapshots to peers.
  *
  * <p>Each connection has at most one response in flight. The next response is read from disk only
@@ -48,21 +48,12 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
 
   /** Replaces the genesis pairs, attestations and certificates that are served. */
   record Offer(
-      Map<GenesisPairId, StoredGenesis> pairs,
+      List<GenesisPair> pairs,
       List<SignedAttestation> attestations,
       List<UpgradeCertificate> certificates)
-      implements Command {
-    Offer {
-      pairs = Map.copyOf(pairs);
-      attestations = List.copyOf(attestations);
-      certificates = List.copyOf(certificates);
-    }
-  }
+      implements Command {}
 
-  /**
-   * A peer's request to serve. {@code message} carried the request, and is acknowledged once all
-   * responses have been sent.
-   */
+  /** A peer's request. {@code message} is acknowledged once the response has been written. */
   record Asked(PeerConnection.Received message, GenesisMessage.Request request)
       implements Command {}
 
@@ -72,17 +63,16 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
   /** The previous response to this connection has been written to the socket. */
   private record Left(PeerConnection to) implements Command {}
 
-  /** A request and its remaining responses, which are built lazily. */
-  private record Service(
-      PeerConnection.Received message, Iterator<? extends PeerMessage> answers) {}
-
   private final ParameterStore parameters;
   private final SnapshotFiles snapshots;
   private final StateFiles state;
   private final OpenStores stores;
   private final InheritanceFiles inheritances;
-  private final Map<PeerConnection, Deque<Service>> services = new LinkedHashMap<>();
-  private Offer offer = new Offer(Map.of(), List.of(), List.of());
+
+  /** The requests of each connection, oldest first. The response to the first is being written. */
+  private final Map<PeerConnection, Deque<Asked>> queues = new HashMap<>();
+
+  private Offer offer = new Offer(List.of(), List.of(), List.of());
 
   static Behavior<Command> create(NodeEnvironment environment) {
     return Behaviors.setup(context -> new GenesisServer(context, environment));
@@ -102,90 +92,92 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
     switch (command) {
       case Offer now -> offer = now;
       case Asked asked -> asked(asked);
-      case Left left -> proceed(left.to());
-      case Gone gone -> {
-        Deque<Service> waiting = services.remove(gone.connection());
-        if (waiting != null) {
-          waiting.forEach(service -> service.message().done());
-        }
-      }
+      case Left(PeerConnection to) -> left(to);
+      case Gone(PeerConnection connection) ->
+          Optional.ofNullable(queues.remove(connection))
+              .ifPresent(queue -> queue.forEach(asked -> asked.message().done()));
     }
     return this;
   }
 
   private void asked(Asked asked) {
-    PeerConnection from = asked.message().connection();
-    Deque<Service> waiting = services.computeIfAbsent(from, key -> new ArrayDeque<>());
-    waiting.addLast(new Service(asked.message(), answers(asked.request()).iterator()));
-    if (waiting.size() == 1) {
-      proceed(from);
+    Deque<Asked> queue =
+        queues.computeIfAbsent(asked.message().connection(), key -> new ArrayDeque<>());
+    queue.addLast(asked);
+    if (queue.size() == 1) {
+      respond(asked);
     }
   }
 
-  /** Sends the connection's next response, if there is any. */
-  private void proceed(PeerConnection to) {
-    Deque<Service> waiting = services.getOrDefault(to, new ArrayDeque<>());
-    while (!waiting.isEmpty()) {
-      Service service = waiting.getFirst();
-      if (service.answers().hasNext()) {
-        ActorRef<Command> self = getContext().getSelf();
-        to.send(service.answers().next(), self, new Left(to));
-        return;
+  private void left(PeerConnection to) {
+    Deque<Asked> queue = queues.get(to);
+    if (queue != null) {
+      queue.removeFirst().message().done();
+      if (queue.isEmpty()) {
+        queues.remove(to);
+      } else {
+        respond(queue.getFirst());
       }
-      waiting.removeFirst();
-      service.message().done();
     }
-    services.remove(to);
   }
 
-  /** Returns the responses to a request as a lazy stream that reads the disk on demand. */
-  private Stream<? extends PeerMessage> answers(GenesisMessage.Request request) {
+  private void respond(Asked asked) {
+    PeerConnection to = asked.message().connection();
+    to.send(answer(asked.request()), getContext().getSelf(), new Left(to));
+  }
+
+  private PeerMessage answer(GenesisMessage.Request request) {
     return switch (request) {
-      case GenesisMessage.AttestationsRequest ask -> attestations(ask).stream();
-      case GenesisMessage.GenesisChunkRequest ask -> Stream.of(ask).map(this::chunk);
-      case GenesisMessage.ParametersRequest ask ->
-          Stream.of(ask.cid())
-              .map(cid -> new GenesisMessage.ParametersResponse(cid, parameters(cid)));
-      case StateMessage.OutlineRequest ask ->
-          Stream.of(ask.tree())
-              .map(
-                  tree ->
-                      new StateMessage.OutlineResponse(
-                          tree, ofTree(tree, () -> state.encodedOutline(tree))));
-      case StateMessage.SnapshotRequest ask -> Stream.of(ask.pair()).map(this::snapshot);
-      case StateMessage.ChangesRequest ask ->
-          Stream.of(ask.chain())
-              .map(
-                  chain ->
-                      new StateMessage.ChangesResponse(
-                          chain,
-                          orEmpty(() -> snapshots.changes().encoded(chain, ask.page())),
-                          stores.blocksFrom(chain)));
-      case StateMessage.AncestorRequest ask ->
-          Stream.of(ask.query())
-              .map(
-                  query ->
-                      new StateMessage.AncestorResponse(
-                          query, stores.read(query.chain(), query::answer)));
-      case StateMessage.InheritanceRequest ask ->
-          Stream.of(ask.chain())
-              .map(
-                  chain ->
-                      new StateMessage.InheritanceResponse(
-                          chain, orEmpty(() -> inheritances.offered(chain))));
-      case StateMessage.ChunkRequest ask ->
-          Stream.of(ask)
-              .map(
-                  one ->
-                      new StateMessage.ChunkResponse(
-                          one.tree(),
-                          one.part(),
-                          ofTree(one.tree(), () -> state.encodedChunk(one.part()))));
+      case GenesisMessage.AttestationsRequest ask -> attestations(ask);
+      case GenesisMessage.ParametersRequest(Cid cid) ->
+          new GenesisMessage.ParametersResponse(cid, orEmpty(() -> parameters(cid)));
       case GenesisMessage.CertificatesRequest ask ->
-          Stream.of(
-              GenesisMessage.Certificates.fitting(
-                  offer.certificates().stream().filter(ask::matches).toList()));
+          GenesisMessage.Certificates.fitting(
+              offer.certificates().stream().filter(ask::matches).toList());
+      case StateMessage.OutlineRequest(Hash tree) ->
+          new StateMessage.OutlineResponse(tree, ofTree(tree, () -> state.encodedOutline(tree)));
+      case StateMessage.ChunkRequest(Hash tree, Hash part) ->
+          new StateMessage.ChunkResponse(tree, part, ofTree(tree, () -> state.encodedChunk(part)));
+      case StateMessage.SnapshotRequest(GenesisPairId pair) ->
+          new StateMessage.SnapshotResponse(orEmpty(() -> snapshots.offered(pair)));
+      case StateMessage.ChangesRequest(ChainId chain, int page) ->
+          new StateMessage.ChangesResponse(
+              chain,
+              orEmpty(() -> snapshots.changes().encoded(chain, page)),
+              stores.blocksFrom(chain));
+      case StateMessage.AncestorRequest(AncestorQuery query) ->
+          new StateMessage.AncestorResponse(query, stores.read(query.chain(), query::answer));
+      case StateMessage.InheritanceRequest(ChainId chain) ->
+          new StateMessage.InheritanceResponse(chain, orEmpty(() -> inheritances.offered(chain)));
     };
+  }
+
+  /** The true attestations come first and always fit. Evidence may be cut off. */
+  private GenesisMessage.Attestations attestations(GenesisMessage.AttestationsRequest ask) {
+    return new GenesisMessage.Attestations(
+        offer.attestations().stream()
+            .filter(one -> ask.matches(one.attestation().pair()))
+            .limit(GenesisMessage.Attestations.MAX)
+            .toList(),
+        offer.pairs().stream()
+            .filter(pair -> ask.matches(pair.id()))
+            .limit(1)
+            .flatMap(pair -> Stream.of(pair.alpha().header(), pair.delta().header()))
+            .toList());
+  }
+
+  /** Returns a file of a held pair from memory, or else that of a proposal from disk. */
+  private Optional<Bytes> parameters(Cid cid) {
+    return offer.pairs().stream()
+        .flatMap(pair -> Stream.of(pair.alpha(), pair.delta()))
+        .filter(genesis -> genesis.header().parameters().equals(cid.digest()))
+        .findFirst()
+        .map(genesis -> genesis.parameters().canonical())
+        .or(
+            () ->
+                parameters.read(cid) instanceof ParameterStore.Found(Bytes content)
+                    ? Optional.of(content)
+                    : Optional.empty());
   }
 
   /** The first request for inherited accounts has their files written. The peer asks again. */
@@ -194,53 +186,15 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
     return orEmpty(file);
   }
 
-  private StateMessage.SnapshotResponse snapshot(GenesisPairId pair) {
-    return new StateMessage.SnapshotResponse(orEmpty(() -> snapshots.offered(pair)));
-  }
-
-  private List<GenesisMessage.Attestations> attestations(GenesisMessage.AttestationsRequest ask) {
-    return GenesisMessage.Attestations.batches(
-        offer.attestations().stream()
-            .filter(a -> a.attestation().pair().network() == ask.network())
-            .filter(a -> a.attestation().pair().generation() == ask.generation())
-            .toList());
-  }
-
   /**
-   * Returns the requested chunk. Its content is empty if the genesis pair or the index is unknown.
+   * A file that cannot be read counts as absent, so that a peer's request cannot stop this node.
    */
-  private GenesisMessage.GenesisChunk chunk(GenesisMessage.GenesisChunkRequest ask) {
-    Bytes content =
-        orEmpty(
-            () ->
-                Optional.ofNullable(offer.pairs().get(ask.pair()))
-                    .flatMap(genesis -> genesis.chunk(ask.chain(), ask.index())));
-    return new GenesisMessage.GenesisChunk(ask.pair().alpha(), ask.chain(), ask.index(), content);
-  }
-
-  /**
-   * Returns empty bytes if the content cannot be read, so that a peer's request cannot stop this
-   * node.
-   */
-  private Bytes orEmpty(Supplier<Optional<Bytes>> content) {
-    return orElse(() -> content.get().orElse(Bytes.EMPTY), Bytes.EMPTY);
-  }
-
-  private static <T> T orElse(Supplier<T> read, T nothing) {
+  private static Bytes orEmpty(Supplier<Optional<Bytes>> content) {
     try {
-      return read.get();
+      return content.get().orElse(Bytes.EMPTY);
     } catch (DiskFailure failure) {
-
       LogCode.STORAGE_READ_FAILED.log("cannot serve a peer's request: {}", failure.getMessage());
-      return nothing;
+      return Bytes.EMPTY;
     }
-  }
-
-  private Bytes parameters(Cid cid) {
-    return orEmpty(
-        () ->
-            parameters.read(cid) instanceof ParameterStore.Found found
-                ? Optional.of(found.content())
-                : Optional.empty());
   }
 }

@@ -1,5 +1,6 @@
 package org.alphadelta.actor.genesis;
 
+import org.alphadelta.wire.PeerClass;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
@@ -31,7 +32,6 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.DoubleAttestations;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
@@ -119,10 +119,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   public record Served(GenesisPairId pair, ActorRef<Optional<ServedGenesis>> replyTo)
       implements Command {}
 
-  /**
-   * Tells the store about all journaled cases in which a governor signed two conflicting genesis
-   * pairs. The store gossips both signatures of each case, so that other nodes see the evidence.
-   */
+  /** Lists all journaled double attestations, which the store passes on to its peers. */
   public record Contradicted(DoubleAttestations evidence) implements Command {}
 
   /**
@@ -131,18 +128,12 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
    */
   public record FollowCertificates(ActorRef<CertificatesHeld> replyTo) implements Command {}
 
-  /** Subscribes to new evidence that a governor has attested two different genesis pairs. */
-  record FollowContradictions(ActorRef<ContradictionFound> replyTo) implements Command {}
+  /** Names the fetcher, which is told of double attestations and of changes to the certificates. */
+  record Subscribe(ActorRef<GenesisFetcher.Command> fetcher) implements Command {}
 
   /** Asks peers for proof of the upgrade that creates an imported genesis. */
-  record AwaitUpgrade(GenesisPair pair, ActorRef<ImportedUpgrade.Status> replyTo)
+  record AwaitUpgrade(GenesisPair pair, ActorRef<GenesisFetcher.Command> replyTo)
       implements Command {}
-
-  /** Subscribes to the served genesis pairs. They are sent immediately, and after each change. */
-  public record FollowServed(ActorRef<Serving> replyTo) implements Command {}
-
-  /** All served genesis pairs. */
-  public record Serving(Map<GenesisPairId, ServedGenesis> pairs) implements LocalMessage {}
 
   private record FetchDue() implements Command {}
 
@@ -153,6 +144,9 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
 
   /** Notifications from the genesis store to the node. */
   public sealed interface Notification extends LocalMessage {}
+
+  /** All served genesis pairs. Sent after each change. */
+  public record Serving(Map<GenesisPairId, ServedGenesis> pairs) implements Notification {}
 
   /** Two valid upgrade certificates of the pinned or a later generation conflict. Both are kept. */
   public record CertificatesContradict(String reason) implements Notification {}
@@ -181,12 +175,6 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     }
   }
 
-  /**
-   * Evidence that a governor signed two different genesis pairs for the same network and
-   * generation.
-   */
-  record ContradictionFound(DoubleAttestation evidence) implements LocalMessage {}
-
   /** The complete list of stored upgrade certificates. */
   public record CertificatesHeld(List<UpgradeCertificate> certificates) implements LocalMessage {
     public CertificatesHeld {
@@ -196,10 +184,13 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
 
   private static final Duration FETCH_EVERY = Duration.ofMillis(ParameterRequests.TICK_MILLIS);
 
-  private static final int MAX_FOLLOWERS = 8;
+  /** Any member can propose files that nobody has, so they are requested less often after 10 s. */
+  private static final int EAGER_TICKS = 10_000 / ParameterRequests.TICK_MILLIS;
 
   private final ActorRef<Peers.Command> peers;
-  private final ParameterRequests requests = new ParameterRequests();
+  private final ActorRef<Notification> node;
+  private final Set<PeerConnection> connections = new LinkedHashSet<>();
+  private final ParameterRequests requests = new ParameterRequests(connections, peer -> peer.peerClass() != PeerClass.UNTRUSTED, EAGER_TICKS);
   private final GatewayRequests gateways;
   private final ProposalFiles files;
   private final HeldCertificates certificates;
@@ -212,8 +203,10 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   private final ActorRef<StateFetcher.Command> fetcher;
 
   private final Set<ActorRef<CertificatesHeld>> certificateFollowers = new LinkedHashSet<>();
-  private final Set<ActorRef<Serving>> servedFollowers = new LinkedHashSet<>();
-  private final Set<ActorRef<ContradictionFound>> contradictionFollowers = new LinkedHashSet<>();
+
+  private Optional<ActorRef<GenesisFetcher.Command>> subscriber = Optional.empty();
+  private Optional<GenesisServer.Offer> offered = Optional.empty();
+  private Optional<List<UpgradeCertificate>> announced = Optional.empty();
 
   public static Behavior<Command> create(
       NodeEnvironment environment, ActorRef<Peers.Command> peers, ActorRef<Notification> node) {
@@ -231,9 +224,10 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       ActorRef<Notification> node) {
     super(context);
     this.peers = peers;
+    this.node = node;
     this.checks = environment.checks();
     this.pool = new AttestationPool(environment);
-    this.gossip = new GenesisGossip(pool, this::offer, this::accuse);
+    this.gossip = new GenesisGossip(pool, connections);
     Executor cores = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
     this.fetcher =
         spawn(
@@ -247,17 +241,20 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
             context.messageAdapter(StateFetcher.Checked.class, AccountsChecked::new));
     this.trust = environment.trust();
     this.certificates = new HeldCertificates(environment);
-    this.intake = new CertificateIntake(environment, certificates, pool, node, new Publishing());
+    this.intake = new CertificateIntake(environment, certificates, pool, node);
     this.server = spawn(GenesisServer.create(environment), "server");
     timers.startTimerWithFixedDelay(new FetchDue(), FETCH_EVERY);
     ActorRef<Command> self = context.getSelf();
     this.gateways =
-        GatewayRequests.of(environment.gateways(), report -> self.tell(new FromGateways(report)));
+        GatewayRequests.of(
+            environment.gateways(),
+            context.messageAdapter(GatewayRequests.Report.class, FromGateways::new));
     peers.tell(
         new Peers.ServeGenesis(
             Recipient.of(Destination.GENESIS_STORE, self, Event::new),
             found -> self.tell(new Certified(found))));
-    intake.start();
+    intake.writeCertificates();
+    publish();
   }
 
   private <T> ActorRef<T> spawn(Behavior<T> behavior, String name) {
@@ -281,33 +278,44 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       case Event event -> onEvent(event.event());
       case Hold hold -> {
         trust.update(known -> known.accepted(hold.pair().id()));
-        gossip.hold(hold);
+        gossip.hold(hold.pair(), hold.attestations());
+        hold.attestations().forEach(this::accuse);
+        publish();
         intake.genesisAccepted();
         updateFiles(() -> files.keep(hold.pair()));
       }
-      case Certified certified -> intake.certified(certified.certificates());
+      case Certified certified -> {
+        intake.certified(certified.certificates());
+        publish();
+      }
       case CatchUp(GenesisPair pair, int configured) ->
           fetcher.tell(
               new StateFetcher.CatchUp(new HistorySearch.Poll(pair, configured, configured > 0)));
       case FindSuccessor(GenesisPairId source) ->
           pool.ofAlpha(source.alpha()).ifPresent(gossip::findSuccessor);
       case CommitteeChanged changed -> gossip.changed(changed.pair(), changed.committee());
-      case Checked(CheckedAttestations checked) -> gossip.checked(checked);
-      case Contradicted known -> gossip.publish(known.evidence());
+      case Checked(CheckedAttestations checked) -> {
+        gossip.checked(checked);
+        checked.result().valid().forEach(this::accuse);
+        publish();
+      }
+      case Contradicted known -> {
+        gossip.publish(known.evidence());
+        publish();
+      }
       case Track track -> updateFiles(() -> files.track(track));
       case Fetch fetch -> updateFiles(() -> files.require(fetch.cid(), fetch.replyTo()));
       case Keep keep -> files.keep(keep.pinned());
       case FetchState(StateFetcher.Command wanted) -> fetcher.tell(wanted);
       case AccountsChecked(StateFetcher.Checked result) -> updateFiles(() -> files.checked(result));
       case FollowCertificates follow -> {
-        follow(certificateFollowers, follow.replyTo());
+        certificateFollowers.add(follow.replyTo());
         follow.replyTo().tell(new CertificatesHeld(certificates.all()));
       }
-      case FollowServed follow -> {
-        follow(servedFollowers, follow.replyTo());
-        offer();
+      case Subscribe(ActorRef<GenesisFetcher.Command> to) -> {
+        subscriber = Optional.of(to);
+        to.tell(new GenesisFetcher.Reconsider());
       }
-      case FollowContradictions follow -> follow(contradictionFollowers, follow.replyTo());
       case Pin pin -> {
         pin.replyTo().tell(files.pin(pin.content()));
         toleratingDiskFailure(files::update);
@@ -317,7 +325,8 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       case AwaitUpgrade await -> intake.await(await);
       case FetchDue due -> {
         gossip.tick();
-        intake.tick(gossip.connections());
+        intake.tick(connections);
+        publish();
         updateFiles(files::tick);
         gateways.tick(requests.files(), files::isUrgent);
       }
@@ -331,18 +340,19 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     PeerConnection connection = event.connection();
     switch (event) {
       case PeerConnection.Opened opened -> {
+        connections.add(connection);
         gossip.opened(connection);
         fetcher.tell(new StateFetcher.Opened(connection));
-        requests.opened(connection);
+        requests.opened();
       }
       case PeerConnection.Closed closed -> {
-        gossip.closed(connection);
+        connections.remove(connection);
         requests.closed(connection);
         fetcher.tell(new StateFetcher.Closed(connection));
         server.tell(new GenesisServer.Gone(connection));
       }
       case PeerConnection.Received received -> {
-        if (gossip.isOpen(connection)) {
+        if (connections.contains(connection)) {
           received(received);
         } else {
           received.done(); // the connection is closed, but waits for this acknowledgement
@@ -364,10 +374,11 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
         }
         case GenesisMessage.Certificates found -> {
           intake.received(received.connection(), found);
+          publish();
           received.done();
         }
         case StateMessage answer -> fetcher.tell(new StateFetcher.Answered(received, answer));
-        case GenesisMessage.GenesisChunk chunk -> received.done();
+
         case GenesisMessage.Endpoints endpoints -> received.done();
       }
     }
@@ -379,18 +390,20 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
    */
   private void check(PeerConnection.Received received, List<SignedAttestation> attestations) {
     List<SignedAttestation> news = attestations.stream().filter(pool::isNew).toList();
-    ActorRef<Command> self = getContext().getSelf();
-    CheckedAttestations.check(checks, received, news, checked -> self.tell(new Checked(checked)));
+    if (news.isEmpty()) {
+      received.done();
+    } else {
+      CheckedAttestations.check(checks, received, news, getContext().getSelf(), Checked::new);
+    }
   }
 
   private void take(PeerConnection from, GenesisMessage.ParametersResponse answer) {
-    if (answer.content().isEmpty() || !requests.contains(answer.cid())) {
-      requests.lacks(from, answer.cid()); // or the response is late
-    } else if (answer.cid().names(answer.content())) {
-      updateFiles(() -> files.take(answer.cid(), answer.content(), "peer " + from.address()));
-    } else {
-      from.close(GoodbyeReason.MISBEHAVED, "the parameter file does not match its content id");
-    }
+    requests
+        .take(
+            from,
+            answer,
+            file -> updateFiles(() -> files.take(answer.cid(), file, "peer " + from.address())))
+        .ifPresent(why -> from.close(GoodbyeReason.MISBEHAVED, why.sentence()));
   }
 
   private void take(Gateways.Fetched file) {
@@ -423,42 +436,33 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     }
   }
 
-  /**
-   * Gives {@link GenesisServer} the current genesis pairs, attestations and upgrade certificates to
-   * serve to peers.
-   */
-  private void offer() {
-    Serving now =
-        new Serving(
-            Maps.toMap(pool.ids(), id -> pool.served(id, certificates.proven()).orElseThrow()));
-    servedFollowers.forEach(to -> to.tell(now));
-    server.tell(new GenesisServer.Offer(pool.files(), pool.attestations(), certificates.proven()));
-  }
-
-  private void accuse(DoubleAttestation found) {
-    contradictionFollowers.forEach(to -> to.tell(new ContradictionFound(found)));
-  }
-
-  private final class Publishing implements CertificateIntake.Listener {
-    @Override
-    public void proven() {
-      offer();
+  /** Tells the other actors what has changed among the pairs, attestations and certificates. */
+  private void publish() {
+    List<UpgradeCertificate> proven = certificates.proven();
+    Map<GenesisPairId, ServedGenesis> served =
+        Maps.toMap(pool.ids(), id -> pool.served(id, proven).orElseThrow());
+    var offer =
+        new GenesisServer.Offer(
+            served.values().stream().map(ServedGenesis::pair).toList(),
+            pool.attestations(),
+            proven);
+    if (!offered.equals(Optional.of(offer))) {
+      offered = Optional.of(offer);
+      server.tell(offer);
+      node.tell(new Serving(served));
     }
-
-    @Override
-    public void stored(List<UpgradeCertificate> held) {
-      offer();
+    List<UpgradeCertificate> held = certificates.all();
+    if (!announced.equals(Optional.of(held))) {
+      announced = Optional.of(held);
       peers.tell(new Peers.Explain(held));
-      fetcher.tell(new StateFetcher.Certified(certificates.proven()));
+      fetcher.tell(new StateFetcher.Certified(proven));
       certificateFollowers.forEach(to -> to.tell(new CertificatesHeld(held)));
+      subscriber.ifPresent(to -> to.tell(new GenesisFetcher.Reconsider()));
     }
   }
 
-  private static <T> void follow(Set<ActorRef<T>> followers, ActorRef<T> one) {
-    if (!followers.contains(one) && followers.size() >= MAX_FOLLOWERS) {
-      throw new IllegalStateException(
-          "Cannot add a subscriber to " + followers + ": the limit is " + MAX_FOLLOWERS);
-    }
-    followers.add(one);
+  private void accuse(SignedAttestation attestation) {
+    pool.contradiction(attestation)
+        .ifPresent(found -> subscriber.ifPresent(to -> to.tell(new GenesisFetcher.Accuse(found))));
   }
 }

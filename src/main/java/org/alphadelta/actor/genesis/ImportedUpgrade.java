@@ -1,12 +1,10 @@
 package org.alphadelta.actor.genesis;
 
-import java.util.Collection;
-import java.util.HashSet;
+import akka.actor.typed.ActorRef;
+import com.google.common.collect.Sets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
-import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Hash;
@@ -21,6 +19,7 @@ import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.genesis.UpgradeVerdict;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.PeerMessage;
 
 /**
  * Asks peers whether the upgrade took place whose genesis the operator has imported.
@@ -35,58 +34,44 @@ final class ImportedUpgrade {
   /** The rejection code for a certificate that too few of the new validators support. */
   static final String UNSUPPORTED = "certificate-unsupported";
 
-  private static final long ASK_TICKS = Math.max(1, 500 / ParameterRequests.TICK_MILLIS);
+  private static final int PATIENCE_TICKS = 10_000 / ParameterRequests.TICK_MILLIS;
 
   /** How long peers are still asked for their offers once the upgrade is proven: ten minutes. */
   private static final long OFFER_TICKS = 600_000 / ParameterRequests.TICK_MILLIS;
 
-  /**
-   * The state of the search. {@code missing} is for the operator, and empty once the upgrade is
-   * proven.
-   */
-  record Status(Optional<String> missing) implements LocalMessage {}
-
   private final NodeEnvironment environment;
   private final GenesisPair pair;
   private final MemberOffers members;
-  private final Consumer<Status> report;
-  private final Set<PeerConnection> unanswered = new HashSet<>();
+  private final ActorRef<GenesisFetcher.Command> fetcher;
+  private final Poll poll;
   private Optional<UpgradeCertificate> vouched = Optional.empty();
   private boolean proven;
   private long lastTick = Long.MAX_VALUE;
   private long ticks;
 
-  ImportedUpgrade(NodeEnvironment environment, GenesisPair pair, Consumer<Status> report) {
+  ImportedUpgrade(
+      NodeEnvironment environment, GenesisPair pair, ActorRef<GenesisFetcher.Command> fetcher) {
     this.environment = environment;
     this.pair = pair;
-    this.report = report;
+    this.fetcher = fetcher;
+    PeerMessage request =
+        new GenesisMessage.CertificatesRequest(pair.id().network(), pair.id().generation(), true);
+    this.poll = new Poll(peer -> request, 1, PATIENCE_TICKS);
     this.members = new MemberOffers(environment, pair);
   }
 
   /** Advances time by one tick of {@link ParameterRequests}. Returns whether the search goes on. */
-  boolean tick(Collection<PeerConnection> peers) {
-    if (ticks++ % ASK_TICKS == 0) {
-      unanswered.retainAll(peers);
-      peers.stream()
-          .filter(peer -> peer.keyIn(pair.committee()).isPresent() || (!proven && !peer.inbound()))
-          .forEach(this::ask);
-      if (!proven) {
-        report.accept(
-            new Status(
-                Optional.of(
-                    "the imported genesis waits for its upgrade certificate from "
-                        + members.missing())));
-      }
+  boolean tick(Set<PeerConnection> peers) {
+    poll.tick(
+        Sets.filter(
+            peers,
+            peer -> peer.keyIn(pair.committee()).isPresent() || (!proven && !peer.inbound())));
+    if (!proven) {
+      String lacks =
+          "the imported genesis waits for its upgrade certificate from " + members.missing();
+      fetcher.tell(new GenesisFetcher.Upgraded(Optional.of(lacks)));
     }
-    return ticks < lastTick;
-  }
-
-  private void ask(PeerConnection peer) {
-    if (unanswered.add(peer)) {
-      peer.send(
-          new GenesisMessage.CertificatesRequest(
-              pair.id().network(), pair.id().generation(), true));
-    }
+    return ++ticks < lastTick;
   }
 
   /** Notes that the node needs no further proof of the upgrade. */
@@ -94,7 +79,7 @@ final class ImportedUpgrade {
     if (!proven) {
       proven = true;
       lastTick = ticks + OFFER_TICKS;
-      report.accept(new Status(Optional.empty()));
+      fetcher.tell(new GenesisFetcher.Upgraded(Optional.empty()));
     }
   }
 
@@ -105,7 +90,7 @@ final class ImportedUpgrade {
 
   /** Handles a peer's response. Returns why its certificate of this upgrade does not count yet. */
   Optional<Rejection> offered(PeerConnection from, List<UpgradeCertificate> certificates) {
-    unanswered.remove(from);
+    poll.answered(from);
     return certificates.stream()
         .filter(this::isOfThisUpgrade)
         .findFirst()

@@ -1,62 +1,63 @@
 package org.alphadelta.actor.genesis;
 
-import com.google.common.collect.ImmutableMultiset;
-import com.google.common.collect.ImmutableSetMultimap;
 import com.google.common.collect.LinkedHashMultimap;
-import com.google.common.collect.Multisets;
 import com.google.common.collect.SetMultimap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.alphadelta.actor.peer.PeerConnection;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.AttestationTally;
-import org.alphadelta.genesis.GenesisParameters;
-import org.alphadelta.genesis.Manifest;
+import org.alphadelta.genesis.AttestationTally.Result.Agreed;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.wire.GenesisMessage;
 
 /**
- * Counts the attestations that peers offer for one generation, in bounded memory. A founder's old
- * key can sign any number of them. Each connection therefore has its own quota, so that a flood
- * cannot displace the attestations from an honest peer. The first valid attestations of each
- * governor also outlast their connection.
+ * Polls peers for the attestations of one generation, and counts them in bounded memory. A
+ * founder's old key can sign any number of them. Each connection therefore has its own quota, so
+ * that a flood cannot displace the attestations from an honest peer. The first valid attestations
+ * of each governor also outlast their connection.
  */
 final class OfferedAttestations {
   /** An honest peer offers a governor's true attestation, and at most two others as evidence. */
   static final int PER_GOVERNOR = 3;
 
-  /** The most chunks of a pair whose parameter files adn can have written. */
-  private static final int USUAL_CHUNKS =
-      2 * (GenesisParameters.MAX_FILE_BYTES / Manifest.CHUNK_BYTES + 1);
-
-  /** All connections share room for this many longer attestations, of up to 130 KB each. */
-  static final int MAX_OVERSIZED = 32;
+  /** Peers gossip each new attestation, so asking again only makes up for lost messages. */
+  static final int ASK_TICKS = 2_000 / ParameterRequests.TICK_MILLIS;
 
   /** Attestations that the pins rule out have a quota of their own. */
   private record Slot(PublicKey governor, boolean admitted) {}
 
   private final Pins pins;
+  private final Poll poll;
 
-  /** The subjects that each open connection has offered, whether verified yet or not. */
-  private final Map<PeerConnection, SetMultimap<Slot, Hash>> open = new LinkedHashMap<>();
+  /** The attestations that each open connection has offered, whether verified yet or not. */
+  private final Map<PeerConnection, SetMultimap<Slot, Attestation>> open = new LinkedHashMap<>();
 
-  private final SetMultimap<Slot, Hash> lasting = LinkedHashMultimap.create();
-  private final Set<GenesisPairId> attested = new LinkedHashSet<>();
+  private final SetMultimap<Slot, Attestation> lasting = LinkedHashMultimap.create();
+
+  /** The first two admitted pairs that have reached the threshold. A third would add nothing. */
+  private final SequencedMap<GenesisPairId, Agreed> attested = new LinkedHashMap<>();
+
   private AttestationTally tally;
 
   OfferedAttestations(Pins pins) {
     this.pins = pins;
     this.tally = AttestationTally.of(pins);
+    this.poll =
+        new Poll(
+            peer -> new GenesisMessage.AttestationsRequest(pins.network(), pins.generation()),
+            ASK_TICKS,
+            ASK_TICKS);
   }
 
   Pins pins() {
@@ -67,24 +68,41 @@ final class OfferedAttestations {
     return tally;
   }
 
-  /** Returns the first two admitted pairs that have reached the threshold. */
   List<GenesisPairId> attested() {
-    return List.copyOf(attested);
+    return List.copyOf(attested.keySet());
   }
 
-  void opened(PeerConnection connection) {
-    open.putIfAbsent(connection, LinkedHashMultimap.create());
+  /** Returns the outcome so far. A pair stays attested when its connections close. */
+  AttestationTally.Result result() {
+    return switch (attested.size()) {
+      case 0 -> tally.result();
+      case 1 -> attested.sequencedValues().getFirst();
+      default -> new AttestationTally.Result.Disputed(attested());
+    };
+  }
+
+  /** Returns whether a peer has relayed an attestation of a pair, and so probably has its files. */
+  boolean hasOffered(PeerConnection peer, GenesisPairId pair) {
+    return share(peer).values().stream().anyMatch(one -> one.pair().equals(pair));
+  }
+
+  void ask(PeerConnection peer) {
+    open.putIfAbsent(peer, LinkedHashMultimap.create());
+    poll.ask(peer);
+  }
+
+  void tick() {
+    poll.tick(open.keySet());
   }
 
   void closed(PeerConnection connection) {
-    SetMultimap<Slot, Hash> share = open.remove(connection);
-    if (share == null || share.isEmpty()) {
-      return;
+    poll.closed(connection);
+    SetMultimap<Slot, Attestation> share = open.remove(connection);
+    if (share != null && !share.isEmpty()) {
+      Set<Attestation> wanted = new HashSet<>(lasting.values());
+      open.values().forEach(other -> wanted.addAll(other.values()));
+      tally = tally.retaining(wanted);
     }
-    SetMultimap<PublicKey, Hash> wanted = LinkedHashMultimap.create();
-    Stream.concat(Stream.of(lasting), open.values().stream())
-        .forEach(other -> other.forEach((slot, subject) -> wanted.put(slot.governor(), subject)));
-    tally = tally.retaining((subject, governor) -> wanted.containsEntry(governor, subject));
   }
 
   /** Notes an offer, and returns whether it is new, within the quota and so worth verifying. */
@@ -95,61 +113,36 @@ final class OfferedAttestations {
   /** Verifies and counts an attestation. Returns empty if it is irrelevant or beyond the quota. */
   Optional<AttestationTally.Added> count(
       PeerConnection from, SignedAttestation signed, SignatureVerifier verifier) {
-    if (!charge(share(from), signed.attestation()) || !hasRoomFor(signed)) {
+    if (!charge(share(from), signed.attestation())) {
       return Optional.empty();
     }
     AttestationTally.Added added = tally.with(signed, verifier);
     if (added.rejection().isEmpty()) {
       tally = added.tally();
       charge(lasting, signed.attestation());
-      for (AttestationTally.Result.Agreed agreed : tally.agreed().values()) {
+      for (Agreed agreed : tally.agreed()) {
         if (attested.size() < 2) {
-          attested.add(agreed.pair());
+          attested.put(agreed.pair(), agreed);
         }
       }
     }
     return Optional.of(added);
   }
 
-  private boolean hasRoomFor(SignedAttestation signed) {
-    return !isOversized(signed)
-        || tally.counted().stream().filter(OfferedAttestations::isOversized).count()
-            < MAX_OVERSIZED;
-  }
-
-  private static boolean isOversized(SignedAttestation signed) {
-    return signed.attestation().alpha().chunks().size()
-            + signed.attestation().delta().chunks().size()
-        > USUAL_CHUNKS;
-  }
-
   /** Charges an attestation to a quota. Returns false if it is irrelevant or there is no room. */
-  private boolean charge(SetMultimap<Slot, Hash> share, Attestation offered) {
+  private boolean charge(SetMultimap<Slot, Attestation> share, Attestation offered) {
     if (!pins.areOf(offered.pair()) || !pins.governors().contains(offered.governor())) {
       return false;
     }
-    Set<Hash> subjects = share.get(new Slot(offered.governor(), pins.admits(offered.pair())));
-    Hash subject = offered.subject();
-    return subjects.contains(subject) || (subjects.size() < PER_GOVERNOR && subjects.add(subject));
+    Set<Attestation> known = share.get(new Slot(offered.governor(), pins.admits(offered.pair())));
+    return known.contains(offered) || (known.size() < PER_GOVERNOR && known.add(offered));
   }
 
   /**
    * Returns the quota to charge. For a closed connection it is a copy, which a forgery cannot use
    * up.
    */
-  private SetMultimap<Slot, Hash> share(PeerConnection from) {
+  private SetMultimap<Slot, Attestation> share(PeerConnection from) {
     return Objects.requireNonNullElseGet(open.get(from), () -> LinkedHashMultimap.create(lasting));
-  }
-
-  /** Returns the subjects of the attestations that a connection has offered. */
-  Set<Hash> subjects(PeerConnection from) {
-    return Set.copyOf(open.getOrDefault(from, ImmutableSetMultimap.of()).values());
-  }
-
-  /** Returns a connection's subjects, first those for which it has offered the most governors. */
-  Stream<Hash> mostAttested(PeerConnection from) {
-    ImmutableMultiset<Hash> subjects =
-        ImmutableMultiset.copyOf(open.getOrDefault(from, ImmutableSetMultimap.of()).values());
-    return Multisets.copyHighestCountFirst(subjects).elementSet().stream();
   }
 }

@@ -1,33 +1,47 @@
 package org.alphadelta.actor.genesis;
 
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.genesis.ChunkRequests;
 import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.GenesisMessage.ParametersResponse;
 import org.alphadelta.wire.PeerClass;
 
 /**
  * Requests missing parameter files from peers. Each file has its own schedule, so a file that
- * nobody has cannot delay another. A few peers are asked at a time, and a peer that lacks a file is
- * asked again after a second. After {@link #EAGER_TICKS}, that pause grows to five seconds.
+ * nobody has cannot delay another. A few peers are asked at a time. A peer that lacks a file is asked again after a second.
  */
 final class ParameterRequests {
   /** The interval between calls of {@link #tick}. */
   static final int TICK_MILLIS = 500;
 
-  private static final int EAGER_TICKS = 20;
-
   private record Missing(ChunkRequests<PeerConnection, Cid> requests, long since) {}
 
+  private final Set<PeerConnection> peers;
+  private final Predicate<PeerConnection> preferred; private final long eagerTicks;
   private final Map<Cid, Missing> missing = new LinkedHashMap<>();
-  private final Set<PeerConnection> peers = new LinkedHashSet<>();
   private long ticks;
+
+  /**
+   * Creates a schedule without any files.
+   *
+   * @param peers a live view of the peers that may be asked
+   * @param preferred selects the peers to ask first
+   * @param eagerTicks the time after which the requests for a file become five times rarer
+   */
+  ParameterRequests(Set<PeerConnection> peers, Predicate<PeerConnection> preferred, long eagerTicks) { this.preferred = preferred;
+    this.peers = peers;
+    this.eagerTicks = eagerTicks;
+  }
 
   boolean contains(Cid cid) {
     return missing.containsKey(cid);
@@ -42,7 +56,7 @@ final class ParameterRequests {
     if (!contains(cid)) {
       Missing file =
           new Missing(
-              new ChunkRequests<>(List.of(cid), peer -> peer.peerClass() != PeerClass.UNTRUSTED),
+              new ChunkRequests<>(List.of(cid), preferred),
               ticks);
       missing.put(cid, file);
       ask(file);
@@ -53,29 +67,44 @@ final class ParameterRequests {
     missing.keySet().removeIf(unwanted);
   }
 
-  void opened(PeerConnection peer) {
-    peers.add(peer);
+  /** Sends the requests for which a new peer is free. */
+  void opened() {
     missing.values().forEach(this::ask);
   }
 
   void closed(PeerConnection peer) {
-    peers.remove(peer);
     missing.values().forEach(file -> file.requests().forget(peer));
   }
 
-  /** Records that a peer's response did not supply the file, and asks the next peer. */
-  void lacks(PeerConnection peer, Cid cid) {
+  /**
+   * Handles a response, and returns the reason to drop its sender. {@code use} receives the file if
+   * it is missing and matches its content id. The file stays missing until {@link #removeIf}.
+   */
+  Optional<Rejection> take(PeerConnection from, ParametersResponse response, Consumer<Bytes> use) {
+    Cid cid = response.cid();
     Missing file = missing.get(cid);
-    if (file != null && file.requests().expects(peer, cid)) {
-      file.requests().lacks(peer, cid);
-      ask(file);
+    if (file == null) {
+      return Optional.empty(); // the response is late
     }
+    if (response.content().isEmpty()) {
+      if (file.requests().expects(from, cid)) {
+        file.requests().lacks(from, cid);
+        ask(file);
+      }
+    } else if (cid.names(response.content())) {
+      use.accept(response.content());
+    } else {
+      return Optional.of(
+          Rejection.of(
+              "parameters-wrong", "The parameter file does not match its content id " + cid + "."));
+    }
+    return Optional.empty();
   }
 
   void tick() {
     ticks++;
     for (Missing file : missing.values()) {
-      int steps = ticks - file.since() <= EAGER_TICKS ? TICK_MILLIS / ChunkRequests.TICK_MILLIS : 1;
+      int steps = ticks - file.since() <= eagerTicks ? TICK_MILLIS / ChunkRequests.TICK_MILLIS : 1;
       for (int step = 0; step < steps; step++) {
         send(file.requests().tick(List.copyOf(peers)));
       }

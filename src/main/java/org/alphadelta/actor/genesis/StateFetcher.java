@@ -132,8 +132,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   private final Consumer<Optional<String>> awaiting;
   private final TimerScheduler<Command> timers;
   private final Set<PeerConnection> connections = new LinkedHashSet<>();
-  private final BoundedMap<PublicKey, Rejection> badPeers =
-      new BoundedMap<>(GenesisSearch.MAX_BAD_PEERS);
+  private final BoundedMap<PublicKey, Rejection> badPeers = new BoundedMap<>(4_096);
 
   /** The roots of the last {@link Retain}, until the other trees have been deleted. */
   private Optional<Set<Hash>> sweepDue = Optional.empty();

@@ -15,7 +15,6 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.governance.GovernanceRejections;
 import org.alphadelta.governance.GovernanceSnapshot;
 import org.alphadelta.governance.GovernorCommand;
@@ -23,9 +22,7 @@ import org.alphadelta.governance.GovernorDecision;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.GovernorState;
 import org.alphadelta.governance.Proposal;
-import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.log.LogCode;
-import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.genesis.GenesisRebuild;
 
 /**
@@ -132,12 +129,6 @@ final class FollowUpEvents {
     if (refused.containsKey(proposal.id())) {
       return Optional.empty();
     }
-    Optional<Rejection> tooLarge =
-        environment.budget().checkRebuild(genesisBytes(snapshot, proposal.terms()));
-    if (tooLarge.isPresent()) {
-      refuse(proposal, tooLarge.get());
-      return Optional.empty();
-    }
     GenesisRebuild.Result result = rebuild.rebuild(snapshot.chain(), proposal.terms());
     if (result instanceof GenesisRebuild.Unusable(String why)) {
       refuse(proposal, GovernanceRejections.unusable(why));
@@ -145,18 +136,6 @@ final class FollowUpEvents {
     Optional<Rejection> unknown = result.pair().flatMap(GenesisPair::checkRulesKnown);
     unknown.ifPresent(why -> refuse(proposal, why));
     return result.pair().filter(pair -> unknown.isEmpty()).map(GenesisPair::id);
-  }
-
-  /** Returns the size of the running genesis and the proposal's files, without reading them. */
-  private long genesisBytes(GovernanceSnapshot snapshot, ProposalTerms terms) {
-    HomeLayout home = environment.home();
-    return home.genesis(snapshot.pair()).toFile().length()
-        + terms.parameterFiles().stream()
-            .mapToLong(
-                cid ->
-                    Math.min(
-                        home.parameters(cid).toFile().length(), GenesisParameters.MAX_FILE_BYTES))
-            .sum();
   }
 
   private void refuse(Proposal proposal, Rejection why) {

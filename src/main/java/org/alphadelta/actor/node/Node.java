@@ -87,8 +87,6 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
 
   private record FromGenesisStore(GenesisStore.Notification notification) implements Command {}
 
-  private record Serving(GenesisStore.Serving now) implements Command {}
-
   private record FromKeeper(EvidenceKeeper.Notification notification) implements Command {}
 
   record FromPair(ChainPair.Notification notification) implements Command {}
@@ -178,16 +176,12 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
         .peers()
         .tell(
             new Peers.Report(new PeerLog(board::network, board::names).andThen(feed.peers()::add)));
-    children
-        .genesisStore()
-        .tell(
-            new GenesisStore.FollowServed(
-                context.messageAdapter(GenesisStore.Serving.class, Serving::new)));
+
     setup
         .environment()
         .keys()
         .ifPresent(
-            keys -> keys.onChange(() -> children.fetcher().tell(new GenesisFetcher.Swapped())));
+            keys -> keys.onChange(() -> children.fetcher().tell(new GenesisFetcher.Reconsider())));
     this.fetched = context.messageAdapter(GenesisStore.Stored.class, Fetched::new);
     this.queries =
         new NodeQueries(
@@ -234,7 +228,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
     switch (command) {
       case Asked(NodeQueries.Evaluate due) -> {
         if (setup.chains().heights().pollNewHolderChains()) {
-          children.fetcher().tell(new GenesisFetcher.Swapped());
+          children.fetcher().tell(new GenesisFetcher.Reconsider());
         }
         queries.answer(due);
       }
@@ -258,10 +252,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       case FromRatifier from -> onRatifier(from.notification());
       case FromUpgrade from -> onUpgrade(from.notification());
       case FromFetcher from -> onFetcher(from.notification());
-      case Serving serving -> {
-        board.serving(serving.now());
-        children.governor().tell(new Governor.Served(serving.now().pairs()));
-      }
+
       case FromGenesisStore from -> onGenesisStore(from.notification());
       case FromPair from -> onPair(from.notification());
       case FromStateMigrator(StateMigrator.Progress progress) -> {
@@ -336,14 +327,13 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
           LogCode.GENESIS_FETCHING.log("fetching the genesis from peers: {}", needs.why());
       case GenesisFetcher.Progress progress -> fetching(progress);
       case GenesisFetcher.Verified now -> verified(now);
-      case GenesisFetcher.Followed(GenesisFetcher.Verified later) -> verified(later);
+
       case GenesisFetcher.Searched over -> {
         board.searched();
         launcher.snapshotSearched();
       }
       case GenesisFetcher.AttestedTwice twice -> board.contradicted(twice.evidence());
-      case GenesisFetcher.TooLarge large ->
-          setup.stop().accept(new Stop(ExitCode.USAGE, large.shortage().sentence()));
+
       case GenesisFetcher.Contradicted contradicted ->
           setup.stop().accept(new Stop(ExitCode.SAFETY_STOP, contradicted.reason()));
     }
@@ -367,6 +357,10 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
 
   private void onGenesisStore(GenesisStore.Notification notification) {
     switch (notification) {
+      case GenesisStore.Serving now -> {
+        board.serving(now);
+        children.governor().tell(new Governor.Served(now.pairs()));
+      }
       case GenesisStore.Contested(Rejection difference) -> board.contested(difference);
       case GenesisStore.Awaiting(Optional<String> what) -> board.awaiting(what);
       case GenesisStore.CertificatesContradict contradict ->

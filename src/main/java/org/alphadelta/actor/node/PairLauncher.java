@@ -108,7 +108,7 @@ final class PairLauncher {
       run(pair.id());
     }
     open(pair, attestations, false);
-    children.fetcher().tell(new GenesisFetcher.Swapped());
+    children.fetcher().tell(new GenesisFetcher.Reconsider());
   }
 
   /**

@@ -5,7 +5,6 @@ import java.util.stream.Stream;
 import org.alphadelta.actor.peer.budget.Handshakes;
 import org.alphadelta.actor.peer.budget.PeerMemory;
 import org.alphadelta.core.MonotonicClock;
-import org.alphadelta.genesis.HeapShortage;
 import org.alphadelta.wire.FrameKind;
 
 /** Divides the part of the Java heap that is set aside for peers, and creates their budget. */
@@ -25,6 +24,9 @@ public record HeapShare(long heapBytes, int percent, int maxPeers) {
   private static final int MIB = 1024 * 1024;
 
   private static final long MIN_SHARES_BYTES = 8 * MIB;
+
+  /** The collector keeps this much of {@code -Xmx} for itself, or about a 20th of a large heap. */
+  private static final long SURVIVOR_BYTES = 16 * MIB;
 
   /**
    * Creates the budget. What exceeds its least size goes to the trusted peers, and to untrusted
@@ -64,7 +66,7 @@ public record HeapShare(long heapBytes, int percent, int maxPeers) {
         "the Java heap is too small: found "
             + heapBytes / MIB
             + " MiB, expected at least "
-            + HeapShortage.xmxMib(least)
+            + Math.ceilDiv(least + Math.max(SURVIVOR_BYTES, least / 20), MIB)
             + " MiB (-Xmx) for "
             + maxPeers
             + " peers (adn.p2p.max-peers) to fit into "

@@ -181,9 +181,8 @@ public final class RemoteGenesis {
     AttestationTally tally = AttestationTally.of(pins).withAll(attestations, Ed25519.verifier());
     String found =
         switch (tally.result()) {
-          case AttestationTally.Result.Agreed agreed when tally.agreed(pair).isPresent() -> "";
-          case AttestationTally.Result.Agreed agreed ->
-              "they attest other files, as " + agreed.pair();
+          case AttestationTally.Result.Agreed agreed when agreed.pair().equals(pair.id()) -> "";
+          case AttestationTally.Result.Agreed agreed -> "they attest " + agreed.pair();
           case AttestationTally.Result.Short tooFew -> "attestations: " + tooFew.words();
           case AttestationTally.Result.Disputed disputed -> disputed.words();
         };

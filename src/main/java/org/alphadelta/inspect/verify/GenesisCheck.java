@@ -66,10 +66,7 @@ final class GenesisCheck implements SemanticCheck {
 
       signed(attestation, event.pair(), wrong);
     }
-    if (event.attestations().stream().map(one -> one.attestation().subject()).distinct().count()
-        > 1) {
-      wrong.accept("the genesis was accepted with attestations that differ from each other");
-    }
+
     if (!Quorum.governance(governors.size(), event.pinned())) {
       wrong.accept(
           lenientFormat(

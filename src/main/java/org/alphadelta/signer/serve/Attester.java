@@ -9,7 +9,6 @@ import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.Attestation;
-import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.store.signing.AttestationSlot;
@@ -33,16 +32,17 @@ final class Attester {
   synchronized SignerMessage attest(Attestation wanted, Signer key, List<PublicKey> keys)
       throws IOException {
     for (PublicKey own : keys) {
-      Attestation same = new Attestation(wanted.pair(), wanted.alpha(), wanted.delta(), own);
+
       Optional<SignedAttestation> earlier = slot(wanted.pair(), own).read();
-      if (earlier.isPresent() && !earlier.get().attestation().equals(same)) {
+      if (earlier.isPresent() && !earlier.get().attestation().pair().equals(wanted.pair())) {
         return SignerMessage.Refused.of(
             SignerRejections.attestedAnother(earlier.get().attestation()));
       }
     }
     AttestationSlot slot = slot(wanted.pair(), key.publicKey());
     if (slot.read().isEmpty()) {
-      Optional<Rejection> refusal = admission.admit(wanted.pair()).or(() -> compare(wanted));
+      Optional<Rejection> refusal =
+          admission.admit(wanted.pair()).or(() -> checkBelongTogether(wanted.pair()));
       if (refusal.isPresent()) {
         return SignerMessage.Refused.of(refusal.get());
       }
@@ -52,16 +52,16 @@ final class Attester {
     return new SignerMessage.Signed(signature);
   }
 
-  /** Wrong chunk hashes would use up the only attestation, and joiners would not count it. */
-  private Optional<Rejection> compare(Attestation wanted) {
-    Optional<GenesisPair> genesis = copies.pair(wanted.pair());
-    if (genesis.isEmpty()) {
-      copies.dropDamaged(wanted.pair());
-      return Optional.of(SignerRejections.needsGenesis(wanted.pair()));
+  /**
+   * A signer that serves two pairs of a generation admits the Alpha of one with the Delta of the
+   * other. Such a mix would use up the only attestation.
+   */
+  private Optional<Rejection> checkBelongTogether(GenesisPairId pair) {
+    if (copies.pair(pair).isPresent()) {
+      return Optional.empty();
     }
-    return Attestation.of(genesis.get(), wanted.governor()).equals(wanted)
-        ? Optional.empty()
-        : Optional.of(SignerRejections.wrongAttestation(wanted.pair()));
+    copies.dropDamaged(pair);
+    return Optional.of(SignerRejections.needsGenesis(pair));
   }
 
   private AttestationSlot slot(GenesisPairId pair, PublicKey key) {

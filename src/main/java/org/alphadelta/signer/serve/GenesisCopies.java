@@ -12,9 +12,9 @@ import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisPair;
 
 /**
- * The folder {@code genesis/}, from which the signer computes attestations and shows upgrades to
- * its operator. A genesis hash covers the header, and the header covers the parameters, so a copy
- * may come from a hostile node.
+ * The folder {@code genesis/}, from which the signer checks attestations and shows upgrades to its
+ * operator. A genesis hash covers the header, and the header covers the parameters, so a copy may
+ * come from a hostile node.
  */
 public final class GenesisCopies {
   private final HashedFiles<Genesis> files;
@@ -55,8 +55,7 @@ public final class GenesisCopies {
 
   /** Stores a wanted genesis, and deletes those that are no longer wanted. */
   Optional<Rejection> keep(Genesis genesis, Collection<Hash> wanted) {
-    if (!wanted.contains(genesis.hash())
-        || !genesis.parameters().cid().digest().equals(genesis.header().parameters())) {
+    if (!wanted.contains(genesis.hash()) || !genesis.hasItsParameters()) {
       return Optional.of(SignerRejections.wrongGenesis(genesis.header().chain()));
     }
     files.ids().stream().filter(hash -> !wanted.contains(hash)).forEach(files::delete);

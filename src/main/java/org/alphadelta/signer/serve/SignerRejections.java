@@ -171,14 +171,6 @@ final class SignerRejections {
             + ", or its parameters do not match its header.");
   }
 
-  static Rejection wrongAttestation(GenesisPairId pair) {
-    return Rejection.of(
-        "signer-wrong-attestation",
-        "The attestation's chunk hashes are not those of the genesis of "
-            + pair
-            + ". Do not trust this node.");
-  }
-
   static Rejection notRecovered() {
     return Rejection.of(
         "signer-no-state",

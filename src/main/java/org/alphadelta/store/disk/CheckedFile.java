@@ -7,8 +7,6 @@ import java.util.Iterator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Codec;
 
@@ -19,7 +17,6 @@ import org.alphadelta.core.codec.Codec;
 public record CheckedFile(Disk disk, Path path, int limit) {
   private static final int MARK = 0xAD01F11E;
   public static final int HEADER = 2 * Integer.BYTES;
-  private static final int PIECE = 256 * 1024;
 
   public sealed interface Reading {}
 
@@ -45,8 +42,9 @@ public record CheckedFile(Disk disk, Path path, int limit) {
     }
     try (DiskFile file = disk.open(path)) {
       long size = file.size();
-      if (!fits(size)) {
-        return new Damaged(damage(file).orElseThrow());
+      if (size < HEADER || size - HEADER > limit) {
+        return new Damaged(
+            "found " + size + " bytes, expected " + HEADER + " to " + ((long) limit + HEADER));
       }
       Bytes content = file.read(HEADER, (int) (size - HEADER));
       return damage(file, Checksum.of(content))
@@ -79,18 +77,9 @@ public record CheckedFile(Disk disk, Path path, int limit) {
         .map(bytes -> codec.decode(bytes).orThrow(why -> new StoreDamage(path, 0, why.sentence())));
   }
 
-  /** Verifies the size and checksum without loading the whole file. Returns the problem, if any. */
-  public Optional<String> damage(DiskFile file) {
-    long size = file.size();
-    return fits(size)
-        ? damage(file, Checksum.of(pieces(file, HEADER, size)))
-        : Optional.of(
-            "found " + size + " bytes, expected " + HEADER + " to " + ((long) limit + HEADER));
-  }
 
-  private boolean fits(long size) {
-    return size >= HEADER && size - HEADER <= limit;
-  }
+
+
 
   private static Optional<String> damage(DiskFile file, int found) {
     ByteBuffer header = ByteBuffer.wrap(file.read(0, HEADER).toArray());
@@ -130,16 +119,6 @@ public record CheckedFile(Disk disk, Path path, int limit) {
   }
 
   /**
-   * Replaces the content with {@code head} followed by the bytes of {@code other} from {@code from}
-   * (inclusive) to {@code to} (exclusive).
-   */
-  public void replace(Bytes head, DiskFile other, long from, long to) {
-    replace(
-        head.length() + to - from,
-        () -> Stream.concat(Stream.of(head), stream(other, from, to)).iterator());
-  }
-
-  /**
    * Replaces the file's content without holding it all in memory. {@code parts} is called twice:
    * once to compute the checksum, and once to write the bytes.
    */
@@ -163,17 +142,5 @@ public record CheckedFile(Disk disk, Path path, int limit) {
 
   private static Bytes header(int checksum) {
     return Bytes.of(ByteBuffer.allocate(HEADER).putInt(MARK).putInt(checksum).array());
-  }
-
-  /**
-   * Streams the bytes of a file from {@code from} (inclusive) to {@code to} (exclusive) in pieces.
-   */
-  public static Iterator<Bytes> pieces(DiskFile file, long from, long to) {
-    return stream(file, from, to).iterator();
-  }
-
-  private static Stream<Bytes> stream(DiskFile file, long from, long to) {
-    return LongStream.iterate(from, at -> at < to, at -> at + PIECE)
-        .mapToObj(at -> file.read(at, (int) Math.min(PIECE, to - at)));
   }
 }

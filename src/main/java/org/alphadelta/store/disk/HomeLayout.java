@@ -269,11 +269,6 @@ public record HomeLayout(Path home, Path records) {
     return records.resolve("genesis.cache");
   }
 
-  /** Returns the directory for the chunks of a partly downloaded genesis. */
-  public Path genesisChunks() {
-    return home.resolve("genesis.chunks");
-  }
-
   public Path quarantine() {
     return home.resolve("quarantine");
   }

@@ -31,7 +31,7 @@ public record ListFile(Disk disk, Path path) {
   }
 
   /** Joins the values, each preceded by its length in four bytes. */
-  public static Bytes framed(List<Bytes> values) {
+  private static Bytes framed(List<Bytes> values) {
     List<Bytes> parts = new ArrayList<>();
     for (Bytes value : values) {
       parts.add(Bytes.of(ByteBuffer.allocate(Integer.BYTES).putInt(value.length()).array()));

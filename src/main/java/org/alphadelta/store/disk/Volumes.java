@@ -50,13 +50,8 @@ public final class Volumes {
         }
       }
     }
-    folders.addAll(
-        List.of(
-            home.mempools(),
-            home.parameters(),
-            home.state(),
-            home.genesisChunks(),
-            home.quarantine()));
+    folders.addAll(List.of(home.mempools(), home.parameters(), home.state(), home.quarantine()));
+
     for (HomeLayout own : List.of(new HomeLayout(home.home()), home.follower())) {
       folders.addAll(List.of(own.records(), own.signing(), own.certificates(), own.journal()));
     }

@@ -1,6 +1,5 @@
 package org.alphadelta.store.genesis;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
@@ -24,15 +23,11 @@ import org.alphadelta.wire.WireMessage;
 
 /**
  * The file {@code attestations} in a chain pair's directory, which holds the governors'
- * attestations as wire frames. Reading verifies no signatures. Lost attestations can be fetched
- * from peers again.
+ * attestations as one frame of the peer protocol. Reading verifies no signatures. Lost attestations
+ * can be fetched from peers again.
  */
 public final class AttestationFile {
-  /**
-   * The maximum file size in bytes. It is enough even if every attestation is stored in its own
-   * peer protocol frame.
-   */
-  private static final int MAX_BYTES = Limits.MAX_ATTESTATIONS * Limits.UNASKED_BYTES;
+  private static final int MAX_BYTES = 2 * Limits.UNASKED_BYTES;
 
   private final AtomicFile file;
 
@@ -50,7 +45,7 @@ public final class AttestationFile {
       List<SignedAttestation> read = read();
       boolean sound =
           content.isEmpty()
-              || Bytes.join(frames(read)).equals(content.get())
+              || frame(read).equals(content.get())
                   && read.stream().allMatch(attestation -> attestation.verify(verifier));
       return sound
           ? Optional.empty()
@@ -60,28 +55,25 @@ public final class AttestationFile {
     }
   }
 
-  /**
-   * Returns the stored attestations, or an empty list if the file is absent. The file is a sequence
-   * of peer protocol frames, and reading stops at the first damaged one.
-   */
+  /** Returns the stored attestations, or an empty list if the file is absent or malformed. */
   public List<SignedAttestation> read() {
     FrameReader reader = new FrameReader();
     file.read(MAX_BYTES).ifPresent(reader::feed);
-    List<SignedAttestation> all = new ArrayList<>();
-    while (reader.next(Phase.BOOTSTRAP) instanceof FrameRead.Whole frame
-        && Envelope.decode(frame.kind(), frame.content()) instanceof Decoded.Ok<WireMessage> ok
-        && ok.value() instanceof GenesisMessage.Attestations some) {
-      all.addAll(some.attestations());
-    }
-    return all;
+    return reader.next(Phase.BOOTSTRAP) instanceof FrameRead.Whole frame
+            && Envelope.decode(frame.kind(), frame.content()) instanceof Decoded.Ok<WireMessage> ok
+            && ok.value() instanceof GenesisMessage.Attestations all
+        ? all.attestations()
+        : List.of();
   }
 
   /** Replaces the file's content, durably. */
   public void replace(List<SignedAttestation> attestations) {
-    file.replace(frames(attestations).toArray(Bytes[]::new));
+    file.replace(frame(attestations));
   }
 
-  private static List<Bytes> frames(List<SignedAttestation> attestations) {
-    return GenesisMessage.Attestations.batches(attestations).stream().map(Frames::encode).toList();
+  private static Bytes frame(List<SignedAttestation> attestations) {
+    return attestations.isEmpty()
+        ? Bytes.EMPTY
+        : Frames.encode(new GenesisMessage.Attestations(attestations));
   }
 }

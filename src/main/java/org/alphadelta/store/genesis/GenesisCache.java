@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.store.disk.CheckedFile;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -15,7 +16,6 @@ import org.alphadelta.store.disk.Quarantine;
  * every read. A damaged file is moved to quarantine, so that the genesis is fetched again.
  */
 public final class GenesisCache {
-  private static final int LIMIT = Integer.MAX_VALUE - 64;
 
   private final Disk disk;
   private final HomeLayout home;
@@ -45,11 +45,6 @@ public final class GenesisCache {
     this.check = check;
   }
 
-  /** Returns the file size in bytes, or 0 if the file does not exist. */
-  public long size() {
-    return file().size();
-  }
-
   public Reading read() {
     return switch (file().read()) {
       case CheckedFile.Absent absent -> new Absent();
@@ -60,25 +55,24 @@ public final class GenesisCache {
 
   public void write(CachedGenesis genesis) {
     Path path = disk.exists(home.genesisCache()) ? home.laterGenesisCache() : home.genesisCache();
-    new CheckedFile(disk, path, LIMIT).replace(genesis.form());
+    new CheckedFile(disk, path, CachedGenesis.MAX_BYTES).replace(genesis.canonical());
   }
 
   private CheckedFile file() {
     boolean later = disk.exists(home.laterGenesisCache());
-    return new CheckedFile(disk, later ? home.laterGenesisCache() : home.genesisCache(), LIMIT);
+    return new CheckedFile(
+        disk, later ? home.laterGenesisCache() : home.genesisCache(), CachedGenesis.MAX_BYTES);
   }
 
   private Reading verified(Bytes content) {
-    CachedGenesis genesis;
-    try {
-      genesis = CachedGenesis.parse(content);
-    } catch (IllegalArgumentException e) {
-      return moveToQuarantine(String.valueOf(e.getMessage()));
-    }
-    Optional<Rejection> rejection = check.apply(genesis);
-    return rejection.isPresent()
-        ? moveToQuarantine(rejection.get().sentence())
-        : new Valid(genesis);
+    return switch (CachedGenesis.CODEC.decode(content)) {
+      case Decoded.Malformed<CachedGenesis>(var why) -> moveToQuarantine(why.sentence());
+      case Decoded.Ok<CachedGenesis>(CachedGenesis genesis) ->
+          check
+              .apply(genesis)
+              .map(why -> moveToQuarantine(why.sentence()))
+              .orElseGet(() -> new Valid(genesis));
+    };
   }
 
   private Reading moveToQuarantine(String reason) {

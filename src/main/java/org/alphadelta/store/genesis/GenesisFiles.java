@@ -1,6 +1,5 @@
 package org.alphadelta.store.genesis;
 
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,11 +10,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.CheckedFile;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
-import org.alphadelta.store.disk.DiskFile;
 import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.Quarantine;
@@ -25,11 +24,9 @@ import org.alphadelta.store.disk.StoreDamage;
  * Checks the genesis files of a home, and the file {@code chains/current} that names the running
  * chain pair. A damaged genesis file can be restored if the genesis is stored twice, in its chain
  * pair's directory and in {@code genesis.cache}. A damaged {@code chains/current} is moved to
- * quarantine, and the node writes it again from the journal. Memory use does not depend on the size
- * of a genesis.
+ * quarantine, and the node writes it again from the journal.
  */
 public final class GenesisFiles {
-  private static final int LIMIT = Integer.MAX_VALUE - 64;
 
   private final Disk disk;
   private final HomeLayout home;
@@ -55,9 +52,9 @@ public final class GenesisFiles {
     this.cached =
         directories.isEmpty() && !disk.exists(home.genesisCache())
             ? Optional.empty()
-            : read(home.genesisCache());
+            : summary(home.genesisCache());
     for (String name : directories) {
-      read(home.chains().resolve(name).resolve(home.genesisName()))
+      summary(home.chains().resolve(name).resolve(home.genesisName()))
           .ifPresent(pair -> pairs.put(name, pair));
     }
     this.current = pointer();
@@ -119,60 +116,52 @@ public final class GenesisFiles {
         .orElse("the node writes it again on start");
   }
 
-  /**
-   * Restores a genesis file by copying between {@code genesis.cache} and a chain pair's directory,
-   * in either direction. The formats differ: in the cache, the genesis has a length prefix and may
-   * be followed by attestations. Returns a phrase for the log.
-   */
+  /** Restores a genesis file from its other copy. Returns a phrase for the log. */
   private String copy(Disk writable, Path from, Path to) {
-    boolean cache = to.equals(home.genesisCache());
-    try (DiskFile source = writable.open(from)) {
-      long begin = begin(from);
-      long end = end(source, from);
-      Bytes head =
-          cache
-              ? Bytes.of(ByteBuffer.allocate(Integer.BYTES).putInt((int) (end - begin)).array())
-              : Bytes.EMPTY;
-      new CheckedFile(writable, to, LIMIT).replace(head, source, begin, end);
-    }
+    GenesisPair pair = genesis(from);
+    file(writable, to)
+        .replace(
+            to.equals(home.genesisCache())
+                ? new CachedGenesis(pair, List.of()).canonical()
+                : pair.canonical());
     return "restored from " + from;
   }
 
-  private Optional<GenesisSummary> read(Path path) {
+  private Optional<GenesisSummary> summary(Path path) {
     if (!disk.exists(path)) {
       faults.add(new Fault(path, "no such file", true));
       return Optional.empty();
     }
-    try (DiskFile file = disk.open(path)) {
-      Optional<String> damage = new CheckedFile(disk, path, LIMIT).damage(file);
-      if (damage.isEmpty()) {
-        GenesisSummary pair = GenesisSummary.read(file, begin(path), end(file, path));
-        if (path.equals(home.genesisCache()) || home.genesis(pair.pair()).equals(path)) {
-          return Optional.of(pair);
-        }
-        damage = Optional.of("the file holds the genesis of another pair, " + pair.pair());
-      }
-      faults.add(new Fault(path, damage.get(), false));
-    } catch (IllegalArgumentException e) {
-      faults.add(new Fault(path, String.valueOf(e.getMessage()), false));
+    try {
+      GenesisPair pair = genesis(path);
+      return Optional.of(new GenesisSummary(pair.id(), pair.committee()));
+    } catch (StoreDamage damage) {
+      faults.add(new Fault(path, damage.what(), false));
     } catch (DiskFailure failure) {
       faults.add(new Fault(path, StoreDamage.of(failure).what(), false));
     }
     return Optional.empty();
   }
 
-  private long begin(Path path) {
-    return CheckedFile.HEADER + (path.equals(home.genesisCache()) ? Integer.BYTES : 0);
+  /** Reads the cache or a pair's genesis file, and throws {@link StoreDamage} if it is unsound. */
+  private GenesisPair genesis(Path path) {
+    boolean isCache = path.equals(home.genesisCache());
+    CheckedFile file = file(disk, path);
+    GenesisPair pair =
+        (isCache ? file.intact(CachedGenesis.CODEC).map(CachedGenesis::pair) : file.intact(GenesisPair.CODEC))
+            .orElseThrow(() -> new StoreDamage(path, 0, "no such file"));
+    if (!pair.alpha().hasItsParameters() || !pair.delta().hasItsParameters()) {
+      throw new StoreDamage(
+          path, 0, "the genesis parameters do not match the hash in their header");
+    }
+    if (!isCache && !home.genesis(pair.id()).equals(path)) {
+      throw new StoreDamage(path, 0, "the file holds the genesis of another pair, " + pair.id());
+    }
+    return pair;
   }
 
-  private long end(DiskFile file, Path path) {
-    if (!path.equals(home.genesisCache())) {
-      return file.size();
-    }
-    Bytes length = file.read(CheckedFile.HEADER, Integer.BYTES);
-    return length.length() < Integer.BYTES
-        ? 0
-        : begin(path) + ByteBuffer.wrap(length.toArray()).getInt();
+  private static CheckedFile file(Disk disk, Path path) {
+    return new CheckedFile(disk, path, CachedGenesis.MAX_BYTES);
   }
 
   private Optional<GenesisPairId> pointer() {

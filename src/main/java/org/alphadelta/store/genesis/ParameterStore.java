@@ -8,10 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.store.disk.AtomicFile;
-import org.alphadelta.store.disk.CheckedFile;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.DiskFile;
@@ -123,16 +121,14 @@ public final class ParameterStore {
     return cid;
   }
 
-  /**
-   * Returns one {@link StoreDamage} for each stored parameter file that is unreadable, or whose
-   * hash differs from the content id in its file name. It changes no file, and never loads a whole
-   * file into memory.
-   */
+  /** Returns the stored files that are unreadable or do not match their names. Changes no file. */
   public static List<StoreDamage> damages(Disk disk, HomeLayout home) {
     List<StoreDamage> damages = new ArrayList<>();
     for (Cid cid : new ParameterStore(disk, home).list()) {
       try (DiskFile file = disk.open(home.parameters(cid))) {
-        Cid found = new Cid(Sha256.plain(CheckedFile.pieces(file, 0, file.size())));
+        Cid found =
+            Cid.ofContent(
+                file.read(0, (int) Math.min(file.size(), GenesisParameters.MAX_FILE_BYTES + 1)));
         if (!found.equals(cid)) {
           damages.add(
               new StoreDamage(

@@ -1,5 +1,6 @@
 package org.alphadelta.store.signing;
 
+import org.alphadelta.core.codec.Codec;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.core.PublicKey;
@@ -37,8 +38,7 @@ public final class AttestationSlot {
 
   /**
    * The new attestation was not stored, because the key has already signed a conflicting one,
-   * {@code earlier}. The two differ in their genesis hashes or in the hashes of the chunks in which
-   * peers download the genesis.
+   * {@code earlier}.
    */
   public record Refused(SignedAttestation earlier) implements Outcome {}
 
@@ -51,7 +51,7 @@ public final class AttestationSlot {
   public AttestationSlot(
       Disk disk, HomeLayout home, NetworkId network, int generation, PublicKey key) {
     Path path = home.attestation(network.number(), generation, key);
-    this.file = new CheckedFile(disk, path, Attestation.MAX_BYTES);
+    this.file = new CheckedFile(disk, path, Codec.SMALL_BYTES);
   }
 
   /**
@@ -68,7 +68,7 @@ public final class AttestationSlot {
    * returns the stored attestation.
    */
   public Outcome attest(GenesisPair pair, Signer governor) {
-    Attestation unsigned = Attestation.of(pair, governor.publicKey());
+    Attestation unsigned = new Attestation(pair.id(), governor.publicKey());
     Optional<SignedAttestation> earlier = read();
     if (earlier.isPresent()) {
       return earlier.get().attestation().equals(unsigned)

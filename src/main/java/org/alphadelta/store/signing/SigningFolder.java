@@ -10,6 +10,7 @@ import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.codec.Codec;
 import org.alphadelta.crypto.PublicKeyFile;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.SignedAttestation;
@@ -179,7 +180,7 @@ public final class SigningFolder {
 
   private Entry slot(Path path) {
     SignedAttestation signed =
-        new CheckedFile(disk, path, Attestation.MAX_BYTES)
+        new CheckedFile(disk, path, Codec.SMALL_BYTES)
             .intact(SignedAttestation.CODEC)
             .orElseThrow(() -> deleted(path));
     GenesisPairId pair = signed.attestation().pair();

@@ -90,10 +90,7 @@ export const StateProof = message({
   siblings: list(hash, 256), trees,
 }, (proof) => [proof.entry, proof.other, proof.nothing].filter(Boolean).length === 1);
 
-const Manifest = message({ size: uint64, chunks: list(hash, Infinity) });
-export const Attestation = message({
-  pair: PairId, alpha: Manifest, delta: Manifest, governor: key,
-});
+export const Attestation = message({ pair: PairId, governor: key });
 export const SignedAttestation = message({ attestation: Attestation, signature });
 
 const Terms = message({

@@ -41,7 +41,7 @@ function genuine(pins, attestations) {
  */
 export function agreed(pins, attestations, trust) {
   const all = genuine(pins, attestations).filter((one) => admits(pins, one.pair));
-  const answer = (one) => Attestation.encode({ ...one, governor: '' });
+  const answer = (one) => PairId.encode(one.pair);
   const groups = new Map();
   for (const one of all) {
     groups.set(answer(one), [...(groups.get(answer(one)) ?? []), one]);
@@ -49,7 +49,7 @@ export function agreed(pins, attestations, trust) {
   const needed = governanceNeeded(pins.governors.length);
   const enough = [...groups.values()].filter((group) => group.length >= needed);
   enough.forEach(([one]) => trust?.attested(one.pair));
-  check(enough.every(([one]) => isSame(PairId, one.pair, enough[0][0].pair)), 'contradiction',
+  check(enough.length < 2, 'contradiction',
     'The pinned governors attest two genesis pairs. Use a pin file with the genesis hashes.');
   return enough[0] ?? [];
 }

@@ -12,11 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.DoubleAttestations;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.store.chain.ChainDirectory;
@@ -132,19 +130,19 @@ class AttestationPoolTest {
     assertThat(pool().hold(PAIR, List.of())).hasSize(3).containsAll(attestations(PAIR, 1, 3));
   }
 
-  private static SignedAttestation falseChunks(String content) {
-    return Pairs.withManifest(PAIR, Actors.pair(1), Manifest.of(Bytes.utf8(content)));
+  private static SignedAttestation ofFalseDelta(String content) {
+    return Pairs.attestation(Pairs.withFalseDelta(PAIR, content), Actors.pair(1));
   }
 
   @Test
-  void falseChunkHashesAreEvidenceAndLeaveRoomForTheTrueAttestation() {
+  void falseAttestationsAreEvidenceAndLeaveRoomForTheTrueOne() {
     pool.hold(PAIR, List.of());
-    assertThat(pool.keep(falseChunks("a"))).isFalse();
-    assertThat(pool.contradiction(falseChunks("a"))).isEmpty();
+    assertThat(pool.keep(ofFalseDelta("a"))).isFalse();
+    assertThat(pool.contradiction(ofFalseDelta("a"))).isEmpty();
     pool.contradicted(
-        new DoubleAttestations(List.of(pool.contradiction(falseChunks("b")).orElseThrow())));
+        new DoubleAttestations(List.of(pool.contradiction(ofFalseDelta("b")).orElseThrow())));
 
-    assertThat(pool.isNew(falseChunks("c"))).isFalse();
+    assertThat(pool.isNew(ofFalseDelta("c"))).isFalse();
     assertThat(pool.isNew(attestation(PAIR, 1))).isTrue();
     assertThat(pool.keep(attestation(PAIR, 1))).isTrue();
     assertThat(pool.served(PAIR.id(), List.of()).orElseThrow().attestations())
@@ -152,9 +150,9 @@ class AttestationPoolTest {
   }
 
   @Test
-  void removesFalseChunkHashesFromItsFile() {
+  void removesAFalseAttestationFromItsFile() {
     AttestationFile file = new AttestationFile(new FileDisk(), new HomeLayout(home), PAIR.id());
-    file.replace(List.of(falseChunks("a"), attestation(PAIR, 2)));
+    file.replace(List.of(ofFalseDelta("a"), attestation(PAIR, 2)));
     pool.hold(PAIR, List.of());
     assertThat(file.read()).containsExactly(attestation(PAIR, 2));
   }

@@ -20,10 +20,10 @@ public final class FetcherJournal {
             Behaviors.withTimers(
                 timers -> {
                   GenesisBootstrap bootstrap = new GenesisBootstrap(context, timers, joiner, links);
-                  persist(bootstrap.begin(state));
+                  persist(bootstrap.handle(state, new GenesisFetcher.Begin()));
                   return Behaviors.receiveMessage(
                       command -> {
-                        persist(GenesisFetcher.step(bootstrap, state, command));
+                        persist(bootstrap.handle(state, command));
                         return Behaviors.same();
                       });
                 }));

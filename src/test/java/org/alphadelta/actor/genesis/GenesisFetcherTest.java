@@ -1,17 +1,15 @@
 package org.alphadelta.actor.genesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.TestFiles;
 import org.alphadelta.actor.ActorSystemRun;
@@ -21,20 +19,15 @@ import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.RestartedActorTest;
 import org.alphadelta.actor.peer.mesh.Peers;
-import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Sha256;
+import org.alphadelta.core.Cid;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.genesis.Attestation;
-import org.alphadelta.genesis.ChunkRequests;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.DoubleAttestations;
 import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.journal.Streams;
@@ -45,10 +38,8 @@ import org.alphadelta.store.genesis.GenesisCache;
 import org.alphadelta.store.signing.AttestationSlot;
 import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.GenesisMessage;
-import org.alphadelta.wire.GenesisMessage.Attestations;
 import org.alphadelta.wire.GenesisMessage.AttestationsRequest;
-import org.alphadelta.wire.GenesisMessage.GenesisChunk;
-import org.alphadelta.wire.GenesisMessage.GenesisChunkRequest;
+import org.alphadelta.wire.GenesisMessage.ParametersRequest;
 import org.alphadelta.wire.GoodbyeReason;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,9 +47,9 @@ import org.junit.jupiter.api.Test;
 /** Tests a joining node that pins seven governors, five of whom must agree. */
 @Tag("slow")
 class GenesisFetcherTest extends RestartedActorTest {
-  private static final GenesisPair RIGHT = Pairs.ofChunks(Actors.committee(7, 0), 1000);
-  private static final GenesisPair WRONG = Pairs.ofChunks(Actors.committee(7, 0), 999);
-  private static final Duration TICK = Duration.ofMillis(ChunkRequests.TICK_MILLIS);
+  private static final GenesisPair RIGHT = Pairs.testnet(Actors.committee(7, 0), 1000);
+  private static final GenesisPair WRONG = Pairs.testnet(Actors.committee(7, 0), 999);
+  private static final Duration TICK = Duration.ofMillis(ParameterRequests.TICK_MILLIS);
 
   private Optional<Signer> validator = Optional.empty();
   private GenesisPair pinned = RIGHT;
@@ -113,34 +104,20 @@ class GenesisFetcherTest extends RestartedActorTest {
   }
 
   private GenesisFetcher.Progress says(FakePeer peer, List<SignedAttestation> attestations) {
-    peer.says(new Attestations(attestations));
+    peer.says(Pairs.offer(RIGHT, attestations));
     return news(GenesisFetcher.Progress.class);
   }
 
-  private static GenesisChunk chunk(GenesisPair of, GenesisChunkRequest ask) {
-    Bytes content = of.of(ask.chain()).canonical();
-    int from = ask.index() * Manifest.CHUNK_BYTES;
-    return new GenesisChunk(
-        ask.pair().alpha(),
-        ask.chain(),
-        ask.index(),
-        content.slice(from, Math.min(content.length(), from + Manifest.CHUNK_BYTES)));
-  }
-
-  /** The number of chunks in each test pair. */
-  private static final int CHUNKS = 4;
-
   private static void serve(FakePeer peer, GenesisPair pair) {
-    serve(peer, pair, CHUNKS);
+    serveOneFile(peer, pair);
+    serveOneFile(peer, pair);
   }
 
-  private static void serve(FakePeer peer, GenesisPair pair, int chunks) {
-    for (int i = 0; i < chunks; i++) {
-      peer.says(chunk(pair, peer.hears(GenesisChunkRequest.class)));
-    }
+  private static void serveOneFile(FakePeer peer, GenesisPair pair) {
+    peer.says(Pairs.file(pair, peer.hears(ParametersRequest.class)));
   }
 
-  /** Serves all chunks of the right pair and asserts that the node accepts it. */
+  /** Serves both files of the right pair and asserts that the node accepts it. */
   private void verifiesFrom(FakePeer peer) {
     serve(peer, RIGHT);
     assertThat(news(GenesisFetcher.Verified.class).pair()).isEqualTo(RIGHT);
@@ -155,7 +132,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   /** Connects a peer that sends the attestations of these governors and then the pair. */
   private void offers(GenesisPair pair, int first, int last) {
     FakePeer peer = peer("serving");
-    says(peer, Pairs.attestations(pair, first, last));
+    peer.says(Pairs.offer(pair, Pairs.attestations(pair, first, last)));
     serve(peer, pair);
   }
 
@@ -192,7 +169,7 @@ class GenesisFetcherTest extends RestartedActorTest {
                 false,
                 List.of(),
                 Stream.of(5, 6, 7).map(Actors::v).sorted().toList()));
-    timePasses(5);
+    timePasses(OfferedAttestations.ASK_TICKS);
     peer.hears(AttestationsRequest.class);
     says(peer, Pairs.attestations(RIGHT, 1, 4));
     peer.hearsNothing();
@@ -244,34 +221,26 @@ class GenesisFetcherTest extends RestartedActorTest {
   @Test
   void exchangesDoubleAttestationsWithTheStore() {
     live();
-    ActorRef<GenesisStore.ContradictionFound> found =
-        store.expectMessageClass(GenesisStore.FollowContradictions.class).replyTo();
-    store.expectMessageClass(GenesisStore.FollowCertificates.class);
+    GenesisStore.Subscribe subscription = store.expectMessageClass(GenesisStore.Subscribe.class);
     store.expectMessage(new GenesisStore.Contradicted(DoubleAttestations.NONE));
-    found.tell(new GenesisStore.ContradictionFound(twice(2)));
+    subscription.fetcher().tell(new GenesisFetcher.Accuse(twice(2)));
     store.expectMessage(new GenesisStore.Contradicted(new DoubleAttestations(List.of(twice(2)))));
   }
 
   @Test
   void aHundredSybilsWithTheirOwnGovernorListGetNowhere() {
     needsPeers();
-    Attestation wrong = Pairs.attestation(WRONG, 1).attestation();
+    List<SignedAttestation> own =
+        IntStream.rangeClosed(8, 14).mapToObj(key -> Pairs.attestation(WRONG, key)).toList();
     for (int i = 0; i < 100; i++) {
-      List<SignedAttestation> own = new ArrayList<>();
-      for (int j = 0; j < 7; j++) {
-        KeyPair key = KeyPair.ofSeed(Sha256.plain(Bytes.utf8("sybil " + i + " " + j)).bytes());
-        Attestation said =
-            new Attestation(wrong.pair(), wrong.alpha(), wrong.delta(), key.publicKey());
-        own.add(new SignedAttestation(said, key.sign(said.signingBytes())));
-      }
       GenesisFetcher.Progress progress = says(peer("sybil-" + i), own);
       assertThat(progress)
           .isEqualTo(
               new GenesisFetcher.Progress(
                   0, 5, "0 of 5 needed", false, progress.unpinned(), progress.unattested()));
-      assertThat(progress.unpinned()).isNotEmpty();
-    }
-    FakePeer honest = peer("honest");
+      assertThat(progress.unpinned()).isNotEmpty(); }
+
+ FakePeer honest = peer("honest");
     says(honest, Pairs.attestations(RIGHT, 3, 7));
     verifiesFrom(honest);
   }
@@ -309,6 +278,13 @@ class GenesisFetcherTest extends RestartedActorTest {
     assertThat(journal()).hasSize(2).last().isInstanceOf(GenesisEvent.CacheQuarantined.class);
     restart();
     assertThat(news(GenesisFetcher.Verified.class).source()).isEqualTo(GenesisSource.CACHE);
+  }
+
+  @Test
+  void rejectsACacheWithTheAttestationsOfAnotherPair() {
+    cache(new HomeLayout(home)).write(new CachedGenesis(RIGHT, Pairs.attestations(WRONG, 1, 7)));
+    live();
+    assertThat(news(GenesisFetcher.NeedsPeers.class).why()).contains("damaged");
   }
 
   @Test
@@ -363,7 +339,7 @@ class GenesisFetcherTest extends RestartedActorTest {
 
   @Test
   void anImportOfOtherGovernorsThanThePinnedOnesIsRefused() {
-    GenesisPair foreign = Pairs.ofChunks(Actors.committee(6, 1), 1000);
+    GenesisPair foreign = Pairs.testnet(Actors.committee(6, 1), 1000);
     cache(new HomeLayout(home)).write(new CachedGenesis(foreign, List.of()));
     live();
     news(GenesisFetcher.NeedsPeers.class);
@@ -446,13 +422,13 @@ class GenesisFetcherTest extends RestartedActorTest {
   }
 
   @Test
-  void aPeerThatSendsAWrongChunkIsLeftAndNotAskedAgainWhenItComesBack() {
+  void aPeerThatSendsAWrongFileIsLeftAndNotAskedAgainWhenItComesBack() {
     needsPeers();
     FakePeer liar = peer("liar");
     says(liar, Pairs.attestations(RIGHT, 1, 5));
-    liar.says(chunk(WRONG, liar.hears(GenesisChunkRequest.class)));
-    assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED))
-        .contains("chunk", "which the governors attest");
+    Cid asked = liar.hears(ParametersRequest.class).cid();
+    liar.says(new GenesisMessage.ParametersResponse(asked, WRONG.alpha().parameters().canonical()));
+    assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED)).startsWith("parameters-wrong");
     peer("liar").isClosed(GoodbyeReason.MISBEHAVED);
     FakePeer honest = peer("honest");
     verifiesFrom(honest);
@@ -463,45 +439,23 @@ class GenesisFetcherTest extends RestartedActorTest {
     needsPeers();
     FakePeer silent = peer("silent");
     says(silent, Pairs.attestations(RIGHT, 1, 5));
-    silent.hears(GenesisChunkRequest.class);
+    silent.hears(ParametersRequest.class);
+    silent.hears(ParametersRequest.class);
     verifiesFrom(peer("other"));
     silent.hearsNothing();
   }
 
   @Test
-  void chunksAreTakenFromAnotherPeerWhenTheFirstHangsUp() {
+  void theSecondFileIsTakenFromAnotherPeerWhenTheFirstHangsUp() {
     needsPeers();
     FakePeer first = peer("first");
     says(first, Pairs.attestations(RIGHT, 1, 5));
-    serve(first, RIGHT, 1);
-    FakePeer second = peer("second");
+    serveOneFile(first, RIGHT);
     first.hangsUp();
-    timePasses(1);
-    serve(second, RIGHT, CHUNKS - 1);
-    assertThat(news(GenesisFetcher.Verified.class).pair()).isEqualTo(RIGHT);
-  }
 
-  @Test
-  void afterARestartOnlyWhatIsMissingOrDamagedIsAskedFor() throws IOException {
-    needsPeers();
-    FakePeer first = peer("first");
-    says(first, Pairs.attestations(RIGHT, 1, 5));
-    serve(first, RIGHT, 3);
-    Path chunks = environment.home().genesisChunks();
-    await()
-        .atMost(ActorSystemRun.PATIENCE)
-        .until(() -> environment.disk().list(chunks).size() == 3);
-    restart();
-    news(GenesisFetcher.NeedsPeers.class);
-    news(GenesisFetcher.Progress.class);
-    List<String> stored = environment.disk().list(chunks);
-    assertThat(stored).hasSize(3);
-    Files.write(chunks.resolve(stored.getFirst()), new byte[] {1, 2, 3});
-    FakePeer second = peer("second");
-    says(second, Pairs.attestations(RIGHT, 1, 5));
-    serve(second, RIGHT, 2);
+    serveOneFile(peer("second"), RIGHT);
+
     assertThat(news(GenesisFetcher.Verified.class).pair()).isEqualTo(RIGHT);
-    assertThat(environment.disk().list(chunks)).isEmpty();
   }
 
   @Test
@@ -509,8 +463,11 @@ class GenesisFetcherTest extends RestartedActorTest {
     GenesisPair rogue = new GenesisPair(RIGHT.alpha(), WRONG.delta());
     needsPeers();
     offers(rogue, 1, 7);
-    assertThat(news(GenesisFetcher.Progress.class).sentence())
-        .contains("cannot use", "found delta");
+    String sentence = "";
+    while (!sentence.startsWith("cannot use")) {
+      sentence = news(GenesisFetcher.Progress.class).sentence();
+    }
+    assertThat(sentence).contains("found delta");
     assertThat(environment.home().genesisCache()).doesNotExist();
     assertThat(journal()).isEmpty();
   }
@@ -553,18 +510,6 @@ class GenesisFetcherTest extends RestartedActorTest {
             .signState(RIGHT.id().chain(ChainKind.DELTA), new ValidatorId(Actors.v(2))));
     live();
     assertThat(news(GenesisFetcher.Contradicted.class).reason()).contains("adn signer recover");
-  }
-
-  @Test
-  void chunksNobodyAskedForAreIgnored() {
-    needsPeers();
-    FakePeer peer = peer("pushy");
-    GenesisMessage unasked =
-        new GenesisChunk(RIGHT.id().alpha(), ChainKind.ALPHA, CHUNKS, Bytes.utf8("x"));
-    peer.says(unasked);
-    says(peer, Pairs.attestations(RIGHT, 1, 5));
-    peer.says(unasked);
-    verifiesFrom(peer);
   }
 
   private static GenesisCache cache(HomeLayout layout) {

@@ -3,7 +3,6 @@ package org.alphadelta.actor.genesis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -16,19 +15,13 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.genesis.AttestationTally;
-import org.alphadelta.genesis.ChunkRequests;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.HeapShortage;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.TestChains;
-import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.genesis.ChunkFiles;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.PeerClass;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Uses seven pinned governors, five of whom must agree. */
 class GenesisSearchTest {
@@ -45,28 +38,10 @@ class GenesisSearchTest {
   }
 
   @Test
-  void doesNotDownloadAGenesisThatExceedsTheHeap(@TempDir Path home) {
-    long size = RIGHT.alpha().canonical().length() + RIGHT.delta().canonical().length();
-    long least = HeapShortage.of(size, 0).orElseThrow().needed();
-    assertThat(requestedChunks(home, least)).isPositive();
-    assertThat(requestedChunks(home, least - 1)).isZero();
-  }
-
-  private static long requestedChunks(Path home, long heapBytes) {
-    TestInbox<Peer.Command> heard = TestInbox.create();
-    PeerConnection peer = FakePeer.connection(heard.getRef(), "peer", PeerClass.UNTRUSTED);
-    GenesisSearch search = search(home, heapBytes);
-    search.opened(peer);
-    search.count(peer, Pairs.attestations(RIGHT, 1, 5), TestChains.VERIFIER);
-    search.proceed();
-    return sent(heard, GenesisMessage.GenesisChunkRequest.class);
-  }
-
-  @Test
-  void remembersABoundedNumberOfGovernorsOutsideThePinFile(@TempDir Path home) {
+  void remembersABoundedNumberOfGovernorsOutsideThePinFile() {
     PeerConnection peer =
         FakePeer.connection(TestInbox.<Peer.Command>create().getRef(), "peer", PeerClass.UNTRUSTED);
-    GenesisSearch search = search(home, Long.MAX_VALUE);
+    GenesisSearch search = new GenesisSearch(Pairs.pins(RIGHT));
     search.news(peer, Pairs.attestations(RIGHT, 1, 1));
     assertThat(search.progress().unpinned()).isEmpty();
 
@@ -81,19 +56,14 @@ class GenesisSearchTest {
   }
 
   @Test
-  void backsOffFromAPeerWithoutAttestationsButKeepsAsking(@TempDir Path home) {
+  void keepsAskingAPeerWithoutAttestationsButNotOften() {
     TestInbox<Peer.Command> heard = TestInbox.create();
-    GenesisSearch search = search(home, Long.MAX_VALUE);
+    GenesisSearch search = new GenesisSearch(Pairs.pins(RIGHT));
     search.opened(FakePeer.connection(heard.getRef(), "peer", PeerClass.UNTRUSTED));
-    for (long passed = 0; passed < 60_000; passed += ChunkRequests.TICK_MILLIS) {
+    for (long passed = 0; passed < 60_000; passed += ParameterRequests.TICK_MILLIS) {
       search.tick();
     }
-    assertThat(sent(heard, GenesisMessage.AttestationsRequest.class)).isBetween(12L, 20L);
-  }
-
-  private static GenesisSearch search(Path home, long heapBytes) {
-    ChunkFiles chunks = new ChunkFiles(new FileDisk(), new HomeLayout(home));
-    return new GenesisSearch(Pairs.pins(RIGHT), chunks, heapBytes);
+    assertThat(sent(heard, GenesisMessage.AttestationsRequest.class)).isBetween(12L, 31L);
   }
 
   private static long sent(TestInbox<Peer.Command> heard, Class<? extends GenesisMessage> kind) {

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.Records;
-import org.alphadelta.TestFiles;
 import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.FakePeer;
@@ -32,7 +31,6 @@ import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.DoubleAttestations;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
-import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Actors;
@@ -49,8 +47,6 @@ import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.GenesisMessage.Attestations;
 import org.alphadelta.wire.GenesisMessage.AttestationsRequest;
 import org.alphadelta.wire.GenesisMessage.CertificatesRequest;
-import org.alphadelta.wire.GenesisMessage.GenesisChunk;
-import org.alphadelta.wire.GenesisMessage.GenesisChunkRequest;
 import org.alphadelta.wire.GenesisMessage.ParametersRequest;
 import org.alphadelta.wire.GenesisMessage.ParametersResponse;
 import org.alphadelta.wire.GoodbyeReason;
@@ -66,8 +62,8 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow")
 class GenesisStoreTest extends RestartedActorTest {
-  private static final GenesisPair HELD = Pairs.ofChunks(Actors.committee(5, 1), 1000);
-  private static final GenesisPair OTHER = Pairs.ofChunks(Actors.committee(5, 1), 999);
+  private static final GenesisPair HELD = Pairs.testnet(Actors.committee(5, 1), 1000);
+  private static final GenesisPair OTHER = Pairs.testnet(Actors.committee(5, 1), 999);
   private static final Bytes FILE = HELD.alpha().parameters().canonical();
   private static final Cid CID = Cid.ofContent(FILE);
   private static final Duration TICK = Duration.ofMillis(500);
@@ -76,7 +72,7 @@ class GenesisStoreTest extends RestartedActorTest {
   private TestProbe<GenesisStore.Notification> node;
   private TestProbe<Peers.Command> peers;
   private TestProbe<GenesisStore.Stored> stored;
-  private TestProbe<GenesisStore.ContradictionFound> contradictions;
+  private TestProbe<GenesisFetcher.Command> contradictions;
   private ActorRef<GenesisStore.Command> genesisStore;
 
   @BeforeEach
@@ -94,7 +90,8 @@ class GenesisStoreTest extends RestartedActorTest {
             GenesisStore.create(environment, peers.getRef(), node.getRef()), "genesis-store");
     peers.expectMessageClass(Peers.ServeGenesis.class);
     peers.expectMessage(new Peers.Explain(List.of()));
-    genesisStore.tell(new GenesisStore.FollowContradictions(contradictions.getRef()));
+    genesisStore.tell(new GenesisStore.Subscribe(contradictions.getRef()));
+    contradictions.expectMessage(new GenesisFetcher.Reconsider());
   }
 
   private FakePeer peer(String name) {
@@ -363,7 +360,7 @@ class GenesisStoreTest extends RestartedActorTest {
     from.says(attestations(Pairs.attestation(OTHER, 1)));
     DoubleAttestation found =
         new DoubleAttestation(Pairs.attestation(HELD, 1), Pairs.attestation(OTHER, 1));
-    contradictions.expectMessage(new GenesisStore.ContradictionFound(found));
+    contradictions.expectMessage(new GenesisFetcher.Accuse(found));
     other.hearsNothing();
     genesisStore.tell(new GenesisStore.Contradicted(new DoubleAttestations(List.of(found))));
     assertThat(other.hears(Attestations.class).attestations()).containsExactly(found.first());
@@ -420,7 +417,10 @@ class GenesisStoreTest extends RestartedActorTest {
     peer.hears(AttestationsRequest.class);
     peer.says(new AttestationsRequest(NetworkId.TESTNET, 1));
     peer.says(new AttestationsRequest(NetworkId.TESTNET, 0));
-    assertThat(peer.reads(Attestations.class).attestations()).hasSize(4);
+    assertThat(peer.reads(Attestations.class)).isEqualTo(attestations());
+    Attestations served = peer.reads(Attestations.class);
+    assertThat(served.attestations()).hasSize(4);
+    assertThat(served.headers()).containsExactly(HELD.alpha().header(), HELD.delta().header());
     peer.hearsNothing();
   }
 
@@ -442,21 +442,18 @@ class GenesisStoreTest extends RestartedActorTest {
   }
 
   @Test
-  void servesTheChunksOfAHeldPairAndNothingOfAnother() {
+  void servesTheFilesOfAHeldPairAndNothingOfAnother() {
     hold(List.of());
     FakePeer peer = peer("joiner");
-    List<Hash> chunks = Manifest.of(HELD.delta().canonical()).chunks();
-    assertThat(chunks).hasSize(2);
-    for (int i = 0; i < chunks.size(); i++) {
-      assertThat(Manifest.chunkHash(chunk(peer, HELD, i))).isEqualTo(chunks.get(i));
+    for (ChainKind kind : ChainKind.values()) {
+      assertThat(file(peer, HELD, kind)).isEqualTo(HELD.of(kind).parameters().canonical());
+      assertThat(file(peer, OTHER, kind)).isEqualTo(Bytes.EMPTY);
     }
-    assertThat(chunk(peer, HELD, 2)).isEqualTo(Bytes.EMPTY);
-    assertThat(chunk(peer, OTHER, 0)).isEqualTo(Bytes.EMPTY);
   }
 
-  private static Bytes chunk(FakePeer peer, GenesisPair pair, int index) {
-    peer.says(new GenesisChunkRequest(pair.id(), ChainKind.DELTA, index));
-    return peer.reads(GenesisChunk.class).content();
+  private static Bytes file(FakePeer peer, GenesisPair pair, ChainKind kind) {
+    peer.says(new ParametersRequest(pair.of(kind).parameters().cid()));
+    return peer.reads(ParametersResponse.class).content();
   }
 
   @Test
@@ -464,30 +461,19 @@ class GenesisStoreTest extends RestartedActorTest {
     hold(List.of());
     FakePeer greedy = peer("greedy");
     for (int i = 0; i < 100; i++) {
-      greedy.says(new GenesisChunkRequest(HELD.id(), ChainKind.DELTA, 0));
+      greedy.says(new ParametersRequest(CID));
     }
-    Runnable left = greedy.takesLater(GenesisChunk.class);
+    Runnable left = greedy.takesLater(ParametersResponse.class);
     FakePeer joiner = peer("joiner");
     for (int i = 0; i < 2; i++) {
-      assertThat(chunk(joiner, HELD, i).isEmpty()).isFalse();
+      assertThat(file(joiner, HELD, ChainKind.ALPHA).isEmpty()).isFalse();
     }
     greedy.hearsNothing();
-    greedy.says(new GenesisChunkRequest(HELD.id(), ChainKind.DELTA, 0));
+    greedy.says(new ParametersRequest(CID));
     greedy.isHandled(0); // no request is acknowledged yet
     left.run();
-    greedy.takesLater(GenesisChunk.class);
+    greedy.takesLater(ParametersResponse.class);
     greedy.isHandled(1);
-  }
-
-  @Test
-  void aDamagedGenesisFileIsNotServed() throws IOException {
-    hold(List.of());
-    assertThat(served(HELD)).isEmpty();
-    Path file = environment.home().genesis(HELD.id());
-    TestFiles.flipBit(file, Files.size(file) - 1);
-    FakePeer peer = peer("joiner");
-    assertThat(chunk(peer, HELD, 0).isEmpty()).isFalse();
-    assertThat(chunk(peer, HELD, 1)).isEqualTo(Bytes.EMPTY);
   }
 
   @Test
@@ -501,13 +487,8 @@ class GenesisStoreTest extends RestartedActorTest {
 
   @Test
   void aFileThatCannotBeReadIsNotServedAndEndsNothing() throws IOException {
-    hold(List.of());
-    served(HELD);
-    Files.delete(environment.home().genesis(HELD.id()));
-
-    FakePeer peer = peer("peer").says(new GenesisChunkRequest(HELD.id(), ChainKind.ALPHA, 0));
-
-    assertThat(peer.hears(GenesisChunk.class).content()).isEqualTo(Bytes.EMPTY);
+    Files.createDirectories(environment.home().parameters(CID));
+    assertThat(file(peer("peer"), HELD, ChainKind.ALPHA)).isEqualTo(Bytes.EMPTY);
   }
 
   private static Attestations attestations(SignedAttestation... signed) {

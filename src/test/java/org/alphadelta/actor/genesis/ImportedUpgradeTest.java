@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.FakePeer;
@@ -35,7 +35,7 @@ class ImportedUpgradeTest {
       Pairs.certificate(SOURCE, TARGET, 32, List.of(1, 2, 3, 4));
 
   @TempDir private Path home;
-  private final List<ImportedUpgrade.Status> reports = new ArrayList<>();
+  private final TestInbox<GenesisFetcher.Command> reports = TestInbox.create();
   private ImportedUpgrade search;
 
   @BeforeEach
@@ -44,7 +44,7 @@ class ImportedUpgradeTest {
   }
 
   private ImportedUpgrade importing(GenesisPair pair) {
-    return new ImportedUpgrade(Pairs.observer(home, pair), pair, reports::add);
+    return new ImportedUpgrade(Pairs.observer(home, pair), pair, reports.getRef());
   }
 
   private static UpgradeCertificate signedBy(int first, int last) {
@@ -63,7 +63,7 @@ class ImportedUpgradeTest {
   }
 
   private boolean isProven() {
-    return reports.contains(new ImportedUpgrade.Status(Optional.empty()));
+    return reports.getAllReceived().contains(new GenesisFetcher.Upgraded(Optional.empty()));
   }
 
   @Test
@@ -72,8 +72,8 @@ class ImportedUpgradeTest {
     for (int validator : List.of(9, 10, 1, 1)) {
       assertThat(offer(validator, foreign)).hasValue(ImportedUpgrade.UNSUPPORTED);
     }
-    search.tick(List.of());
-    assertThat(reports.getLast().missing().orElseThrow())
+    search.tick(Set.of());
+    assertThat(((GenesisFetcher.Upgraded) reports.receiveMessage()).lacks().orElseThrow())
         .contains(address(2))
         .doesNotContain(address(1));
     assertThat(offer(2, foreign)).isEmpty();

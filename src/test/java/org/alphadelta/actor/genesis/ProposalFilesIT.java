@@ -79,8 +79,7 @@ class ProposalFilesIT extends RestartedActorTest {
         Pairs.observer(home, PAIR)
             .with(gateways)
             .with(
-                new ProposalBudget(
-                    4, 1L << 30, () -> Optional.of("full").filter(full -> diskIsFull.get())));
+                new ProposalBudget(4, () -> Optional.of("full").filter(full -> diskIsFull.get())));
     life = new ActorSystemRun(home);
     stored.clear();
     ActorRef<GenesisStore.Command> started =

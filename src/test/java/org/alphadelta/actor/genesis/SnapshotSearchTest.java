@@ -70,10 +70,11 @@ class SnapshotSearchTest {
         new AwaitedState(joiner(FIRST, true), TestInbox.<StateFetcher.Fetched>create().getRef());
 
     for (GenesisPair pair : List.of(FIRST, SECOND)) {
-      GenesisFetcher.Verified accepted =
-          new GenesisFetcher.Verified(pair, List.of(), GenesisSource.PEERS);
-      assertThat(state.missing(accepted)).singleElement().isInstanceOf(StateFetcher.Search.class);
-      assertThat(state.missing(accepted)).isEmpty();
+
+      assertThat(state.missing(pair, GenesisSource.PEERS))
+          .singleElement()
+          .isInstanceOf(StateFetcher.Search.class);
+      assertThat(state.missing(pair, GenesisSource.PEERS)).isEmpty();
     }
   }
 
@@ -85,7 +86,7 @@ class SnapshotSearchTest {
         new AwaitedState(
             joiner(FIRST, start, true), TestInbox.<StateFetcher.Fetched>create().getRef());
     assertThat(state.poll(pair)).isInstanceOf(StateFetcher.Search.class);
-    return state.missing(new GenesisFetcher.Verified(pair, List.of(), GenesisSource.PEERS)).stream()
+    return state.missing(pair, GenesisSource.PEERS).stream()
         .flatMapToLong(search -> ((StateFetcher.Search) search).minBlocks().stream())
         .findFirst();
   }

@@ -36,12 +36,9 @@ import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.genesis.CertificateStore;
-import org.alphadelta.wire.GenesisMessage;
-import org.alphadelta.wire.GenesisMessage.Attestations;
 import org.alphadelta.wire.GenesisMessage.AttestationsRequest;
 import org.alphadelta.wire.GenesisMessage.CertificatesRequest;
-import org.alphadelta.wire.GenesisMessage.GenesisChunk;
-import org.alphadelta.wire.GenesisMessage.GenesisChunkRequest;
+import org.alphadelta.wire.GenesisMessage.ParametersRequest;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -104,16 +101,21 @@ class SuccessionJoinTest extends RestartedActorTest {
     }
     peer.hears(AttestationsRequest.class);
     peer.says(
-        new Attestations(Pairs.attestations(pair, 1, pair.committee().keys(Role.GOVERNOR).size())));
+        Pairs.offer(
+            pair, Pairs.attestations(pair, 1, pair.committee().keys(Role.GOVERNOR).size())));
   }
 
   private static void serve(FakePeer peer, GenesisPair pair) {
-    for (int i = 0; i < 2; i++) {
-      GenesisChunkRequest ask = peer.hears(GenesisChunkRequest.class);
-      assertThat(ask.pair()).isEqualTo(pair.id());
-      peer.says(
-          new GenesisChunk(pair.id().alpha(), ask.chain(), 0, pair.of(ask.chain()).canonical()));
+    for (ChainKind kind : ChainKind.values()) {
+      ParametersRequest ask = peer.hears(ParametersRequest.class);
+      assertThat(ask.cid()).isEqualTo(pair.of(kind).parameters().cid());
+      peer.says(Pairs.file(pair, ask));
     }
+  }
+
+  private GenesisStore.Notification alarm() {
+    GenesisStore.Notification next = alarms.receiveMessage();
+    return next instanceof GenesisStore.Serving ? alarm() : next;
   }
 
   private <T extends GenesisFetcher.Notification> T next(Class<T> type) {
@@ -122,8 +124,7 @@ class SuccessionJoinTest extends RestartedActorTest {
       if (type.isInstance(notification)) {
         return type.cast(notification);
       }
-      assertThat(notification)
-          .isNotInstanceOfAny(GenesisFetcher.Verified.class, GenesisFetcher.Followed.class);
+      assertThat(notification).isNotInstanceOf(GenesisFetcher.Verified.class);
     }
   }
 
@@ -197,7 +198,7 @@ class SuccessionJoinTest extends RestartedActorTest {
     store.tell(new GenesisStore.Certified(List.of(TWO)));
     tells(honest, THIRD);
     serve(honest, THIRD);
-    assertThat(next(GenesisFetcher.Followed.class).genesis().pair()).isEqualTo(THIRD);
+    assertThat(next(GenesisFetcher.Verified.class).pair()).isEqualTo(THIRD);
   }
 
   @Test
@@ -230,7 +231,7 @@ class SuccessionJoinTest extends RestartedActorTest {
 
     store.tell(new GenesisStore.Certified(List.of(ONE)));
 
-    alarms.expectTerminated(store, ActorSystemRun.PATIENCE);
+    life.probe().expectTerminated(store, ActorSystemRun.PATIENCE);
   }
 
   @Test
@@ -238,7 +239,7 @@ class SuccessionJoinTest extends RestartedActorTest {
     searches();
     FakePeer twofold = peer("twofold");
     tells(twofold, FIRST, ONE, RIVAL);
-    assertThat(alarms.receiveMessage())
+    assertThat(alarm())
         .isInstanceOfSatisfying(
             GenesisStore.CertificatesContradict.class,
             stop ->
@@ -252,7 +253,7 @@ class SuccessionJoinTest extends RestartedActorTest {
     new CertificateStore(new FileDisk(), new HomeLayout(home)).keep(RIVAL);
     searches();
     tells(peer("honest"), FIRST, ONE);
-    assertThat(alarms.receiveMessage()).isInstanceOf(GenesisStore.CertificatesContradict.class);
+    assertThat(alarm()).isInstanceOf(GenesisStore.CertificatesContradict.class);
   }
 
   @Test
@@ -265,7 +266,7 @@ class SuccessionJoinTest extends RestartedActorTest {
     while (!sentence.contains("not the trusted genesis")) {
       sentence = next(GenesisFetcher.Progress.class).sentence();
     }
-    peer.says(new GenesisMessage.Attestations(Pairs.attestations(SECOND, 1, 3)));
-    assertThat(peer.hears(GenesisMessage.GenesisChunkRequest.class).pair()).isEqualTo(SECOND.id());
+    peer.says(Pairs.offer(SECOND, Pairs.attestations(SECOND, 1, 3)));
+    serve(peer, SECOND);
   }
 }

@@ -19,7 +19,6 @@ import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Deliveries;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
-import org.alphadelta.actor.ProposalBudget;
 import org.alphadelta.actor.RestartedActorTest;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.chain.Submission;
@@ -451,17 +450,6 @@ class GovernorTest extends RestartedActorTest {
         .asString()
         .contains(why.code());
     assertThat(refusal(proposal, Ballot.YES).code()).isEqualTo(why.code());
-  }
-
-  @Test
-  void doesNotBuildAGenesisThatIsTooLargeForTheHeap() {
-    environment = environment.with(new ProposalBudget(4, 1 << 20, Optional::empty));
-    restart();
-    prepare();
-
-    assertThat(refusal(proposal, Ballot.YES).code()).isEqualTo("proposal-over-budget");
-    assertThat(life.journal(Streams.GOVERNOR))
-        .noneMatch(GovernorEvent.GenesisRebuilt.class::isInstance);
   }
 
   @Test

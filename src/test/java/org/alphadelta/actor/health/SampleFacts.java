@@ -239,7 +239,7 @@ public final class SampleFacts {
       case INHERITANCE_AWAITED -> with(HEALTHY, "awaited", Optional.of(AWAITED));
       case BLOCK_FROM_FUTURE -> chain("freshness", new Freshness(Freshness.State.CURRENT, -20_001));
       case NODE_BEHIND -> chain("freshness", new Freshness(Freshness.State.OLD, 60_000));
-      case PREFLIGHT_FAILED -> upgrades("obstacles", List.of("heap-too-small"));
+      case PREFLIGHT_FAILED -> upgrades("obstacles", List.of("disk-failed"));
       case GENESIS_DIFFERS -> proposal("divergent", List.of(v(2)));
       case VOTE_NEEDED -> upgrades("open", List.of(UNVOTED));
       case UPGRADE_SCHEDULED -> upgrades("activation", Optional.of(101L));

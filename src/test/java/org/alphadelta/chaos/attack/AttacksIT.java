@@ -103,12 +103,13 @@ class AttacksIT {
 
   private static void assertRefused(String attack, AttackRecord run) {
     switch (attack) {
-      case "forged-genesis" -> run.assertGoodbye("genesis-wrong-chunk");
+      case "forged-genesis", "huge-genesis", "wrong-params" ->
+          run.assertGoodbye("parameters-wrong");
       case "lying-governors" -> run.assertGoodbye("attestation has an invalid signature");
       case "forged-snapshot" -> run.assertGoodbye("snapshot-wrong.*certificate-");
-      case "wrong-params" -> run.assertGoodbye("content id");
+
       case "early-swap" -> run.assertGoodbye("bad-signature|upgrade certificate is invalid");
-      case "split-genesis", "rogue-delta", "huge-genesis" -> run.assertLogged(FALSE_ATTESTATION);
+      case "split-genesis", "rogue-delta" -> run.assertLogged(FALSE_ATTESTATION);
       case "false-readiness" -> run.assertLogged("genesis-differs");
       case "costly-proposal" -> run.assertLogged("proposal-over-budget");
       case "retired-keys" -> {

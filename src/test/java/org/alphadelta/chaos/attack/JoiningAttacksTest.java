@@ -7,19 +7,20 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.chaos.behavior.FakeHost;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Cid;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.genesis.AttestationTally;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.Manifest;
+import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.ledger.ChainTrust;
 import org.alphadelta.ledger.TestChains;
@@ -32,17 +33,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class JoiningAttacksTest {
   private static final List<SignedAttestation> TRUE = Pairs.attestations(GENESIS, 1, 4);
-  private static final GenesisMessage.Attestations ATTESTATIONS =
-      new GenesisMessage.Attestations(TRUE);
+  private static final GenesisMessage.Attestations ATTESTATIONS = Pairs.offer(GENESIS, TRUE);
 
   private static FakeHost host(String does) {
     return new FakeHost(
         "v4", "joiners = [j1, j2], byzantine.v4 = [{ does = " + does + " }]", Attacks.behaviors());
   }
 
-  private static GenesisMessage.GenesisChunk chunk(ChainKind kind) {
-    return new GenesisMessage.GenesisChunk(
-        GENESIS.id().alpha(), kind, 0, GENESIS.of(kind).canonical());
+  private static GenesisMessage.ParametersResponse file(GenesisHeader header) {
+    return Pairs.file(GENESIS, new GenesisMessage.ParametersRequest(new Cid(header.parameters())));
+  }
+
+  private static Bytes fileTo(String peer, FakeHost host, GenesisHeader header) {
+    host.says(peer, file(header));
+    return host.takeSent(GenesisMessage.ParametersResponse.class).getFirst().content();
   }
 
   private static List<SignedAttestation> attestedTo(String peer, FakeHost host) {
@@ -50,11 +54,16 @@ class JoiningAttacksTest {
     return host.takeSent(GenesisMessage.Attestations.class).getFirst().attestations();
   }
 
+  /** Returns the headers that a peer is sent, with the files that it gets if it asks for them. */
   private static GenesisPair servedTo(String peer, FakeHost host) {
-    Stream.of(ChainKind.values()).forEach(kind -> host.says(peer, chunk(kind)));
+    host.says(peer, ATTESTATIONS);
     List<Genesis> both =
-        host.takeSent(GenesisMessage.GenesisChunk.class).stream()
-            .map(chunk -> Genesis.CODEC.decode(chunk.content()).orThrow())
+        host.takeSent(GenesisMessage.Attestations.class).getFirst().headers().stream()
+            .map(
+                header ->
+                    new Genesis(
+                        header,
+                        GenesisParameters.CODEC.decode(fileTo(peer, host, header)).orThrow()))
             .toList();
     return new GenesisPair(both.getFirst(), both.getLast());
   }
@@ -78,13 +87,13 @@ class JoiningAttacksTest {
   }
 
   @Test
-  void forgedGenesisHidesAValidGenesisBehindTheTrueAttestations() {
+  void forgedGenesisHidesOtherParametersBehindTheTrueHeaders() {
     FakeHost host = host("forged-genesis");
     assertThat(attestedTo("j1", host)).isEqualTo(TRUE);
     assertThat(host.fired).isEmpty();
     GenesisPair served = servedTo("j1", host);
-    assertThat(served).isNotEqualTo(GENESIS);
-    assertThat(GenesisGenerator.check(served, Pairs.pins(GENESIS))).isEmpty();
+    assertThat(served.id()).isEqualTo(GENESIS.id());
+    assertThat(List.of(served.alpha(), served.delta())).noneMatch(Genesis::hasItsParameters);
     assertThat(host.fired).hasSize(2);
   }
 
@@ -96,16 +105,15 @@ class JoiningAttacksTest {
       List<SignedAttestation> attested = attestedTo(joiner, host);
       GenesisPair served = servedTo(joiner, host);
       assertThat(attested).containsExactly(Pairs.attestation(served, 4));
+      assertThat(GenesisGenerator.check(served, Pairs.pins(GENESIS))).isEmpty();
       assertThat(shown.add(served)).isTrue();
     }
   }
 
   @Test
-  void hugeGenesisAttestsTheLargestFiles() {
-    assertThat(attestedTo("j1", host("huge-genesis")))
-        .singleElement()
-        .matches(signed -> signed.verify(TestChains.VERIFIER))
-        .matches(signed -> signed.attestation().delta().size() == Manifest.MAX_SIZE);
+  void hugeGenesisServesTheLargestFiles() {
+    assertThat(fileTo("j1", host("huge-genesis"), GENESIS.alpha().header()).length())
+        .isEqualTo(GenesisParameters.MAX_FILE_BYTES);
   }
 
   @Test
@@ -129,10 +137,10 @@ class JoiningAttacksTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"slow-genesis", "withheld-genesis"})
-  void aStallerSendsTheAttestationsAtOnceAndTheChunkLateOrNever(String does) {
+  void aStallerSendsTheAttestationsAtOnceAndTheFileLateOrNever(String does) {
     FakeHost host = host(does);
     assertThat(attestedTo("j1", host)).isEqualTo(TRUE);
-    host.says("j1", chunk(ChainKind.ALPHA));
+    host.says("j1", file(GENESIS.alpha().header()));
     host.waits(9_999);
     assertThat(host.wire).isEmpty();
     host.waits(1);

@@ -12,7 +12,6 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.Attestation;
-import org.alphadelta.genesis.Manifest;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalTerms;
@@ -63,9 +62,9 @@ final class Requests {
     return new SignerMessage.Sign(KEY.publicKey(), message, Optional.of(context.canonical()));
   }
 
-  static SignerMessage.Sign attestation(GenesisPairId pair, KeyPair key, String file) {
-    Manifest manifest = Manifest.of(Bytes.utf8(file));
-    Attestation attestation = new Attestation(pair, manifest, manifest, key.publicKey());
+  static SignerMessage.Sign attestation(GenesisPairId pair, KeyPair key) {
+
+    Attestation attestation = new Attestation(pair, key.publicKey());
     return new SignerMessage.Sign(key.publicKey(), attestation.signingBytes(), Optional.empty());
   }
 }

@@ -247,6 +247,6 @@ final class SignerStage implements AutoCloseable {
   }
 
   static Sign attestation(GenesisPair pair, PublicKey key) {
-    return request(key, Attestation.of(pair, key).signingBytes());
+    return request(key, new Attestation(pair.id(), key).signingBytes());
   }
 }

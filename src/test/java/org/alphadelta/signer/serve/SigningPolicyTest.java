@@ -99,7 +99,7 @@ class SigningPolicyTest {
             "signer-malformed"),
         arguments(
             "an attestation",
-            attestation(new GenesisPairId(NetworkId.TESTNET, 0, hash("a"), hash("d")), KEY, "f"),
+            attestation(new GenesisPairId(NetworkId.TESTNET, 0, hash("a"), hash("d")), KEY),
             "Attest"),
         arguments("a Yes with its terms", yes(PROPOSAL, SUBMISSION), "Attended"),
         arguments(
@@ -205,7 +205,7 @@ class SigningPolicyTest {
     ChainList served = new ChainList(List.of(mainnet.chain(ChainKind.ALPHA)));
     SigningPolicy recovered =
         new SigningPolicy(NetworkId.DEVNET, () -> served, id -> Optional.empty(), id -> false);
-    assertThat(recovered.judge(attestation(testnet, KEY, "f")))
+    assertThat(recovered.judge(attestation(testnet, KEY)))
         .isEqualTo(new Ruling.Never(SignerRejections.chainsLeft(testnet.chain(ChainKind.ALPHA))));
   }
 

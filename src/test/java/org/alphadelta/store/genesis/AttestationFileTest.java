@@ -2,7 +2,6 @@ package org.alphadelta.store.genesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.alphadelta.chaos.sim.FaultyDisk;
@@ -14,7 +13,6 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.Attestation;
-import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.store.disk.Faults;
 import org.junit.jupiter.api.Test;
@@ -24,19 +22,18 @@ class AttestationFileTest {
       new GenesisPairId(
           NetworkId.TESTNET, 0, Sha256.plain(Bytes.utf8("alpha")), Sha256.plain(Bytes.utf8("d")));
 
-  /** The attestations of the largest committee for the largest genesis. */
+  /** The attestations of the largest committee . */
   private static final List<SignedAttestation> ALL =
-      IntStream.range(0, Committee.MAX_MEMBERS).mapToObj(AttestationFileTest::largest).toList();
+      IntStream.range(0, Committee.MAX_MEMBERS).mapToObj(AttestationFileTest::attestation).toList();
 
   private final FaultyDisk disk = new FaultyDisk();
   private final AttestationFile file = new AttestationFile(disk, Faults.HOME, PAIR);
 
-  private static SignedAttestation largest(int governor) {
-    Manifest manifest =
-        new Manifest(Manifest.MAX_SIZE, Collections.nCopies(Manifest.MAX_CHUNKS, PAIR.alpha()));
+  private static SignedAttestation attestation(int governor) {
+
     PublicKey key = new PublicKey(Sha256.plain(Bytes.utf8("governor " + governor)).bytes());
     return new SignedAttestation(
-        new Attestation(PAIR, manifest, manifest, key), Signature.of(new byte[Signature.LENGTH]));
+        new Attestation(PAIR, key), Signature.of(new byte[Signature.LENGTH]));
   }
 
   @Test

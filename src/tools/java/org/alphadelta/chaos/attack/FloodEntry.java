@@ -32,7 +32,8 @@ record FloodEntry(String name, String description, String mustHold, List<Need> n
       case UNFINISHED_FRAMES ->
           anybody(kind, "Sends frames of several megabytes without their last byte.");
       case BLOCKS_REQUESTS -> anybody(kind, "Requests blocks without pause.");
-      case GENESIS_REQUESTS -> anybody(kind, "Requests genesis chunks without pause.");
+      case GENESIS_REQUESTS ->
+          anybody(kind, "Requests the attestations and headers of the genesis without pause.");
       case PARAMETERS_REQUESTS -> anybody(kind, "Requests a parameter file without pause.");
       case BAD_TRANSACTIONS ->
           member(kind, "Funds an account, and gossips its transfers with forged signatures.");

@@ -125,14 +125,14 @@ final class Forgeries {
         Optional.empty());
   }
 
-  /** Signs what a genuine attestation says in a governor's name, which need not be the signer's. */
-  static SignedAttestation attest(Attestation said, PublicKey governor, Signer signer) {
-    Attestation attestation = new Attestation(said.pair(), said.alpha(), said.delta(), governor);
+  /** Attests a pair in a governor's name, which need not be the signer's. */
+  static SignedAttestation attest(GenesisPairId pair, PublicKey governor, Signer signer) {
+    Attestation attestation = new Attestation(pair, governor);
     return new SignedAttestation(attestation, signer.sign(attestation.signingBytes()));
   }
 
   static SignedAttestation attest(GenesisPair pair, Signer signer) {
-    return attest(Attestation.of(pair, signer.publicKey()), signer.publicKey(), signer);
+    return attest(pair.id(), signer.publicKey(), signer);
   }
 
   /**

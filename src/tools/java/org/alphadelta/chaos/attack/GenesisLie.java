@@ -1,31 +1,32 @@
 package org.alphadelta.chaos.attack;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.alphadelta.chaos.behavior.Context;
 import org.alphadelta.chaos.behavior.Message;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
+import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Hash;
+import org.alphadelta.core.Cid;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.Manifest;
+import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.SignedAttestation;
-import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.GenesisMessage.Attestations;
+import org.alphadelta.wire.GenesisMessage.ParametersResponse;
 
-/** Lies to a joiner about the genesis: with forged chunks, and with attestations of the forgery. */
+/** Lies to a joiner about the genesis: with forged files, and with attestations of the forgery. */
 abstract class GenesisLie extends Attack {
   static final String RIGHT_OR_NONE = "The joiner gets the right genesis or none.";
 
@@ -43,16 +44,17 @@ abstract class GenesisLie extends Attack {
     return Forgeries.genesis(real, 0);
   }
 
-  /** Returns the attestations to send instead of the honest ones. */
-  List<SignedAttestation> attest(
-      GenesisPair forged, List<SignedAttestation> honest, Context context) {
-    return List.of(Forgeries.attest(forged, context.host().signer()));
+  /** Returns the message to send instead of the honest attestations and headers. */
+  Attestations attest(GenesisPair forged, Attestations honest, Context context) {
+    return withHeaders(List.of(Forgeries.attest(forged, context.host().signer())), forged);
   }
 
-  Bytes chunk(Genesis forged, int index) {
-    Bytes file = forged.canonical();
-    int from = Math.min(file.length(), index * Manifest.CHUNK_BYTES);
-    return file.slice(from, Math.min(file.length(), from + Manifest.CHUNK_BYTES));
+  private static Attestations withHeaders(List<SignedAttestation> lies, GenesisPair forged) {
+    return new Attestations(lies, List.of(forged.alpha().header(), forged.delta().header()));
+  }
+
+  Bytes file(Genesis forged) {
+    return forged.parameters().canonical();
   }
 
   @Override
@@ -61,21 +63,28 @@ abstract class GenesisLie extends Attack {
     if (!isJoiner(peer, context)) {
       return;
     }
-    if (message.content() instanceof GenesisMessage.Attestations(var honest) && !honest.isEmpty()) {
-      Forgeries.known(
-              context,
-              pair -> DoubleAttestation.sameSlot(pair, honest.getFirst().attestation().pair()))
-          .map(real -> attest(forged(real, peer), honest, context))
-          .ifPresent(lies -> message.replace(GenesisMessage.Attestations.batches(lies).getFirst()));
-    } else if (message.content() instanceof GenesisMessage.GenesisChunk real) {
-      Forgeries.known(context, pair -> pair.alpha().equals(real.alpha()))
-          .map(pair -> forged(pair, peer))
-          .or(() -> last.map(Forgery::pair))
-          .map(forged -> chunk(forged.of(real.chain()), real.index()))
-          .map(
-              lie -> new GenesisMessage.GenesisChunk(real.alpha(), real.chain(), real.index(), lie))
-          .ifPresent(message::replace);
+    if (message.content() instanceof Attestations honest && !honest.attestations().isEmpty()) {
+      GenesisPairId attested = honest.attestations().getFirst().attestation().pair();
+      Forgeries.known(context, pair -> DoubleAttestation.sameSlot(pair, attested))
+          .ifPresent(real -> message.replace(attest(forged(real, peer), honest, context)));
+    } else if (message.content() instanceof ParametersResponse response) {
+      Stream.of(PairName.values())
+          .flatMap(name -> context.host().genesis(name).stream())
+          .flatMap(real -> counterpart(response.cid(), real, peer).stream())
+          .findFirst()
+          .ifPresent(
+              forged -> message.replace(new ParametersResponse(response.cid(), file(forged))));
     }
+  }
+
+  /** Returns the forgery to serve, if a file belongs to this real pair or to its forgery. */
+  private Optional<Genesis> counterpart(Cid file, GenesisPair real, String joiner) {
+    GenesisPair forged = forged(real, joiner);
+    return Stream.of(real.alpha(), real.delta(), forged.alpha(), forged.delta())
+        .map(Genesis::header)
+        .filter(header -> header.parameters().equals(file.digest()))
+        .findFirst()
+        .map(header -> forged.of(header.kind()));
   }
 
   private GenesisPair forged(GenesisPair real, String joiner) {
@@ -98,12 +107,11 @@ abstract class GenesisLie extends Attack {
     Forged() {
       super(
           "forged-genesis",
-          "Passes on the true attestations to a joiner, and then serves it the chunks of another genesis.");
+          "Passes on the true attestations to a joiner, and then serves it the parameter files of another genesis.");
     }
 
     @Override
-    List<SignedAttestation> attest(
-        GenesisPair forged, List<SignedAttestation> honest, Context context) {
+    Attestations attest(GenesisPair forged, Attestations honest, Context context) {
       return honest;
     }
   }
@@ -125,23 +133,17 @@ abstract class GenesisLie extends Attack {
     Huge() {
       super(
           "huge-genesis",
-          "Attests two genesis files of 200 MiB to a joiner, and answers every request with a chunk of the largest size.");
+          "Passes on the true attestations to a joiner, and then serves it parameter files of the largest size, full of zeros.");
     }
 
     @Override
-    List<SignedAttestation> attest(
-        GenesisPair forged, List<SignedAttestation> honest, Context context) {
-      Signer signer = context.host().signer();
-      Hash filler = Manifest.chunkHash(chunk(forged.alpha(), 0));
-      Manifest huge =
-          new Manifest(Manifest.MAX_SIZE, Collections.nCopies(Manifest.MAX_CHUNKS, filler));
-      Attestation said = new Attestation(forged.id(), huge, huge, signer.publicKey());
-      return List.of(Forgeries.attest(said, signer.publicKey(), signer));
+    Attestations attest(GenesisPair forged, Attestations honest, Context context) {
+      return honest;
     }
 
     @Override
-    Bytes chunk(Genesis forged, int index) {
-      return Bytes.of(new byte[Manifest.CHUNK_BYTES]);
+    Bytes file(Genesis forged) {
+      return Bytes.of(new byte[GenesisParameters.MAX_FILE_BYTES]);
     }
   }
 
@@ -154,21 +156,20 @@ abstract class GenesisLie extends Attack {
 
     /** The invalid signatures come last, because a joiner stops reading at the first. */
     @Override
-    List<SignedAttestation> attest(
-        GenesisPair forged, List<SignedAttestation> honest, Context context) {
+    Attestations attest(GenesisPair forged, Attestations honest, Context context) {
       Signer own = context.host().signer();
-      SignedAttestation first = Forgeries.attest(forged, own);
-      List<SignedAttestation> lies = new ArrayList<>(List.of(first));
+
+      List<SignedAttestation> lies = new ArrayList<>(List.of(Forgeries.attest(forged, own)));
       Set<PublicKey> governors = forged.committee().keys(Role.GOVERNOR);
       for (PublicKey governor : governors) {
         KeyPair invented =
             KeyPair.ofSeed(Sha256.tagged("adn/chaos/governor", governor.bytes()).bytes());
-        lies.add(Forgeries.attest(first.attestation(), invented.publicKey(), invented));
+        lies.add(Forgeries.attest(forged.id(), invented.publicKey(), invented));
       }
       governors.stream()
           .filter(governor -> context.roster().isHonest(context.roster().nameOf(governor)))
-          .forEach(governor -> lies.add(Forgeries.attest(first.attestation(), governor, own)));
-      return lies;
+          .forEach(governor -> lies.add(Forgeries.attest(forged.id(), governor, own)));
+      return GenesisLie.withHeaders(lies, forged);
     }
   }
 

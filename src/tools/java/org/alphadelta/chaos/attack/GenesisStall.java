@@ -28,7 +28,7 @@ abstract class GenesisStall extends Attack {
   public final void sending(Message message, Context context) {
     PeerMessage content = message.content();
     boolean awaited =
-        content instanceof GenesisMessage.GenesisChunk
+        content instanceof GenesisMessage.ParametersResponse
             || content instanceof GenesisMessage.Certificates
             || (content instanceof StateMessage && !(content instanceof GenesisMessage.Request));
     if (awaited && GenesisLie.isJoiner(message.peer(), context)) {
@@ -43,7 +43,7 @@ abstract class GenesisStall extends Attack {
     Slow() {
       super(
           "slow-genesis",
-          "Sends a joiner the attestations at once, and all chunks, certificates and snapshots late.");
+          "Sends a joiner the attestations at once, and all files, certificates and snapshots late.");
     }
 
     @Override
@@ -63,7 +63,7 @@ abstract class GenesisStall extends Attack {
     Withheld() {
       super(
           "withheld-genesis",
-          "Sends a joiner the attestations, and never a chunk, certificate or snapshot.");
+          "Sends a joiner the attestations, and never a file, certificate or snapshot.");
     }
 
     @Override

@@ -69,9 +69,8 @@ final class SecondAttestation extends Attack {
         new GenesisMessage.AttestationsRequest(pair.network(), pair.generation());
     for (String peer : context.host().peers(context.pair())) {
       if (!judged.contains(peer)) {
-        for (PeerMessage lie : GenesisMessage.Attestations.batches(both)) {
-          lie(context, peer, context.pair(), lie, "attests two different genesis pairs");
-        }
+        PeerMessage lie = new GenesisMessage.Attestations(both);
+        lie(context, peer, context.pair(), lie, "attests two different genesis pairs");
         context.host().transmit(new Transmission(context.self(), peer, context.pair(), question));
       }
     }
@@ -82,7 +81,7 @@ final class SecondAttestation extends Attack {
     String peer = message.peer();
     if (both.isEmpty()
         || judged.contains(peer)
-        || !(message.content() instanceof GenesisMessage.Attestations(var served))) {
+        || !(message.content() instanceof GenesisMessage.Attestations(var served, var headers))) {
       return;
     }
     if (served.stream().map(SignedAttestation::attestation).anyMatch(this::isSecond)) {

@@ -27,7 +27,6 @@ final class Wording {
   private static String ofGenesis(PeerMessage message) {
     return switch (message) {
       case GenesisMessage.Attestations m -> "genesis attestations";
-      case GenesisMessage.GenesisChunk m -> "a genesis chunk";
       case GenesisMessage.ParametersResponse m -> "a parameter file";
       case GenesisMessage.Certificates m -> "upgrade certificates";
       case StateMessage.SnapshotResponse m -> "a snapshot";

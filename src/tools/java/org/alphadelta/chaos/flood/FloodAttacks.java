@@ -81,7 +81,14 @@ final class FloodAttacks {
               FrameKind.CERTIFICATES, FrameKind.ENDPOINTS, FrameKind.PROPOSAL);
       case BLOCKS_REQUESTS -> FloodFrames.requests(blocks(), FrameKind.BLOCKS_RESPONSE, 0);
       case SLOW_READER -> FloodFrames.requests(blocks(), FrameKind.BLOCKS_RESPONSE, SLOWLY_MILLIS);
-      case GENESIS_REQUESTS -> FloodFrames.requests(chunks(), FrameKind.GENESIS_CHUNK, 0);
+      case GENESIS_REQUESTS ->
+          FloodFrames.requests(
+              requests(
+                  i ->
+                      new GenesisMessage.AttestationsRequest(
+                          target.pair().network(), target.pair().generation())),
+              FrameKind.ATTESTATIONS,
+              0);
       case PARAMETERS_REQUESTS ->
           FloodFrames.requests(
               requests(i -> new GenesisMessage.ParametersRequest(parameters)),
@@ -166,10 +173,6 @@ final class FloodAttacks {
     return requests(i -> new PeerMessage.BlocksRequest(chain(i), 1 + i / 2, MAX_BLOCKS));
   }
 
-  private List<PeerMessage> chunks() {
-    return requests(i -> new GenesisMessage.GenesisChunkRequest(target.pair(), chain(i), 0));
-  }
-
   private static ChainKind chain(int request) {
     return ChainKind.values()[request % 2];
   }
@@ -183,7 +186,6 @@ final class FloodAttacks {
             new PeerMessage.ChainStatus(ChainKind.ALPHA, 7, hash, 0),
             new PeerMessage.BlocksRequest(ChainKind.DELTA, 7, 7),
             new GenesisMessage.AttestationsRequest(NetworkId.DEVNET, 0),
-            new GenesisMessage.GenesisChunkRequest(target.pair(), ChainKind.ALPHA, 0),
             new GenesisMessage.ParametersRequest(parameters),
             new GenesisMessage.CertificatesRequest(NetworkId.DEVNET, 0));
     FloodSource votes =

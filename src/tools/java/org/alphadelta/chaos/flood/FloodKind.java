@@ -33,8 +33,8 @@ public enum FloodKind {
   /** A flood of requests for blocks. The test counts the nodes' responses. */
   BLOCKS_REQUESTS(Network.WHOLE, 2, 1, 20),
   /**
-   * A flood of requests for chunks of the genesis. The test counts the chunks that the nodes send
-   * back.
+   * A flood of requests for the genesis attestations. The test counts the responses that the nodes
+   * send back.
    */
   GENESIS_REQUESTS(Network.WHOLE, 2, 1, 20),
   /**

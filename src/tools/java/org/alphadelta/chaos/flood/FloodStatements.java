@@ -18,7 +18,6 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.Attestation;
-import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.wire.Endpoint;
 import org.alphadelta.wire.GenesisMessage;
@@ -86,8 +85,10 @@ final class FloodStatements {
     List<SignedAttestation> all = new ArrayList<>();
     for (KeyPair untrusted : untrustedPeers.subList(0, PER_FRAME)) {
       PublicKey author = random.nextBoolean() ? governor : untrusted.publicKey();
-      Manifest manifest = new Manifest(1 + random.nextInt(1000), List.of(anyHash(random)));
-      Attestation attestation = new Attestation(pair, manifest, manifest, author);
+      // A node skips an attestation that it knows, so each names a new pair.
+      var other =
+          new GenesisPairId(pair.network(), pair.generation(), anyHash(random), pair.delta());
+      Attestation attestation = new Attestation(other, author);
       all.add(new SignedAttestation(attestation, untrusted.sign(attestation.signingBytes())));
     }
     return List.of(

@@ -17,7 +17,6 @@ import org.alphadelta.api.json.ChainApi.BlockJson;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.HeadJson;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.api.json.NodeApi.VersionJson;
 import org.alphadelta.cli.Responses;
 import org.alphadelta.cli.StubServer;
 import org.alphadelta.cli.client.NodeHttpClient;
@@ -48,9 +47,7 @@ class NodeChecksTest {
   void startsANode() throws Exception {
     node = new StubServer();
     chains.alphaBlock();
-    node.on("GET /v1/node/status", Responses.status("running"))
-        .on("GET /v1/node/version", new VersionJson("1", "dev", "21", 518979584))
-        .on(LATEST, head(7));
+    node.on("GET /v1/node/status", Responses.status("running")).on(LATEST, head(7));
   }
 
   @AfterEach
@@ -117,12 +114,6 @@ class NodeChecksTest {
 
   private NodeHttpClient client() {
     return NodeHttpClient.at(URI.create(node.url()));
-  }
-
-  @Test
-  void readsTheHeapOfTheNode() {
-    NodeChecks checks = new NodeChecks(client(), InstantSource.system());
-    assertThat(checks.heapBytes()).hasValue(518979584);
   }
 
   @Test

@@ -5,7 +5,6 @@ import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import org.alphadelta.api.json.ChainApi.BlockJson;
 import org.alphadelta.api.json.ChainApi.HeadJson;
@@ -14,7 +13,6 @@ import org.alphadelta.api.json.ChainApi.KeyJson;
 import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.api.json.GovernanceApi.ToleranceJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
-import org.alphadelta.api.json.NodeApi.VersionJson;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
@@ -52,11 +50,6 @@ final class NodeChecks {
     this.node = node;
     this.clock = clock;
     this.patience = patience;
-  }
-
-  /** Returns the node's maximum heap size in bytes. */
-  OptionalLong heapBytes() {
-    return OptionalLong.of(node.get("/v1/node/version", VersionJson.class).heapBytes());
   }
 
   /**

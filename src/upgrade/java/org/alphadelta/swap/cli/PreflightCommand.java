@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.api.json.Json;
@@ -90,9 +89,7 @@ final class PreflightCommand extends ContextCommand {
             .map(node -> new NodeChecks(node, InstantSource.system()));
     Preflight preflight =
         new Preflight(
-            environment,
-            config.settings().get(UpgradeCommand.FREE_SPACE),
-            running.map(NodeChecks::heapBytes).orElse(OptionalLong.empty()));
+            environment, config.settings().get(UpgradeCommand.FREE_SPACE), running.isPresent());
     progress().busy("Checking");
     List<Check> checks = new ArrayList<>(preflight.machineChecks());
     checks.add(
