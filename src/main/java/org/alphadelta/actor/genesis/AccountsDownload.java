@@ -1,11 +1,11 @@
 package org.alphadelta.actor.genesis;
 
 import com.google.common.math.LongMath;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.alphadelta.actor.ProposalBudget;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Rejection;
@@ -48,6 +48,7 @@ final class AccountsDownload implements StateDownload.Admission {
   record Wanted(AccountsRoot named, boolean budgeted) {}
 
   private final StateFiles files;
+  private final ProposalBudget budget;
   private final Wanted wanted;
   private final StateDownload download;
 
@@ -61,20 +62,32 @@ final class AccountsDownload implements StateDownload.Admission {
   private long tidiedAt;
   private long ticks;
 
-  AccountsDownload(StateFiles files, Wanted wanted) {
+  AccountsDownload(
+      StateFiles files, Wanted wanted, ProposalBudget budget, Set<PeerConnection> peers) {
+    this.budget = budget;
     this.files = files;
     this.wanted = wanted;
     this.check = newCheck();
-    this.download = new StateDownload(files, wanted.named().root(), this);
+    this.download = new StateDownload(files, wanted.named().root(), peers, this);
   }
 
   Wanted wanted() {
     return wanted;
   }
 
-  /** Returns the download of the tree, unless only a proposal needs it. */
-  Optional<StateDownload> urgent() {
-    return wanted.budgeted() ? Optional.empty() : Optional.of(download);
+  StateDownload download() {
+    return download;
+  }
+
+  /** The running chains need the other cores more than a proposal does. */
+  @Override
+  public boolean isUrgent() {
+    return !wanted.budgeted();
+  }
+
+  @Override
+  public boolean isPaused() {
+    return wanted.budgeted() && budget.checkDisk().isPresent();
   }
 
   boolean isOver() {
@@ -118,7 +131,11 @@ final class AccountsDownload implements StateDownload.Admission {
   }
 
   /** Advances time by one tick of {@link StateDownload}, and requests missing data. */
-  void tick(Collection<PeerConnection> peers) {
+  void tick() {
+    // Peers can divide a tree in many ways, and each way leaves chunks behind.
+    if (download.arrived() - tidiedAt > allowedBytes() && files.removeUnlistedChunks()) {
+      tidiedAt = download.arrived();
+    }
     AccountsRoot named = wanted.named();
     if (++ticks % SUPPLIED_TICKS == 0 && files.has(named)) {
       valid = true;
@@ -126,23 +143,8 @@ final class AccountsDownload implements StateDownload.Admission {
         || download.hasOutline()
         || ticks <= EAGER_TICKS
         || ticks % SLOWDOWN == 0) {
-      download.tick(peers);
+      download.tick();
     }
-  }
-
-  /** Handles a response. Returns the reason if the peer must be dropped. */
-  Optional<Rejection> take(
-      PeerConnection from, StateAnswer answer, Collection<PeerConnection> peers) {
-    Optional<Rejection> wrong = download.take(from, answer, peers);
-    // Peers can divide a tree in many ways, and each way leaves chunks behind.
-    if (download.arrived() - tidiedAt > allowedBytes() && files.removeUnlistedChunks()) {
-      tidiedAt = download.arrived();
-    }
-    return wrong;
-  }
-
-  void closed(PeerConnection connection) {
-    download.closed(connection);
   }
 
   /** Validates the next stored chunk. After the last one, records that the accounts are valid. */

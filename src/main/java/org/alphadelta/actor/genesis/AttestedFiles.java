@@ -40,7 +40,8 @@ final class AttestedFiles {
   AttestedFiles(GenesisPairId id, OfferedAttestations offered, Set<PeerConnection> peers) {
     this.id = id;
     this.pins = offered.pins();
-    this.requests = new ParameterRequests(peers, peer -> offered.hasOffered(peer, id), Long.MAX_VALUE);
+    this.requests =
+        new ParameterRequests(peers, peer -> offered.hasOffered(peer, id), Long.MAX_VALUE);
   }
 
   ParameterRequests requests() {

@@ -2,7 +2,6 @@ package org.alphadelta.actor.genesis;
 
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,7 +54,7 @@ final class ChangeSearch {
   private final Proofs own;
 
   private final Map<PeerConnection, Proofs> readings = new HashMap<>();
-  private final Set<PeerConnection> asked = new HashSet<>();
+  private final Poll poll;
   private Proofs longest;
 
   /** The split that ends the longest history, once a peer has shown it. */
@@ -77,6 +76,11 @@ final class ChangeSearch {
     }
     this.own = new Proofs(followed, TreePVector.from(executed), 0);
     this.longest = own;
+    this.poll =
+        new Poll(
+            peer -> new StateMessage.ChangesRequest(chain, nextPage(peer)),
+            PollClock.MIN_TICKS,
+            PollClock.PAGE_TICKS);
   }
 
   /** Returns the proofs of as much of the trusted history as any peer has shown. */
@@ -86,30 +90,28 @@ final class ChangeSearch {
 
   /** Asks a peer for what it has not shown yet, unless it owes a page. */
   void ask(PeerConnection peer) {
-    if (asked.add(peer)) {
-      repeat(peer);
+    if (!poll.awaits(peer)) {
+      poll.ask(peer);
     }
   }
 
-  /** Sends the request for the page that a peer owes, if any. An earlier one may have been lost. */
-  void repeat(PeerConnection peer) {
-    if (awaits(peer)) {
-      peer.send(
-          new StateMessage.ChangesRequest(
-              chain, readings.getOrDefault(peer, own).changes().size() / ChangePage.SIZE));
-    }
+  private int nextPage(PeerConnection peer) {
+    return readings.getOrDefault(peer, own).changes().size() / ChangePage.SIZE;
+  }
+
+  /** Advances time by a tick in which the node still lacks a history, and repeats the requests. */
+  void tick(Set<PeerConnection> peers) {
+    poll.tick(peers);
   }
 
   /** Returns whether a peer owes a page. */
   boolean awaits(PeerConnection peer) {
-    return asked.contains(peer);
+    return poll.awaits(peer);
   }
 
-  /** Handles a page if the peer owes one. Returns the reason to drop the peer. */
+  /** Handles a page that the peer owes. Returns the reason to drop the peer. */
   Optional<Rejection> take(PeerConnection from, Bytes content) {
-    if (!asked.remove(from)) {
-      return Optional.empty();
-    }
+
     return switch (ChangePage.CODEC.decode(content)) {
       case Decoded.Malformed<ChangePage>(var malformed) -> Optional.of(malformed);
       case Decoded.Ok<ChangePage>(ChangePage page) -> take(from, page);
@@ -118,10 +120,10 @@ final class ChangeSearch {
 
   private Optional<Rejection> take(PeerConnection from, ChangePage page) {
     Proofs before = readings.getOrDefault(from, own);
-    if (isOtherPage(page, before)) {
-      asked.add(from);
+    if (isOtherPage(page, nextPage(from))) {
       return Optional.empty();
     }
+    poll.answered(from);
     List<CommitteeChange> added =
         page.changes().stream()
             .skip(before.changes().size() % ChangePage.SIZE)
@@ -151,13 +153,12 @@ final class ChangeSearch {
   }
 
   /** An honest peer may still be answering a request of an earlier search. */
-  private static boolean isOtherPage(ChangePage page, Proofs before) {
+  private static boolean isOtherPage(ChangePage page, int wanted) {
     return Stream.concat(
             page.changes().stream().map(CommitteeChange::header),
             page.split().stream().map(SplitProof::header))
         .limit(1)
-        .anyMatch(
-            first -> first.epoch() / ChangePage.SIZE != before.changes().size() / ChangePage.SIZE);
+        .anyMatch(first -> first.epoch() / ChangePage.SIZE != wanted);
   }
 
   /** Lets all peers that show a change share one copy of it. */
@@ -227,12 +228,16 @@ final class ChangeSearch {
                           !one.getKey().standing().isConfigured())
                   .thenComparingLong(one -> one.getValue().bytes()))
           .map(Map.Entry::getKey)
-          .ifPresent(this::closed);
+          .ifPresent(
+              largest -> {
+                readings.remove(largest);
+                poll.answered(largest);
+              });
     }
   }
 
   void closed(PeerConnection connection) {
     readings.remove(connection);
-    asked.remove(connection);
+    poll.closed(connection);
   }
 }

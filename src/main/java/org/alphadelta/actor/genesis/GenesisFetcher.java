@@ -183,10 +183,10 @@ public final class GenesisFetcher
      * Returns the poll for a pair's history. If {@code patient}, it waits until a peer has
      * connected, unless none is configured or this validator is the only founder.
      */
-    HistorySearch.Poll poll(GenesisPair pair, boolean patient) {
+    HistorySearch.Subject poll(GenesisPair pair, boolean patient) {
       boolean alone =
           configured == 0 || (pair.committee().size() == 1 && rule.isIn(pair.committee()));
-      return new HistorySearch.Poll(pair, configured, patient && !alone);
+      return new HistorySearch.Subject(pair, configured, patient && !alone);
     }
   }
 

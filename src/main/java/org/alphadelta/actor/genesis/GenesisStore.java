@@ -1,6 +1,5 @@
 package org.alphadelta.actor.genesis;
 
-import org.alphadelta.wire.PeerClass;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
@@ -43,6 +42,7 @@ import org.alphadelta.store.genesis.TrustStore;
 import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.StateMessage;
 
 /**
@@ -190,7 +190,9 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   private final ActorRef<Peers.Command> peers;
   private final ActorRef<Notification> node;
   private final Set<PeerConnection> connections = new LinkedHashSet<>();
-  private final ParameterRequests requests = new ParameterRequests(connections, peer -> peer.peerClass() != PeerClass.UNTRUSTED, EAGER_TICKS);
+  private final ParameterRequests requests =
+      new ParameterRequests(
+          connections, peer -> peer.peerClass() != PeerClass.UNTRUSTED, EAGER_TICKS);
   private final GatewayRequests gateways;
   private final ProposalFiles files;
   private final HeldCertificates certificates;
@@ -229,10 +231,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     this.pool = new AttestationPool(environment);
     this.gossip = new GenesisGossip(pool, connections);
     Executor cores = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
-    this.fetcher =
-        spawn(
-            StateFetcher.create(environment, cores, what -> node.tell(new Awaiting(what))),
-            "state-fetcher");
+    this.fetcher = spawn(StateFetcher.create(environment, cores, node), "state-fetcher");
     this.files =
         new ProposalFiles(
             environment,
@@ -290,7 +289,8 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       }
       case CatchUp(GenesisPair pair, int configured) ->
           fetcher.tell(
-              new StateFetcher.CatchUp(new HistorySearch.Poll(pair, configured, configured > 0)));
+              new StateFetcher.CatchUp(
+                  new HistorySearch.Subject(pair, configured, configured > 0)));
       case FindSuccessor(GenesisPairId source) ->
           pool.ofAlpha(source.alpha()).ifPresent(gossip::findSuccessor);
       case CommitteeChanged changed -> gossip.changed(changed.pair(), changed.committee());
@@ -455,7 +455,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     if (!announced.equals(Optional.of(held))) {
       announced = Optional.of(held);
       peers.tell(new Peers.Explain(held));
-      fetcher.tell(new StateFetcher.Certified(proven));
+      fetcher.tell(new StateFetcher.Certified());
       certificateFollowers.forEach(to -> to.tell(new CertificatesHeld(held)));
       subscriber.ifPresent(to -> to.tell(new GenesisFetcher.Reconsider()));
     }

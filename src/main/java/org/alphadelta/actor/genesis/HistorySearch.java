@@ -3,12 +3,12 @@ package org.alphadelta.actor.genesis;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.actor.NodeEnvironment;
@@ -34,14 +34,15 @@ import org.alphadelta.wire.StateMessage;
 final class HistorySearch {
 
   /**
-   * A poll for the history of a pair.
+   * The pair whose history is polled for.
    *
    * @param configured the number of peers that the operator has configured
    * @param needsPeer whether time stops while no peer is connected
    */
-  record Poll(GenesisPair pair, int configured, boolean needsPeer) {}
+  record Subject(GenesisPair pair, int configured, boolean needsPeer) {}
 
   private final NodeEnvironment environment;
+  private final Set<PeerConnection> peers;
   private final Map<ChainId, ChangeSearch> chains = new LinkedHashMap<>();
 
   /** The polls that block sync waits for. */
@@ -53,18 +54,17 @@ final class HistorySearch {
   /** The peers' claims about the blocks of the polled pair. */
   private final Map<ChainId, BlockSupply> supplies = new LinkedHashMap<>();
 
-  private long ticks;
-
-  HistorySearch(NodeEnvironment environment) {
+  HistorySearch(NodeEnvironment environment, Set<PeerConnection> peers) {
+    this.peers = peers;
     this.environment = environment;
   }
 
   /** Begins a poll, unless the present one is for the same pair. */
-  void begin(Poll next, Collection<PeerConnection> peers) {
+  void begin(Subject next) {
     if (poll.filter(present -> present.pair().id().equals(next.pair().id())).isEmpty()) {
       poll = Optional.of(new PollClock(next, PollClock.MIN_TICKS));
       supplies.clear();
-      update(peers);
+      update();
       peers.forEach(this::opened);
     }
   }
@@ -73,14 +73,14 @@ final class HistorySearch {
    * Begins the poll for chains that this node has just opened. Their committee may have changed
    * while it was away.
    */
-  void catchUp(Poll next, Collection<PeerConnection> peers) {
+  void catchUp(Subject next) {
     if (environment.pins().retires(next.pair().id())) {
       // No answer would count, and a false own history would make honest peers look like liars.
       environment.trust().polled(next.pair().id());
       return;
     }
     catchUps.add(new PollClock(next, 0));
-    update(peers);
+    update();
     peers.forEach(this::opened);
   }
 
@@ -93,14 +93,14 @@ final class HistorySearch {
   }
 
   /** Ends the poll and frees its proofs. */
-  void end(Collection<PeerConnection> peers) {
+  void end() {
     poll = Optional.empty();
 
-    update(peers);
+    update();
   }
 
   /** Starts and ends the searches of single chains, after the certificates have changed. */
-  void update(Collection<PeerConnection> peers) {
+  void update() {
     Map<ChainId, Committee> wanted = new LinkedHashMap<>();
     environment
         .trust()
@@ -192,30 +192,25 @@ final class HistorySearch {
    * Advances time by one tick. Returns whether the node may now rely on its history of the polled
    * pair.
    */
-  boolean tick(Collection<PeerConnection> peers) {
-    tickCatchUps(peers);
+  boolean tick() {
+    tickCatchUps();
     if (poll.filter(clock -> clock.tick(peers, this::awaits)).isEmpty()) {
       return false;
     }
     boolean known = unknown().isEmpty();
-    if (!known
-        && ++ticks % PollClock.MIN_TICKS == 0
-        && environment.trust().get().dispute().isEmpty()) {
-      if (ticks % PollClock.PAGE_TICKS == 0) {
-        chains.values().forEach(search -> peers.forEach(search::repeat));
-      }
-      peers.forEach(this::ask);
+    if (!known && environment.trust().get().dispute().isEmpty()) {
+      chains.values().forEach(search -> search.tick(peers));
     }
     return poll.get().isOver() && known;
   }
 
-  private void tickCatchUps(Collection<PeerConnection> peers) {
+  private void tickCatchUps() {
     for (PollClock clock : List.copyOf(catchUps)) {
       clock.tick(peers, this::awaits);
       if (clock.isOver()) {
         environment.trust().polled(clock.pair().id());
         catchUps.remove(clock);
-        update(peers);
+        update();
       }
     }
   }

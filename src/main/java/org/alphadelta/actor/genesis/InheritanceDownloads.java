@@ -1,26 +1,22 @@
 package org.alphadelta.actor.genesis;
 
-import akka.actor.typed.ActorRef;
-import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.genesis.GenesisFetcher.FindInheritance;
 import org.alphadelta.actor.genesis.GenesisFetcher.InheritanceFound;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.Inheritance;
-import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.ledger.tree.StateTree;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.InheritanceFiles;
-import org.alphadelta.wire.StateMessage;
 
 /**
  * Fetches the accounts that chains inherit, inside the {@link StateFetcher} actor. An {@link
@@ -31,49 +27,44 @@ import org.alphadelta.wire.StateMessage;
  * up, because a chain's proof may not exist yet.
  */
 final class InheritanceDownloads {
-  private record Wanted(InheritanceSearch search, Set<ActorRef<InheritanceFound>> waiting) {}
+  private record Wanted(InheritanceSearch search, FindInheritance request) {}
 
   private final NodeEnvironment environment;
+  private final Set<PeerConnection> peers;
   private final InheritanceFiles files;
   private final Map<ChainId, Wanted> wanted = new LinkedHashMap<>();
   private final Map<Hash, StateDownload> downloads = new LinkedHashMap<>();
-  private List<UpgradeCertificate> certificates = List.of();
+  private long ticks;
 
-  InheritanceDownloads(NodeEnvironment environment) {
+  InheritanceDownloads(NodeEnvironment environment, Set<PeerConnection> peers) {
     this.environment = environment;
+    this.peers = peers;
     this.files = new InheritanceFiles(environment.disk(), environment.home());
   }
 
-  boolean isIdle() {
-    return wanted.isEmpty();
-  }
-
-  void find(FindInheritance request, Collection<PeerConnection> peers) {
+  void find(FindInheritance request) {
     ChainId chain = request.pair().id().chain(request.kind());
-    Wanted one =
+    readOwn(
+        chain,
         wanted.computeIfAbsent(
             chain,
             key ->
                 new Wanted(
-                    new InheritanceSearch(environment, request.pair(), request.kind()),
-                    new LinkedHashSet<>()));
-    one.waiting().add(request.replyTo());
-    one.search().certified(certificates);
-    ask(chain, one.search(), peers);
+                    new InheritanceSearch(environment, request.pair(), request.kind(), peers),
+                    request)));
   }
 
-  void certified(List<UpgradeCertificate> held) {
-    certificates = held;
-    wanted.values().forEach(one -> one.search().certified(held));
+  /** Returns the running searches, oldest first. */
+  Stream<InheritanceSearch> searches() {
+    return wanted.values().stream().map(Wanted::search);
   }
 
-  void opened(PeerConnection connection) {
-    wanted.values().forEach(one -> one.search().ask(List.of(connection)));
+  Optional<InheritanceSearch> search(ChainId chain) {
+    return Optional.ofNullable(wanted.get(chain)).map(Wanted::search);
   }
 
-  void closed(PeerConnection connection) {
-    wanted.values().forEach(one -> one.search().closed(connection));
-    downloads.values().forEach(download -> download.closed(connection));
+  Stream<StateDownload> downloads() {
+    return downloads.values().stream();
   }
 
   /** Drops the downloads, whose state may no longer match the disk. The next tick resumes them. */
@@ -81,72 +72,35 @@ final class InheritanceDownloads {
     downloads.clear();
   }
 
-  /** Handles a peer's proof. Returns the reason if the peer should be dropped. */
-  Optional<Rejection> offered(PeerConnection from, StateMessage.InheritanceResponse response) {
-    return Optional.ofNullable(wanted.get(response.chain()))
-        .flatMap(one -> one.search().offered(from, response.content()));
-  }
-
-  /** Handles an ancestor proof. Returns the reason if the peer should be dropped. */
-  Optional<Rejection> linked(
-      PeerConnection from,
-      StateMessage.AncestorResponse response,
-      Collection<PeerConnection> peers) {
-    return Optional.ofNullable(wanted.get(response.query().chain()))
-        .flatMap(one -> one.search().linked(from, response, peers));
-  }
-
-  /** Names what the oldest search lacks, for the operator. */
-  Optional<String> missing() {
-    return wanted.values().stream().findFirst().map(one -> one.search().missing());
-  }
-
-  /** Handles an outline or a chunk. Returns the reason if the peer should be dropped. */
-  Optional<Rejection> take(
-      PeerConnection from, Hash tree, StateAnswer answer, Collection<PeerConnection> peers) {
-    return download(tree).flatMap(download -> download.take(from, answer, peers));
-  }
-
-  Optional<StateDownload> download(Hash tree) {
-    return Optional.ofNullable(downloads.get(tree));
-  }
-
   /** Advances time by one tick of {@link StateDownload}, and reports the finished chains. */
-  void tick(Collection<PeerConnection> peers) {
-    wanted.forEach(
-        (chain, one) -> {
-          if (one.search().tick(peers)) {
-            ask(chain, one.search(), peers);
-          }
-        });
+  void tick() {
+    if (++ticks % InheritanceSearch.ASK_TICKS == 0) {
+      wanted.forEach(this::readOwn);
+    }
+    searches().forEach(InheritanceSearch::tick);
     List<Hash> roots =
-        wanted.values().stream()
-            .flatMap(one -> one.search().chosen().stream())
-            .map(Inheritance::root)
-            .distinct()
-            .toList();
+        searches().flatMap(one -> one.chosen().stream()).map(Inheritance::root).distinct().toList();
     downloads.keySet().retainAll(roots);
     for (Hash root : roots) {
       StateDownload download = downloads.computeIfAbsent(root, this::start);
-      download.tick(peers);
+      download.tick();
       if (download.verify()) {
-        List.copyOf(wanted.keySet()).forEach(chain -> finish(chain, root));
+        List.copyOf(wanted.values()).forEach(one -> finish(one, root));
       }
     }
   }
 
   /** This node's own source chains may have supplied the proof and the tree in the meantime. */
-  private void ask(ChainId chain, InheritanceSearch search, Collection<PeerConnection> peers) {
+  private void readOwn(ChainId chain, Wanted one) {
     Optional<Inheritance> stored = files.proof(chain);
     if (stored.isPresent()) {
       Hash root = stored.get().root();
       environment.stores().requested(root);
-      if (search.stored(stored.get())
-          || download(root).filter(one -> !one.hasOutline()).isPresent()) {
-        downloads.remove(root);
-      }
+      boolean isNew = one.search().stored(stored.get());
+      downloads
+          .values()
+          .removeIf(download -> download.isOf(root) && (isNew || !download.hasOutline()));
     }
-    search.ask(peers);
   }
 
   private StateDownload start(Hash root) {
@@ -154,27 +108,30 @@ final class InheritanceDownloads {
     if (root.equals(StateTree.EMPTY.root().hash())) {
       files.trees().write(StateTree.EMPTY, () -> {});
     }
-    return new StateDownload(files.trees(), root);
+    return new StateDownload(files.trees(), root, peers, StateDownload.Admission.ALL);
   }
 
-  private void finish(ChainId chain, Hash storedRoot) {
-    Optional<Wanted> one = Optional.ofNullable(wanted.get(chain));
-    one.flatMap(it -> it.search().chosen())
-        .filter(proof -> proof.root().equals(storedRoot))
-        .filter(
-            proof ->
-                proof instanceof Inheritance.FromSource || !environment.trust().awaitsPoll(chain))
-        .ifPresent(proof -> finish(chain, one.orElseThrow(), proof));
-  }
-
-  private void finish(ChainId chain, Wanted one, Inheritance proof) {
-    files.offer(chain, proof);
+  private void finish(Wanted one, Hash storedRoot) {
+    GenesisPairId pair = one.request().pair().id();
+    ChainId chain = pair.chain(one.request().kind());
+    Optional<Inheritance> proof =
+        one.search()
+            .chosen()
+            .filter(chosen -> chosen.root().equals(storedRoot))
+            .filter(
+                chosen ->
+                    chosen instanceof Inheritance.FromSource
+                        || !environment.trust().awaitsPoll(chain));
+    if (proof.isEmpty()) {
+      return;
+    }
+    files.offer(chain, proof.get());
     wanted.remove(chain);
     if (wanted.isEmpty()) {
       downloads.clear();
     }
     LogCode.GENESIS_INHERITANCE_FETCHED.log(
-        "fetched the accounts that {} inherits, with root {}", chain, proof.root().brief());
-    one.waiting().forEach(to -> to.tell(new InheritanceFound(one.search().pair().id(), proof)));
+        "fetched the accounts that {} inherits, with root {}", chain, storedRoot.brief());
+    one.request().replyTo().tell(new InheritanceFound(pair, proof.get()));
   }
 }

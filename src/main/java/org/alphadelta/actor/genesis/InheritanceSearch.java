@@ -1,8 +1,6 @@
 package org.alphadelta.actor.genesis;
 
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +23,6 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.genesis.Inheritance.FromFirstBlock;
 import org.alphadelta.genesis.Inheritance.FromSource;
-import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.ledger.sync.AncestorSearch;
 import org.alphadelta.log.LogCode;
@@ -56,7 +53,8 @@ final class InheritanceSearch {
   private final GenesisPair pair;
   private final ChainId chain;
   private final boolean member;
-  private final Set<PeerConnection> unanswered = new HashSet<>();
+  private final Set<PeerConnection> peers;
+  private final Poll poll;
 
   private final MemberOffers members;
   private final AncestorSearch<PeerConnection> ancestors;
@@ -73,24 +71,22 @@ final class InheritanceSearch {
    */
   private Optional<Inheritance> vouched = Optional.empty();
 
-  private Optional<UpgradeCertificate> certificate = Optional.empty();
-
   private Optional<Inheritance> own = Optional.empty();
   private Optional<Inheritance> chosen = Optional.empty();
 
   private long ticks;
 
-  InheritanceSearch(NodeEnvironment environment, GenesisPair pair, ChainKind kind) {
+  InheritanceSearch(
+      NodeEnvironment environment, GenesisPair pair, ChainKind kind, Set<PeerConnection> peers) {
     this.environment = environment;
     this.pair = pair;
     this.chain = pair.id().chain(kind);
+    this.peers = peers;
+    this.poll =
+        new Poll(peer -> new StateMessage.InheritanceRequest(chain), ASK_TICKS, REPEAT_TICKS);
     this.members = new MemberOffers(environment, pair);
     this.ancestors = new AncestorSearch<>(chain);
     this.member = environment.validatorIn(pair.committee()).isPresent();
-  }
-
-  GenesisPair pair() {
-    return pair;
   }
 
   /** Returns the proof from which the chain may start. */
@@ -113,16 +109,6 @@ final class InheritanceSearch {
                     : block);
   }
 
-  /** Sets the upgrade certificates that this node has verified. */
-  void certified(List<UpgradeCertificate> held) {
-    certificate =
-        held.stream()
-            .filter(one -> UpgradeCertificates.successor(one.terms()).equals(pair.id()))
-            .findFirst();
-
-    choose();
-  }
-
   /** Considers the proof in this node's own files. Returns whether it is new and valid. */
   boolean stored(Inheritance proof) {
     if (own.equals(Optional.of(proof)) || check(proof).isPresent()) {
@@ -134,49 +120,31 @@ final class InheritanceSearch {
     return true;
   }
 
-  /** Advances time by one tick. Returns whether it is time to {@link #ask} again. */
-  boolean tick(Collection<PeerConnection> peers) {
+  void tick() {
+    ticks++;
     choose();
-    askProof(peers);
-    if (++ticks % REPEAT_TICKS == 0) {
-      peers.stream()
-          .filter(unanswered::contains)
-          .forEach(peer -> peer.send(new StateMessage.InheritanceRequest(chain)));
+    askProof();
+    if (chosen.filter(FromFirstBlock.class::isInstance).isEmpty()) {
+      poll.tick(peers);
     }
-    return ticks % ASK_TICKS == 0;
   }
 
-  private void askProof(Collection<PeerConnection> peers) {
+  private void askProof() {
     ancestors
         .due(peers, ticks * ChunkRequests.TICK_MILLIS)
         .forEach(ask -> ask.peer().send(new StateMessage.AncestorRequest(ask.query())));
   }
 
   /** Handles an ancestor proof. Returns the reason if the peer should be dropped. */
-  Optional<Rejection> linked(
-      PeerConnection from,
-      StateMessage.AncestorResponse response,
-      Collection<PeerConnection> peers) {
+  Optional<Rejection> linked(PeerConnection from, StateMessage.AncestorResponse response) {
     Optional<Rejection> wrong = ancestors.take(from, response.query(), response.proof());
-    askProof(peers);
+    askProof();
     return wrong;
   }
 
-  /** Asks these peers, except those that have not answered the last request. */
-  void ask(Collection<PeerConnection> peers) {
-    for (PeerConnection peer : peers) {
-      if (chosen.filter(FromFirstBlock.class::isInstance).isEmpty() && unanswered.add(peer)) {
-        peer.send(new StateMessage.InheritanceRequest(chain));
-      }
-    }
-  }
-
-  /**
-   * Handles a peer's response. Returns the reason if it is invalid and the peer should be dropped.
-   * Only one response is read per request.
-   */
+  /** Handles a peer's proof. Returns the reason if the peer should be dropped. */
   Optional<Rejection> offered(PeerConnection from, Bytes content) {
-    if (!unanswered.remove(from) || content.isEmpty()) {
+    if (!poll.answered(from) || content.isEmpty()) {
       return Optional.empty();
     }
     return switch (Inheritance.CODEC.decode(content)) {
@@ -233,7 +201,9 @@ final class InheritanceSearch {
   }
 
   private Optional<Rejection> contradictsCertificate(FromSource source) {
-    return certificate
+    return environment.trust().get().certificates().stream()
+        .filter(upgrade -> UpgradeCertificates.successor(upgrade.terms()).equals(pair.id()))
+        .findFirst()
         .filter(upgrade -> !source.activation().header().equals(upgrade.activation()))
         .map(
             upgrade ->
@@ -243,7 +213,7 @@ final class InheritanceSearch {
   }
 
   void closed(PeerConnection connection) {
-    unanswered.remove(connection);
+    poll.closed(connection);
     offers.remove(connection);
     ancestors.left(connection);
   }

@@ -14,11 +14,11 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.genesis.ChunkRequests;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.GenesisMessage.ParametersResponse;
-import org.alphadelta.wire.PeerClass;
 
 /**
  * Requests missing parameter files from peers. Each file has its own schedule, so a file that
- * nobody has cannot delay another. A few peers are asked at a time. A peer that lacks a file is asked again after a second.
+ * nobody has cannot delay another. A few peers are asked at a time. A peer that lacks a file is
+ * asked again after a second.
  */
 final class ParameterRequests {
   /** The interval between calls of {@link #tick}. */
@@ -27,7 +27,8 @@ final class ParameterRequests {
   private record Missing(ChunkRequests<PeerConnection, Cid> requests, long since) {}
 
   private final Set<PeerConnection> peers;
-  private final Predicate<PeerConnection> preferred; private final long eagerTicks;
+  private final Predicate<PeerConnection> preferred;
+  private final long eagerTicks;
   private final Map<Cid, Missing> missing = new LinkedHashMap<>();
   private long ticks;
 
@@ -38,7 +39,9 @@ final class ParameterRequests {
    * @param preferred selects the peers to ask first
    * @param eagerTicks the time after which the requests for a file become five times rarer
    */
-  ParameterRequests(Set<PeerConnection> peers, Predicate<PeerConnection> preferred, long eagerTicks) { this.preferred = preferred;
+  ParameterRequests(
+      Set<PeerConnection> peers, Predicate<PeerConnection> preferred, long eagerTicks) {
+    this.preferred = preferred;
     this.peers = peers;
     this.eagerTicks = eagerTicks;
   }
@@ -54,10 +57,7 @@ final class ParameterRequests {
   /** Starts requesting a file, unless it is already being requested. */
   void add(Cid cid) {
     if (!contains(cid)) {
-      Missing file =
-          new Missing(
-              new ChunkRequests<>(List.of(cid), preferred),
-              ticks);
+      Missing file = new Missing(new ChunkRequests<>(List.of(cid), preferred), ticks);
       missing.put(cid, file);
       ask(file);
     }

@@ -69,6 +69,10 @@ final class Poll {
     return last != null && !last.isAnswered();
   }
 
+  boolean awaitsAny() {
+    return requests.values().stream().anyMatch(last -> !last.isAnswered());
+  }
+
   void closed(PeerConnection peer) {
     requests.remove(peer);
   }

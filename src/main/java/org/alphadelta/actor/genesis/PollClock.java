@@ -28,7 +28,7 @@ final class PollClock {
   /** How long a node that keeps all blocks waits for a configured peer that may have them. */
   static final int ARCHIVE_TICKS = 150;
 
-  private final HistorySearch.Poll poll;
+  private final HistorySearch.Subject subject;
   private final int minTicks;
 
   /** The peers that the poll waits for, with the tick of their last page. */
@@ -38,19 +38,19 @@ final class PollClock {
   private long ticks;
   private long grownAt;
 
-  PollClock(HistorySearch.Poll poll, int minTicks) {
-    this.poll = poll;
+  PollClock(HistorySearch.Subject subject, int minTicks) {
+    this.subject = subject;
     this.minTicks = minTicks;
   }
 
   GenesisPair pair() {
-    return poll.pair();
+    return subject.pair();
   }
 
   /** Returns whether to wait for more than this number of configured peers before a snapshot. */
   boolean awaitsArchive(int answered) {
     // A poll needs a peer only if the node prefers a snapshot anyway.
-    return !poll.needsPeer() && answered < poll.configured() && ticks < ARCHIVE_TICKS;
+    return !subject.needsPeer() && answered < subject.configured() && ticks < ARCHIVE_TICKS;
   }
 
   boolean isOver() {
@@ -76,7 +76,7 @@ final class PollClock {
     awaited
         .entrySet()
         .removeIf(one -> !owesPage.test(one.getKey()) || ticks - one.getValue() >= PAGE_TICKS);
-    if (peers.isEmpty() && poll.needsPeer()) {
+    if (peers.isEmpty() && subject.needsPeer()) {
       return false;
     }
     ticks++;
@@ -88,7 +88,7 @@ final class PollClock {
             .count();
 
     over |=
-        ticks >= (connected < poll.configured() ? CONNECT_TICKS : minTicks)
+        ticks >= (connected < subject.configured() ? CONNECT_TICKS : minTicks)
             && (awaited.isEmpty() || ticks - grownAt > REPEAT_TICKS);
     return true;
   }

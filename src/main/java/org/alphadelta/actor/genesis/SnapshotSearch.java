@@ -4,7 +4,6 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.peer.PeerConnection;
@@ -89,8 +87,8 @@ final class SnapshotSearch {
   private final long minBlocks;
   private final HistorySearch history;
   private final OfferCheck check;
-  private final BiConsumer<PeerConnection, Rejection> drop;
-  private final Set<PeerConnection> unanswered = new HashSet<>();
+  private final Sources peers;
+  private final Poll poll;
   private final Map<PublicKey, Integer> givenUp = new HashMap<>();
 
   /** For each connection, the number of snapshots that were abandoned before it opened. */
@@ -142,8 +140,7 @@ final class SnapshotSearch {
   }
 
   /**
-   * Creates a search. {@code drop} disconnects a peer whose snapshot proves false some time after
-   * its offer.
+   * Creates a search.
    *
    * @param minBlocks how many blocks a snapshot must skip, unless the peers have pruned them
    */
@@ -152,23 +149,21 @@ final class SnapshotSearch {
       GenesisPair pair,
       long minBlocks,
       HistorySearch history,
-      BiConsumer<PeerConnection, Rejection> drop) {
+      Sources peers) {
     this.environment = environment;
     this.files = new SnapshotFiles(environment.disk(), environment.home());
     this.pair = pair;
     this.minBlocks = minBlocks;
     this.history = history;
-    this.drop = drop;
+    this.peers = peers;
+    this.poll = new Poll(new StateMessage.SnapshotRequest(pair.id()));
     this.check = new OfferCheck(environment.trust(), pair.id(), history);
   }
 
-  void ask(Collection<PeerConnection> peers) {
-    for (PeerConnection peer : peers) {
-      if (begun && isHeard(peer)) {
-        unanswered.add(peer);
-        openedAfter.putIfAbsent(peer, abandoned);
-        peer.send(new StateMessage.SnapshotRequest(pair.id()));
-      }
+  void ask(PeerConnection peer) {
+    if (begun && isHeard(peer)) {
+      openedAfter.putIfAbsent(peer, abandoned);
+      poll.ask(peer);
     }
   }
 
@@ -185,7 +180,7 @@ final class SnapshotSearch {
    * dropped. Only one offer is read per request.
    */
   Optional<Rejection> offered(PeerConnection from, StateMessage.SnapshotResponse response) {
-    if (!unanswered.remove(from) || response.content().isEmpty() || chosen) {
+    if (!poll.answered(from) || response.content().isEmpty() || chosen) {
       return Optional.empty();
     }
     return switch (PairSnapshot.CODEC.decode(response.content())) {
@@ -272,59 +267,60 @@ final class SnapshotSearch {
   /**
    * Advances time by one tick. Returns whether the search has ended, with or without a snapshot.
    */
-  boolean tick(Collection<PeerConnection> peers) {
+  boolean tick() {
     if (!begun) {
       if (minBlocks == NEVER && !isNeeded()) {
         return true;
       }
       begun = true;
-      ask(peers);
+      peers.all().forEach(this::ask);
     }
     ticks++;
     if (!chosen) {
-      return choose(peers);
+      return choose();
     }
     Offer offer = best.orElseThrow();
     switch (check.judge(offer.snapshot())) {
       case OfferCheck.Refuted(Rejection why) -> {
-        drop.accept(offer.from(), why);
+        peers.ban(offer.from(), why);
+        closed(offer.from());
         fruitful = false;
-        abandon(peers);
+        abandon();
         return false;
       }
       case OfferCheck.Unlinked(Header header) -> {
         unlinked = Optional.of(header);
-        check.tick(peers);
+        check.tick(peers.all());
       }
       case OfferCheck.Proven proven -> {
         ticks = unlinked.isPresent() ? 0 : ticks;
         unlinked = Optional.empty();
-        downloads.forEach(download -> download.tick(peers));
+        downloads.forEach(StateDownload::tick);
       }
     }
-    abandonIfStalled(peers);
-    return isComplete(peers);
+    abandonIfStalled();
+    return isComplete();
   }
 
   /** Returns whether the time for offers has ended without one. */
-  private boolean choose(Collection<PeerConnection> peers) {
+  private boolean choose() {
     if (ticks % ASK_AGAIN_TICKS == 0) {
       List<PeerConnection> ready = ahead.stream().filter(peer -> !history.awaits(peer)).toList();
       ready.forEach(ahead::remove);
-      ask(ready);
+      ready.forEach(this::ask);
     }
     // The quickest offer may be a liar's old one, so every peer gets its time to answer.
-    boolean answered = unanswered.isEmpty() && ahead.isEmpty();
+    boolean answered = !poll.awaitsAny() && ahead.isEmpty();
     boolean hopes = best.isEmpty() && (minBlocks == 0 || isNeeded() || abandoned > 0);
-    boolean late = best.isEmpty() && fruitful && !unanswered.isEmpty();
+    boolean late = best.isEmpty() && fruitful && poll.awaitsAny();
     return ((answered && !hopes) || ticks >= (late ? BEHIND_CHUNKS_TICKS : OFFER_TIMEOUT_TICKS))
         && !isFound();
   }
 
-  private void abandonIfStalled(Collection<PeerConnection> peers) {
+  private void abandonIfStalled() {
     long now = arrived();
     if (replaced() - replacedBefore > MAX_REPLACED_OUTLINES) {
-      abandon(peers);
+      abandon();
     } else if (now - arrived >= StateDownload.LITTLE_BYTES) {
       arrived = now;
       ticks = 0;
@@ -332,11 +328,11 @@ final class SnapshotSearch {
     } else if (ticks >= stallTimeout(now > arrived) && !hasAll()) {
       // A trickle may be the fault of this node's own link, until the timeout has stopped growing.
       fruitful |= now > arrived && abandoned <= MAX_DOUBLINGS;
-      abandon(peers);
+      abandon();
     }
   }
 
-  private void abandon(Collection<PeerConnection> peers) {
+  private void abandon() {
     earlier = downloads;
     abandoned++;
     PeerConnection from = best.orElseThrow().from();
@@ -347,7 +343,7 @@ final class SnapshotSearch {
     chosen = false;
     unlinked = Optional.empty();
     ticks = 0;
-    ask(peers);
+    peers.all().forEach(this::ask);
   }
 
   /**
@@ -361,16 +357,7 @@ final class SnapshotSearch {
   }
 
   private boolean isFound() {
-    best.ifPresent(
-        offer ->
-            downloads =
-                offer
-                    .snapshot()
-                    .trees()
-                    .map(
-                        tree ->
-                            download(tree).orElseGet(() -> new StateDownload(files.trees(), tree)))
-                    .toList());
+    best.ifPresent(offer -> downloads = offer.snapshot().trees().map(this::download).toList());
     ticks = 0;
     arrived = arrived();
     replacedBefore = replaced();
@@ -387,13 +374,19 @@ final class SnapshotSearch {
     return downloads.stream().mapToLong(StateDownload::arrived).sum();
   }
 
-  Optional<StateDownload> download(Hash tree) {
-    return Stream.concat(downloads.stream(), earlier.stream())
+  private StateDownload download(Hash tree) {
+    return earlier.stream()
         .filter(one -> one.isOf(tree))
-        .findFirst();
+        .findFirst()
+        .orElseGet(
+            () -> new StateDownload(files.trees(), tree, peers.all(), StateDownload.Admission.ALL));
   }
 
-  private boolean isComplete(Collection<PeerConnection> peers) {
+  Stream<StateDownload> downloads() {
+    return Stream.concat(downloads.stream(), earlier.stream()).distinct();
+  }
+
+  private boolean isComplete() {
     if (!hasAll()) {
       return false;
     }
@@ -401,7 +394,7 @@ final class SnapshotSearch {
     for (StateDownload download : downloads) {
       for (StatePart part : download.complete().orElseThrow()) {
         if (download.stored(part).flatMap(chunk -> download.mismatch(part, chunk)).isPresent()) {
-          abandon(peers);
+          abandon();
           return false;
         }
       }
@@ -428,25 +421,15 @@ final class SnapshotSearch {
         && downloads.stream().allMatch(one -> one.complete().isPresent());
   }
 
-  /**
-   * Handles a state tree's outline (its list of chunks) or one of its chunks. Returns the reason if
-   * it is invalid and the peer should be dropped.
-   */
-  Optional<Rejection> take(
-      PeerConnection from, Hash tree, StateAnswer answer, Collection<PeerConnection> peers) {
-    return download(tree).flatMap(download -> download.take(from, answer, peers));
-  }
-
   /** Handles an ancestor proof. Returns the reason if the peer should be dropped. */
   Optional<Rejection> take(PeerConnection from, StateMessage.AncestorResponse response) {
     return check.take(from, response);
   }
 
   void closed(PeerConnection connection) {
-    unanswered.remove(connection);
+    poll.closed(connection);
     openedAfter.remove(connection);
     ahead.remove(connection);
     check.closed(connection);
-    Stream.concat(downloads.stream(), earlier.stream()).forEach(one -> one.closed(connection));
   }
 }

@@ -64,9 +64,19 @@ final class StateDownload {
   /** The number of chunks from an earlier run that are verified per timer tick. */
   private static final int CHUNKS_PER_TICK = 16;
 
-  /** Limits what a download stores. It is asked only about data that matches the tree's root. */
+  /** Limits what a download uses and stores. It sees only data that matches the tree's root. */
   interface Admission {
     Admission ALL = new Admission() {};
+
+    /** Returns whether to send no request now. */
+    default boolean isPaused() {
+      return false;
+    }
+
+    /** Returns whether chunks may be verified on all cores. */
+    default boolean isUrgent() {
+      return true;
+    }
 
     /** Returns whether to use an outline. If not, its sender is not asked again. */
     default boolean admits(StateOutline outline) {
@@ -84,6 +94,9 @@ final class StateDownload {
   }
 
   private final Admission admission;
+
+  /** A live view of the peers that may be asked. */
+  private final Set<PeerConnection> connected;
 
   /** The peers whose outline was not admitted. */
   private final Set<PeerConnection> excluded = new HashSet<>();
@@ -121,11 +134,8 @@ final class StateDownload {
   private int turn;
   private int replacedOutlines;
 
-  StateDownload(StateFiles files, Hash tree) {
-    this(files, tree, Admission.ALL);
-  }
-
-  StateDownload(StateFiles files, Hash tree, Admission admission) {
+  StateDownload(StateFiles files, Hash tree, Set<PeerConnection> connected, Admission admission) {
+    this.connected = connected;
     this.admission = admission;
     this.files = files;
     this.tree = tree;
@@ -159,11 +169,9 @@ final class StateDownload {
     return current.parts().stream().mapToLong(files::bytes).sum();
   }
 
-  /**
-   * Advances time by {@link ChunkRequests#TICK_MILLIS} and requests missing data from these peers.
-   */
-  void tick(Collection<PeerConnection> connected) {
-    List<PeerConnection> peers = usable(connected);
+  /** Advances time by {@link ChunkRequests#TICK_MILLIS} and requests missing data. */
+  void tick() {
+    List<PeerConnection> peers = usable();
     if (!sections.isEmpty() && verifyCurrent()) {
       requests = files.section(sections.remove()).map(this::fetch).orElseGet(this::fromStart);
     }
@@ -176,8 +184,10 @@ final class StateDownload {
     ask(requests.tick(peers));
   }
 
-  private List<PeerConnection> usable(Collection<PeerConnection> peers) {
-    return peers.stream().filter(peer -> !excluded.contains(peer)).toList();
+  private List<PeerConnection> usable() {
+    return admission.isPaused()
+        ? List.of()
+        : connected.stream().filter(peer -> !excluded.contains(peer)).toList();
   }
 
   boolean hasOutline() {
@@ -313,18 +323,18 @@ final class StateDownload {
     return proven.contains(part);
   }
 
-  /** Returns the part with this hash, if this peer was asked for its chunk. */
+  /** Returns the part with this hash, if its chunk is urgent and this peer was asked for it. */
   Optional<StatePart> requested(PeerConnection from, Hash part) {
     return Optional.ofNullable(parts.get(part))
-        .filter(known -> !known.isSection() && requests.expects(from, part));
+        .filter(
+            known -> admission.isUrgent() && !known.isSection() && requests.expects(from, part));
   }
 
   /**
    * Handles a response and requests more data. Returns the reason if the response is invalid and
    * the peer should be dropped.
    */
-  Optional<Rejection> take(
-      PeerConnection from, StateAnswer answer, Collection<PeerConnection> peers) {
+  Optional<Rejection> take(PeerConnection from, StateAnswer answer) {
     Optional<Rejection> wrong =
         switch (answer) {
           case StateAnswer.Outline response when outline.isEmpty() ->
@@ -340,15 +350,9 @@ final class StateDownload {
                   ? chunk(from, response)
                   : Optional.empty();
         };
-    if (refused) {
-      return wrong;
+    if (!refused && wrong.isEmpty()) {
+      ask(requests.request(usable()));
     }
-    if (wrong.isPresent()) {
-      requests.forget(from);
-    }
-    ask(
-        requests.request(
-            usable(peers).stream().filter(p -> wrong.isEmpty() || !p.equals(from)).toList()));
     return wrong;
   }
 

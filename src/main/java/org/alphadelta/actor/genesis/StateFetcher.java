@@ -6,36 +6,33 @@ import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
+import com.google.common.collect.Streams;
 import java.time.Duration;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.alphadelta.actor.BoundedMap;
+import java.util.stream.Stream;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.ChunkRequests;
-import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.ledger.tree.StatePart;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.disk.DiskFailure;
-import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.StateMessage;
 
 /**
- * Downloads genesis accounts, inherited accounts and state snapshots from peers. It handles one
- * chunk per actor message, because it shares its thread with the actors that serve peers.
+ * Polls peers for histories, snapshots and proofs of inherited accounts, and downloads the state
+ * trees that a genesis, a proposal or one of those searches names. It handles one chunk per actor
+ * message, because it shares its thread with the actors that serve peers.
  */
 final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command> {
   sealed interface Command extends LocalMessage {}
@@ -51,11 +48,11 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
    * @param minBlocks how many blocks of both chains a snapshot must skip, unless the peers have
    *     pruned them; empty for a poll alone
    */
-  record Search(HistorySearch.Poll poll, OptionalLong minBlocks, ActorRef<Fetched> replyTo)
+  record Search(HistorySearch.Subject poll, OptionalLong minBlocks, ActorRef<Fetched> replyTo)
       implements Command {}
 
   /** Polls peers for the history of open chains, and then lets their block sync begin. */
-  record CatchUp(HistorySearch.Poll poll) implements Command {}
+  record CatchUp(HistorySearch.Subject poll) implements Command {}
 
   /** No further {@link Search} follows, and a running one is no longer needed. */
   record EndSearch() implements Command {}
@@ -70,8 +67,8 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   /** Finds and fetches the accounts that a chain inherits. */
   record Inherit(GenesisFetcher.FindInheritance request) implements Command {}
 
-  /** Lists the upgrade certificates that this node has verified. */
-  record Certified(List<UpgradeCertificate> certificates) implements Command {}
+  /** The upgrade certificates in use have changed. */
+  record Certified() implements Command {}
 
   /** Deletes all trees that were downloaded for proposals, except those with these roots. */
   record Retain(Set<Hash> roots) implements Command {}
@@ -129,10 +126,9 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   private final WantedAccounts accounts;
   private final InheritanceDownloads inheritances;
   private final HistorySearch history;
-  private final Consumer<Optional<String>> awaiting;
+  private final ActorRef<GenesisStore.Notification> node;
   private final TimerScheduler<Command> timers;
-  private final Set<PeerConnection> connections = new LinkedHashSet<>();
-  private final BoundedMap<PublicKey, Rejection> badPeers = new BoundedMap<>(4_096);
+  private final Sources peers = new Sources();
 
   /** The roots of the last {@link Retain}, until the other trees have been deleted. */
   private Optional<Set<Hash>> sweepDue = Optional.empty();
@@ -142,17 +138,13 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   private Optional<Search> joining = Optional.empty();
   private Optional<String> missing = Optional.empty();
 
-  /**
-   * Creates the actor. It verifies chunks on the threads of {@code cores}.
-   *
-   * @param awaiting receives what a joining node lacks, whenever that changes
-   */
+  /** Creates the actor. It verifies chunks on the threads of {@code cores}. */
   static Behavior<Command> create(
-      NodeEnvironment environment, Executor cores, Consumer<Optional<String>> awaiting) {
+      NodeEnvironment environment, Executor cores, ActorRef<GenesisStore.Notification> node) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
-                timers -> new StateFetcher(context, timers, environment, cores, awaiting)));
+                timers -> new StateFetcher(context, timers, environment, cores, node)));
   }
 
   private StateFetcher(
@@ -160,16 +152,16 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
       TimerScheduler<Command> timers,
       NodeEnvironment environment,
       Executor cores,
-      Consumer<Optional<String>> awaiting) {
+      ActorRef<GenesisStore.Notification> node) {
     super(context);
     this.cores = cores;
-    this.awaiting = awaiting;
-    this.history = new HistorySearch(environment);
+    this.node = node;
+    this.history = new HistorySearch(environment, peers.all());
     this.timers = timers;
     this.environment = environment;
     this.snapshots = new SnapshotFiles(environment.disk(), environment.home());
-    this.accounts = new WantedAccounts(environment, snapshots.trees(), connections);
-    this.inheritances = new InheritanceDownloads(environment);
+    this.accounts = new WantedAccounts(environment, snapshots.trees(), peers.all());
+    this.inheritances = new InheritanceDownloads(environment, peers.all());
   }
 
   @Override
@@ -195,10 +187,10 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
             .flatMap(any -> history.missing())
             .or(() -> snapshot.map(SnapshotSearch::missing))
             .or(() -> accounts.missing().map(named -> "a peer that serves " + named))
-            .or(inheritances::missing);
+            .or(() -> inheritances.searches().findFirst().map(InheritanceSearch::missing));
     if (!now.equals(missing)) {
       missing = now;
-      awaiting.accept(now);
+      node.tell(new GenesisStore.Awaiting(now));
     }
   }
 
@@ -211,25 +203,19 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
       case Answered answered -> answered(answered.message(), answered.answer());
       case Verified verified -> verified(verified);
       case Search wanted -> search(wanted);
-      case CatchUp(HistorySearch.Poll poll) -> history.catchUp(poll, connections);
+      case CatchUp(HistorySearch.Subject poll) -> history.catchUp(poll);
       case EndSearch end -> {
         joining = Optional.empty();
         snapshot = Optional.empty();
-        history.end(connections);
+        history.end();
       }
-      case Inherit(GenesisFetcher.FindInheritance request) ->
-          inheritances.find(request, connections);
-      case Certified(List<UpgradeCertificate> held) -> {
-        inheritances.certified(held);
-        history.update(connections);
-      }
+      case Inherit(GenesisFetcher.FindInheritance request) -> inheritances.find(request);
+      case Certified changed -> history.update();
       case Opened(PeerConnection connection) -> {
-        if (badPeers.get(connection.nodeKey()).isEmpty()) {
-          history.update(connections);
-          connections.add(connection);
+        if (peers.add(connection).isEmpty()) {
+          history.update();
           history.opened(connection);
-          snapshot.ifPresent(search -> search.ask(List.of(connection)));
-          inheritances.opened(connection);
+          snapshot.ifPresent(search -> search.ask(connection));
         }
       }
       case Closed(PeerConnection connection) -> closed(connection);
@@ -245,7 +231,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     if (timers.isTimerActive(new RetryDue())) {
       return;
     }
-    accounts.advance(tree -> getContext().getSelf().tell(new CheckDue(tree)));
+    accounts.advance().forEach(tree -> getContext().getSelf().tell(new CheckDue(tree)));
     sweepDue = sweepDue.filter(needed -> !snapshots.discardFetchedExcept(needed));
   }
 
@@ -260,7 +246,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
 
   private void search(Search wanted) {
     joining = Optional.of(wanted);
-    history.begin(wanted.poll(), connections);
+    history.begin(wanted.poll());
     snapshot =
         wanted.minBlocks().isPresent()
             ? Optional.of(
@@ -269,19 +255,19 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
                     wanted.poll().pair(),
                     wanted.minBlocks().getAsLong(),
                     history,
-                    this::disconnect))
+                    peers))
             : Optional.empty();
   }
 
   private void tick() {
     accounts.tick();
-    if (history.tick(connections)
+    if (history.tick()
         && joining.isPresent()
-        && snapshot.map(one -> !history.awaitsArchive() && one.tick(connections)).orElse(true)) {
+        && snapshot.map(one -> !history.awaitsArchive() && one.tick()).orElse(true)) {
       searched(joining.get());
     }
     if (!timers.isTimerActive(new RetryDue())) {
-      inheritances.tick(connections);
+      inheritances.tick();
     }
   }
 
@@ -304,7 +290,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
         && joining.isEmpty()
         && !history.isCatchingUp()
         && sweepDue.isEmpty()
-        && inheritances.isIdle()) {
+        && inheritances.searches().findAny().isEmpty()) {
       timers.cancel(new TickDue());
     } else if (!timers.isTimerActive(new TickDue())) {
       timers.startTimerWithFixedDelay(new TickDue(), TICK);
@@ -312,11 +298,22 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   }
 
   private void closed(PeerConnection connection) {
-    connections.remove(connection);
+    peers.remove(connection);
     history.closed(connection);
     snapshot.ifPresent(search -> search.closed(connection));
-    inheritances.closed(connection);
-    accounts.closed(connection);
+    inheritances.searches().forEach(search -> search.closed(connection));
+    downloads().forEach(download -> download.closed(connection));
+  }
+
+  /**
+   * Returns every running download. One tree may have several, so that a proposal that names it
+   * with a false count cannot hold up a snapshot or an upgrade.
+   */
+  private Stream<StateDownload> downloads() {
+    return Streams.concat(
+        accounts.downloads(),
+        snapshot.stream().flatMap(SnapshotSearch::downloads),
+        inheritances.downloads());
   }
 
   private void answered(PeerConnection.Received message, StateMessage answer) {
@@ -338,25 +335,29 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
               () ->
                   snapshot
                       .flatMap(search -> search.take(from, proof))
-                      .or(() -> inheritances.linked(from, proof, connections)));
+                      .or(
+                          () ->
+                              inheritances
+                                  .search(proof.query().chain())
+                                  .flatMap(search -> search.linked(from, proof))));
       case StateMessage.InheritanceResponse offer ->
-          handle(message, () -> inheritances.offered(from, offer));
+          handle(
+              message,
+              () ->
+                  inheritances
+                      .search(offer.chain())
+                      .flatMap(search -> search.offered(from, offer.content())));
       case StateMessage request -> message.done();
     }
   }
 
-  /**
-   * Verifies a requested chunk on another thread, if a core is free. The chunks of a proposal stay
-   * on this thread, because the running chains need the other cores.
-   */
+  /** Verifies a requested chunk on another thread, if it is urgent and a core is free. */
   private void verify(PeerConnection.Received message, Hash tree, StateAnswer.Chunk chunk) {
     Optional<StatePart> part =
-        accounts
-            .download(tree)
-            .flatMap(AccountsDownload::urgent)
-            .or(() -> snapshot.flatMap(search -> search.download(tree)))
-            .or(() -> inheritances.download(tree))
-            .flatMap(download -> download.requested(message.connection(), chunk.part()));
+        downloads()
+            .filter(download -> download.isOf(tree))
+            .flatMap(download -> download.requested(message.connection(), chunk.part()).stream())
+            .findFirst();
     if (part.isEmpty() || chunk.content().isEmpty() || verifying >= MAX_VERIFYING) {
       take(message, tree, chunk);
       return;
@@ -386,14 +387,13 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   }
 
   private void take(PeerConnection.Received message, Hash tree, StateAnswer answer) {
-    PeerConnection from = message.connection();
     handle(
         message,
         () ->
-            accounts
-                .take(from, tree, answer)
-                .or(() -> snapshot.flatMap(search -> search.take(from, tree, answer, connections)))
-                .or(() -> inheritances.take(from, tree, answer, connections)));
+            downloads()
+                .filter(download -> download.isOf(tree))
+                .flatMap(download -> download.take(message.connection(), answer).stream())
+                .findFirst());
   }
 
   /** Runs {@code use}, drops the sender if that returns a reason, and acknowledges the message. */
@@ -406,13 +406,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   }
 
   private void disconnect(PeerConnection from, Rejection why) {
-    LogCode.PEER_BAD_DATA.log(
-        "{} ({}) sent invalid data and will not be asked again: {}",
-        from.address(),
-        from.nodeKey().brief(),
-        why.sentence());
-    badPeers.put(from.nodeKey(), why);
+    peers.ban(from, why);
     closed(from);
-    from.close(GoodbyeReason.MISBEHAVED, why.sentence());
   }
 }

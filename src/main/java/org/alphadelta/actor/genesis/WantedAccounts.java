@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.genesis.StateFetcher.Checked;
@@ -89,21 +88,12 @@ final class WantedAccounts {
     return downloads.isEmpty();
   }
 
-  Optional<AccountsDownload> download(Hash tree) {
-    return Optional.ofNullable(downloads.get(tree));
-  }
-
-  /** Passes a peer's response to its download. Returns a rejection if the peer has lied. */
-  Optional<Rejection> take(PeerConnection from, Hash tree, StateAnswer answer) {
-    return download(tree).flatMap(download -> download.take(from, answer, sources(download)));
+  Stream<StateDownload> downloads() {
+    return downloads.values().stream().map(AccountsDownload::download);
   }
 
   void tick() {
-    downloads.values().forEach(download -> download.tick(sources(download)));
-  }
-
-  void closed(PeerConnection connection) {
-    downloads.values().forEach(download -> download.closed(connection));
+    downloads.values().forEach(AccountsDownload::tick);
   }
 
   /** Drops all downloads. {@link #advance} begins them again. */
@@ -121,26 +111,26 @@ final class WantedAccounts {
     }
   }
 
-  /**
-   * Starts and cancels downloads. {@code checkDue} receives each tree that needs a call of {@link
-   * #checkNext}.
-   */
-  void advance(Consumer<Hash> checkDue) {
+  /** Starts and cancels downloads. Returns the trees that now need a call of {@link #checkNext}. */
+  List<Hash> advance() {
     while (scheduleDue) {
       scheduleDue = false;
       schedule();
     }
-    downloads.forEach(
-        (tree, download) -> {
-          if (download.isChecking() && checking.add(tree)) {
-            checkDue.accept(tree);
-          }
-        });
+    List<Hash> due =
+        downloads.entrySet().stream()
+            .filter(one -> one.getValue().isChecking() && !checking.contains(one.getKey()))
+            .map(Map.Entry::getKey)
+            .toList();
+    checking.addAll(due);
+    return due;
   }
 
   void checkNext(Hash tree) {
     checking.remove(tree);
-    download(tree).filter(AccountsDownload::isChecking).ifPresent(AccountsDownload::checkNext);
+    Optional.ofNullable(downloads.get(tree))
+        .filter(AccountsDownload::isChecking)
+        .ifPresent(AccountsDownload::checkNext);
   }
 
   private void schedule() {
@@ -164,9 +154,10 @@ final class WantedAccounts {
     if (!permanent.contains(named.root())) {
       files.markFetched(named.root());
     }
-    AccountsDownload download = new AccountsDownload(files, wanted);
+    AccountsDownload download =
+        new AccountsDownload(files, wanted, environment.budget(), connections);
     downloads.put(named.root(), download);
-    download.tick(sources(download));
+    download.tick();
   }
 
   private void finish(AccountsRoot named, Optional<Rejection> invalid) {
@@ -177,12 +168,5 @@ final class WantedAccounts {
     if (forProposals.removeIf(wanted -> wanted.named().equals(named))) {
       proposalFiles.ifPresent(to -> to.tell(new Checked(named, invalid)));
     }
-  }
-
-  /** Returns the peers that a download may ask: none while the disk is too full for its budget. */
-  private Set<PeerConnection> sources(AccountsDownload download) {
-    return download.wanted().budgeted() && environment.budget().checkDisk().isPresent()
-        ? Set.of()
-        : connections;
   }
 }

@@ -6,7 +6,7 @@
  *
  * <p>This package must not depend on running chains or on governance proposals. Start reading at
  * {@link org.alphadelta.actor.genesis.GenesisFetcher}, then {@link
- * org.alphadelta.actor.genesis.GenesisSearch}.
+ * org.alphadelta.actor.genesis.GenesisBootstrap}.
  */
 @NullMarked
 package org.alphadelta.actor.genesis;

@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.actor.ProposalBudget;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
@@ -53,7 +55,8 @@ class AccountsDownloadTest {
         new AccountsDownload.Wanted(
             new AccountsRoot(outline.root(), 1, Optional.of(restart)), isProposal);
     AccountsDownload download =
-        new AccountsDownload(new StateFiles(new FileDisk(), directory), wanted);
+        new AccountsDownload(
+            new StateFiles(new FileDisk(), directory), wanted, ProposalBudget.STANDARD, Set.of());
 
     assertThat(download.admits(outline)).isEqualTo(!isProposal);
     chunks.forEach(

@@ -94,6 +94,7 @@ class DishonestStatePeerTest {
   private final List<Server> servers = new ArrayList<>();
   private final TestInbox<StateFetcher.Fetched> results = TestInbox.create();
   private BehaviorTestKit<StateFetcher.Command> fetcher;
+  private final TestInbox<GenesisStore.Notification> node = TestInbox.create();
   private Optional<String> awaited = Optional.empty();
   private Executor cores = Runnable::run;
   private Optional<StateFetcher.Command> tick = Optional.empty();
@@ -195,7 +196,7 @@ class DishonestStatePeerTest {
     fetcher =
         BehaviorTestKit.create(
             StateFetcher.create(
-                Pairs.observer(home, PAIR), task -> cores.execute(task), what -> awaited = what));
+                Pairs.observer(home, PAIR), task -> cores.execute(task), node.getRef()));
   }
 
   private void tell(StateFetcher.Command command) {
@@ -203,6 +204,7 @@ class DishonestStatePeerTest {
     while (fetcher.selfInbox().hasMessages()) {
       fetcher.runOne();
     }
+    node.getAllReceived().forEach(now -> awaited = ((GenesisStore.Awaiting) now).what());
     for (Effect effect : fetcher.getAllEffects()) {
       if (effect instanceof Effect.TimerScheduled<?> timer) {
         tick = Optional.of((StateFetcher.Command) timer.msg());
@@ -329,7 +331,9 @@ class DishonestStatePeerTest {
   private void search(long minBlocks) {
     tell(
         new StateFetcher.Search(
-            new HistorySearch.Poll(PAIR, 0, true), OptionalLong.of(minBlocks), results.getRef()));
+            new HistorySearch.Subject(PAIR, 0, true),
+            OptionalLong.of(minBlocks),
+            results.getRef()));
   }
 
   private void assertBeginsWith(PairSnapshot snapshot) {
@@ -591,7 +595,7 @@ class DishonestStatePeerTest {
     new Server("honest");
     tell(
         new StateFetcher.Search(
-            new HistorySearch.Poll(PAIR, 0, true), OptionalLong.empty(), results.getRef()));
+            new HistorySearch.Subject(PAIR, 0, true), OptionalLong.empty(), results.getRef()));
     AtomicInteger ticks = new AtomicInteger();
 
     runUntil(
@@ -670,8 +674,7 @@ class DishonestStatePeerTest {
     servers.clear();
     fetcher =
         BehaviorTestKit.create(
-            StateFetcher.create(
-                Pairs.machine(home, pins, Optional.empty()), cores, what -> awaited = what));
+            StateFetcher.create(Pairs.machine(home, pins, Optional.empty()), cores, node.getRef()));
   }
 
   private void assertKeepsSearching() {

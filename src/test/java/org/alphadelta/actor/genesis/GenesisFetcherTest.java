@@ -238,9 +238,10 @@ class GenesisFetcherTest extends RestartedActorTest {
           .isEqualTo(
               new GenesisFetcher.Progress(
                   0, 5, "0 of 5 needed", false, progress.unpinned(), progress.unattested()));
-      assertThat(progress.unpinned()).isNotEmpty(); }
+      assertThat(progress.unpinned()).isNotEmpty();
+    }
 
- FakePeer honest = peer("honest");
+    FakePeer honest = peer("honest");
     says(honest, Pairs.attestations(RIGHT, 3, 7));
     verifiesFrom(honest);
   }

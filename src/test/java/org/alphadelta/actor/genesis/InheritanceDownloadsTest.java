@@ -39,6 +39,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.genesis.Inheritance.FromFirstBlock;
+import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.Trust;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.BlockStore;
@@ -84,6 +85,8 @@ class InheritanceDownloadsTest {
   private final List<Server> servers = new ArrayList<>();
   private final TestInbox<InheritanceFound> results = TestInbox.create();
   private BehaviorTestKit<StateFetcher.Command> fetcher;
+  private final TestInbox<GenesisStore.Notification> node = TestInbox.create();
+  private Pins pins = Pairs.pins(TARGET);
   private NodeEnvironment environment;
   private Optional<String> missing = Optional.empty();
   private Optional<StateFetcher.Command> tick = Optional.empty();
@@ -165,10 +168,9 @@ class InheritanceDownloadsTest {
 
   private void start(Optional<Signer> validator) {
     servers.clear();
-    environment = Pairs.machine(home, Pairs.pins(TARGET), validator);
+    environment = Pairs.machine(home, pins, validator);
     fetcher =
-        BehaviorTestKit.create(
-            StateFetcher.create(environment, Runnable::run, what -> missing = what));
+        BehaviorTestKit.create(StateFetcher.create(environment, Runnable::run, node.getRef()));
     find(ALPHA);
   }
 
@@ -180,6 +182,12 @@ class InheritanceDownloadsTest {
     start(Optional.of(Actors.pair(NEW_MEMBER)));
   }
 
+  private void startMemberWithCertificate() {
+    pins = Pairs.pins(InheritingUpgrade.SOURCE);
+    startMember();
+    environment.trust().update(known -> known.certified(CERTIFICATE));
+  }
+
   private void find(ChainKind kind) {
     tell(new StateFetcher.Inherit(new FindInheritance(TARGET, kind, results.getRef())));
   }
@@ -189,6 +197,7 @@ class InheritanceDownloadsTest {
     while (fetcher.selfInbox().hasMessages()) {
       fetcher.runOne();
     }
+    node.getAllReceived().forEach(now -> missing = ((GenesisStore.Awaiting) now).what());
     for (Effect effect : fetcher.getAllEffects()) {
       if (effect instanceof Effect.TimerScheduled<?> timer) {
         tick = Optional.of((StateFetcher.Command) timer.msg());
@@ -331,6 +340,7 @@ class InheritanceDownloadsTest {
   void onlyOneProofIsReadPerRequest() {
     startJoiner();
     Server pushy = new Server("pushy");
+    tell(tick.orElseThrow());
     pushy.serve();
     pushy.says(new InheritanceResponse(TARGET.id().chain(ALPHA), Bytes.utf8("no proof")));
     pushy.serve();
@@ -340,8 +350,7 @@ class InheritanceDownloadsTest {
 
   @Test
   void aNewMemberNeedsNoBlockOne() {
-    startMember();
-    tell(new StateFetcher.Certified(List.of(CERTIFICATE)));
+    startMemberWithCertificate();
     for (int member : List.of(1, 2)) {
       new Server(member)
           .offering(FROM_SOURCE, ACCOUNTS)
@@ -355,8 +364,7 @@ class InheritanceDownloadsTest {
 
   @Test
   void aMemberDropsAPeerThatContradictsTheUpgradeCertificate() {
-    startMember();
-    tell(new StateFetcher.Certified(List.of(CERTIFICATE)));
+    startMemberWithCertificate();
     assertDropped(new Server("liar").offering(FROM_RIVAL, STOLEN));
     new Server(1).offering(FROM_SOURCE, ACCOUNTS);
     new Server(2).offering(FROM_SOURCE, ACCOUNTS);

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.genesis.GenesisFetcher.Start;
@@ -52,9 +53,9 @@ class SnapshotSearchTest {
 
   private boolean endsWithoutPeers(GenesisPair pair, boolean dials) {
     GenesisFetcher.Joiner joiner = joiner(pair, dials);
-    HistorySearch search = new HistorySearch(joiner.environment());
-    search.begin(joiner.poll(pair, true), List.of());
-    return IntStream.range(0, 1_000).anyMatch(tick -> search.tick(List.of()));
+    HistorySearch search = new HistorySearch(joiner.environment(), Set.of());
+    search.begin(joiner.poll(pair, true));
+    return IntStream.range(0, 1_000).anyMatch(tick -> search.tick());
   }
 
   @Test

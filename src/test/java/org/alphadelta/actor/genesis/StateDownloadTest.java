@@ -6,11 +6,14 @@ import akka.actor.testkit.typed.javadsl.TestInbox;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.FakePeer;
+import org.alphadelta.actor.ProposalBudget;
 import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Bytes;
@@ -41,6 +44,7 @@ class StateDownloadTest {
 
   @TempDir private Path directory;
   private final List<Server> servers = new ArrayList<>();
+  private final Set<PeerConnection> peers = new LinkedHashSet<>();
   private StateOutline outline;
   private StatePart section;
 
@@ -55,6 +59,7 @@ class StateDownloadTest {
     Server(StateOutline offered) {
       this.offered = offered;
       servers.add(this);
+      peers.add(connection);
     }
 
     void serve(StateDownload download) {
@@ -68,7 +73,7 @@ class StateDownloadTest {
                   served().encodedChunk(ask.part()).orElse(Bytes.EMPTY),
                   Optional.empty());
         }
-        assertThat(download.take(connection, answer, peers())).as("a reason to drop it").isEmpty();
+        assertThat(download.take(connection, answer)).as("a reason to drop it").isEmpty();
       }
     }
   }
@@ -92,13 +97,13 @@ class StateDownloadTest {
     return new StateFiles(new FileDisk(), directory.resolve("fetched"));
   }
 
-  private List<PeerConnection> peers() {
-    return servers.stream().map(server -> server.connection).toList();
+  private StateDownload download() {
+    return new StateDownload(fetched(), outline.root(), peers, StateDownload.Admission.ALL);
   }
 
   private boolean completes(StateDownload download, int ticks) {
     for (int i = 0; i < ticks && !download.verify(); i++) {
-      download.tick(peers());
+      download.tick();
       servers.forEach(server -> server.serve(download));
     }
     return download.verify();
@@ -112,7 +117,7 @@ class StateDownloadTest {
   @Test
   void aTreeWithSectionsArrivesWholeAndSurvivesACleanUp() {
     new Server(outline);
-    assertCompletes(new StateDownload(fetched(), outline.root()));
+    assertCompletes(download());
 
     assertThat(fetched().removeUnlistedChunks()).isTrue();
     assertThat(fetched().holds(outline.root())).isTrue();
@@ -121,12 +126,12 @@ class StateDownloadTest {
   @Test
   void aRestartFetchesOnlyWhatIsWrongInAnEarlierSection() {
     Server peer = new Server(outline);
-    assertCompletes(new StateDownload(fetched(), outline.root()));
+    assertCompletes(download());
     List<StatePart> chunks = fetched().section(section).orElseThrow().parts();
     fetched().write(chunks.getFirst(), served().chunk(chunks.getLast()).orElseThrow());
     peer.asked.clear();
 
-    assertCompletes(new StateDownload(fetched(), outline.root()));
+    assertCompletes(download());
     assertThat(peer.asked).containsOnly(chunks.getFirst().hash());
   }
 
@@ -140,7 +145,7 @@ class StateDownloadTest {
     List<StatePart> parts = new ArrayList<>(outline.parts());
     parts.set(parts.indexOf(section), Records.with(section, "section", other.section()));
     Server liar = new Server(new StateOutline(parts));
-    StateDownload download = new StateDownload(fetched(), outline.root());
+    StateDownload download = download();
     assertThat(completes(download, 40)).isFalse();
     assertThat(liar.asked).contains(other.file());
 
@@ -155,7 +160,8 @@ class StateDownloadTest {
     served().write(outline);
     AccountsRoot accounts = new AccountsRoot(outline.root(), LEAVES.size());
     AccountsDownload download =
-        new AccountsDownload(served(), new AccountsDownload.Wanted(accounts, false));
-    assertThat(download.urgent().orElseThrow().hasOutline()).isFalse();
+        new AccountsDownload(
+            served(), new AccountsDownload.Wanted(accounts, false), ProposalBudget.STANDARD, peers);
+    assertThat(download.download().hasOutline()).isFalse();
   }
 }
