@@ -77,10 +77,6 @@ public record CheckedFile(Disk disk, Path path, int limit) {
         .map(bytes -> codec.decode(bytes).orThrow(why -> new StoreDamage(path, 0, why.sentence())));
   }
 
-
-
-
-
   private static Optional<String> damage(DiskFile file, int found) {
     ByteBuffer header = ByteBuffer.wrap(file.read(0, HEADER).toArray());
     int mark = header.getInt();

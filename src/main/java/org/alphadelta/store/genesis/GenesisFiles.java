@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.store.chain.ChainPointer;
@@ -148,7 +147,9 @@ public final class GenesisFiles {
     boolean isCache = path.equals(home.genesisCache());
     CheckedFile file = file(disk, path);
     GenesisPair pair =
-        (isCache ? file.intact(CachedGenesis.CODEC).map(CachedGenesis::pair) : file.intact(GenesisPair.CODEC))
+        (isCache
+                ? file.intact(CachedGenesis.CODEC).map(CachedGenesis::pair)
+                : file.intact(GenesisPair.CODEC))
             .orElseThrow(() -> new StoreDamage(path, 0, "no such file"));
     if (!pair.alpha().hasItsParameters() || !pair.delta().hasItsParameters()) {
       throw new StoreDamage(

@@ -1,12 +1,12 @@
 package org.alphadelta.store.signing;
 
-import org.alphadelta.core.codec.Codec;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.codec.Codec;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.RemoteAttester;

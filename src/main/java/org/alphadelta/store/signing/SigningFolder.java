@@ -12,7 +12,6 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.crypto.PublicKeyFile;
-import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.CheckedFile;

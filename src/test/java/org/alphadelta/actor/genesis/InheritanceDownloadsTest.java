@@ -161,6 +161,8 @@ class InheritanceDownloadsTest {
             new InheritanceResponse(chain, proofs.getOrDefault(chain.kind(), Bytes.EMPTY));
         case StateMessage.AncestorRequest(AncestorQuery query) ->
             new StateMessage.AncestorResponse(query, query.answer(blocks));
+        case StateMessage.ChangesRequest ask ->
+            new StateMessage.ChangesResponse(ask.chain(), Bytes.EMPTY, 0);
         default -> throw new AssertionError(request);
       };
     }
@@ -375,7 +377,7 @@ class InheritanceDownloadsTest {
   @Test
   void aMemberDropsAPeerThatContradictsItsOwnHistory() {
     startMember();
-    Trust trust = environment.trust().update(known -> known.confirmed(CERTIFICATE));
+    Trust trust = environment.trust().update(known -> known.executed(CERTIFICATE.history()));
     Server liar = new Server(1).offering(FROM_RIVAL, STOLEN);
     assertDropped(liar);
     assertThat(liar.goodbye)
