@@ -17,7 +17,6 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
@@ -461,14 +460,10 @@ class GenesisCommandsTest {
   }
 
   @Test
-  void createRefusesAParameterFileOverTwoMib() {
-    StringBuilder options = new StringBuilder("--generation 0");
-    for (int i = 0; i < 48_000; i++) {
-      PublicKey owner = new PublicKey(Sha256.plain(Bytes.utf8("owner " + i)).bytes());
-      options.append(" --account=" + new Address(NetworkId.TESTNET, owner) + "=" + (1L << 45));
-    }
+  void createRefusesMoreAccountsThanFitAParameterFile() {
+    String options = "--generation 0" + " --account=x=1".repeat(40_001);
 
-    createWith("large", options.toString()).isRefused(2, String.valueOf(2 << 20));
+    createWith("large", options).isRefused(2, "--accounts FILE");
     assertThat(directory.resolve("large")).doesNotExist();
   }
 

@@ -14,6 +14,9 @@ import picocli.CommandLine.Option;
 final class AccountOptions {
   static final String CHOICES = "--inherit-accounts, --account or --accounts, and --no-accounts";
 
+  /** So many accounts fit in a parameter file, whatever their balances. */
+  private static final int MAX_LISTED = 40_000;
+
   @Option(
       names = "--inherit-accounts",
       description =
@@ -62,6 +65,12 @@ final class AccountOptions {
 
   /** Returns the accounts on the command line. Fails with exit code 2 if one is malformed. */
   List<GenesisAccount> listed(NetworkId network) {
+    if (accounts.size() > MAX_LISTED) {
+      throw OperatorError.usage(
+          "--account can be given at most "
+              + MAX_LISTED
+              + " times. Give more accounts with --accounts FILE.");
+    }
     List<GenesisAccount> parsed = new ArrayList<>();
     long sum = 0;
     for (String text : accounts) {

@@ -252,7 +252,7 @@ final class GenesisCreate extends ContextCommand {
               chain.deltaMinAlphaBlocks(before, values),
               committee,
               stored.isPresent() ? List.of() : accounts.listed(place.network()));
-      ParameterFiles.requireFits(kind.label() + ".params", parameters.canonical().length());
+
       return accounts.inherits(before.isPresent())
           ? parameters.inheriting()
           : stored.map(parameters::with).orElse(parameters);

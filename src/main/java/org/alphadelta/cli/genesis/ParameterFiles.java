@@ -58,7 +58,7 @@ public final class ParameterFiles {
   }
 
   /** Fails with exit code 2 if a parameter file of this many bytes is too large. */
-  static void requireFits(String name, long bytes) {
+  private static void requireFits(String name, long bytes) {
     if (bytes > GenesisParameters.MAX_FILE_BYTES) {
       throw OperatorError.usage(name + ": " + GenesisParameters.tooLarge(bytes).message());
     }
