@@ -72,6 +72,8 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
 
   private record Taken(ChainLedger.Taken result) implements Command {}
 
+  private record VerifiedEarly() implements Command {}
+
   private record Due() implements Command {}
 
   static final Duration POLL_INTERVAL = Duration.ofMillis(150);
@@ -144,7 +146,9 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     this.announcer = new HeightAnnouncer(clock, sync, this::status, this::reportClock);
     this.trust = environment.node().trust();
     this.ancestors = new AncestorSearch<>(head.chain());
-    this.early = new EarlyVerification(verifier, SpareCores::execute);
+    ActorRef<Command> self = context.getSelf();
+    this.early =
+        new EarlyVerification(verifier, SpareCores::execute, () -> self.tell(new VerifiedEarly()));
     this.lag = environment.node().metrics().chains().syncLag(head.kind());
     this.heights = environment.settings().heights();
     reportHead();
@@ -162,6 +166,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
       case AlphaAdvanced alpha -> applyNext();
       case EndAtSplit(boolean ends) -> sync.endAtSplit(ends);
       case Taken(ChainLedger.Taken result) -> taken(result.head());
+      case VerifiedEarly verified -> early.finished();
       case Due due -> {
         announcer.announceIfDue(head);
         applyNext();

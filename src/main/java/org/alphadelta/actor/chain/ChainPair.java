@@ -104,7 +104,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   /** The background task that opens a block store has finished, successfully or not. */
   private record Loaded(ChainKind kind) implements Command {}
 
-  private record Run(ChainKind kind) implements Command {}
+  /** The reply to {@link Inherited}, once the accounts are journaled. */
+  public record Run(ChainKind kind) implements Command {}
 
   private record FromLedger(ChainLedger.Notification notification) implements Command {}
 
@@ -158,8 +159,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
    */
   public record Closed(GenesisPairId pair) implements Notification {}
 
-  /** A chain is about to run on inherited accounts. It waits until {@code journaled} is called. */
-  public record Inherited(GenesisPairId pair, Inheritance proof, Runnable journaled)
+  /** A chain is about to run on inherited accounts. It waits for {@link Run}. */
+  public record Inherited(GenesisPairId pair, Inheritance proof, ActorRef<Command> replyTo)
       implements Notification {}
 
   public record Unsafe(GenesisPairId pair, String reason) implements Notification {}
@@ -338,9 +339,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     chains
         .inheritance(kind)
         .ifPresentOrElse(
-            proof ->
-                links.node().tell(new Inherited(pair.id(), proof, () -> self.tell(new Run(kind)))),
-            () -> run(kind));
+            proof -> links.node().tell(new Inherited(pair.id(), proof, self)), () -> run(kind));
   }
 
   private void run(ChainKind kind) {

@@ -2,7 +2,6 @@ package org.alphadelta.actor.chain;
 
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.ChainHead;
@@ -18,24 +17,32 @@ final class EarlyVerification {
 
   private final SignatureVerifier verifier;
   private final Executor executor;
-  private final Semaphore free = new Semaphore(MAX_RESPONSES);
+  private final Runnable done;
+  private int running;
 
-  EarlyVerification(SignatureVerifier verifier, Executor executor) {
+  /** {@code done} runs on the executor after each response, and must cause {@link #finished}. */
+  EarlyVerification(SignatureVerifier verifier, Executor executor, Runnable done) {
     this.verifier = verifier;
     this.executor = executor;
+    this.done = done;
+  }
+
+  void finished() {
+    running--;
   }
 
   /** Starts to verify the batches of one response, except the one that follows {@code head}. */
   void start(ChainHead head, List<BlockBatch> batches) {
     List<BlockBatch> later =
         batches.stream().filter(one -> one.first().height() > head.nextHeight()).toList();
-    if (!later.isEmpty() && free.tryAcquire()) {
+    if (!later.isEmpty() && running < MAX_RESPONSES) {
+      running++;
       executor.execute(
           () -> {
             try {
               verify(head, later);
             } finally {
-              free.release();
+              done.run();
             }
           });
     }

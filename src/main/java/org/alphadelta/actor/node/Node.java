@@ -28,6 +28,7 @@ import org.alphadelta.actor.governance.CertificateAssembler;
 import org.alphadelta.actor.governance.ChangeVoter;
 import org.alphadelta.actor.governance.Governor;
 import org.alphadelta.actor.governance.Ratifier;
+import org.alphadelta.actor.peer.mesh.PeerChange;
 import org.alphadelta.actor.peer.mesh.PeerLog;
 import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.core.ExitCode;
@@ -73,6 +74,8 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
 
   /** The process is about to exit. The reply is sent once the stop is journaled. */
   public record Ending(Stop why, ActorRef<Done> replyTo) implements Command {}
+
+  private record FromPeers(PeerChange change) implements Command {}
 
   private record FromGovernor(Governor.Notification notification) implements Command {}
 
@@ -174,9 +177,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
                 context.messageAdapter(EvidenceKeeper.Notification.class, FromKeeper::new)));
     children
         .peers()
-        .tell(
-            new Peers.Report(new PeerLog(board::network, board::names).andThen(feed.peers()::add)));
-
+        .tell(new Peers.Report(context.messageAdapter(PeerChange.class, FromPeers::new)));
     setup
         .environment()
         .keys()
@@ -248,6 +249,10 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       case Ending(Stop why, ActorRef<Done> replyTo) ->
           children.journal().tell(new NodeJournal.Ending(why.exitCode(), why.reason(), replyTo));
       case JournalStopped stopped -> failed(new Stop(ExitCode.SAFETY_STOP, JOURNAL_STOPPED));
+      case FromPeers(PeerChange change) -> {
+        new PeerLog(board.network(), board.names()).log(change);
+        feed.peers().add(change);
+      }
       case FromGovernor from -> onGovernor(from.notification());
       case FromRatifier from -> onRatifier(from.notification());
       case FromUpgrade from -> onUpgrade(from.notification());
@@ -393,12 +398,11 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
         deferred.marked(marked.pair());
         runDeferred();
       }
-      case ChainPair.Inherited(var pair, var proof, Runnable journaled) ->
+      case ChainPair.Inherited(var pair, var proof, var replyTo) ->
           children
               .journal()
               .tell(
-                  new NodeJournal.Inherited(
-                      NodeEvent.AccountsInherited.of(pair, proof), journaled));
+                  new NodeJournal.Inherited(NodeEvent.AccountsInherited.of(pair, proof), replyTo));
       case ChainPair.Closed closed -> pairs.close(closed.pair());
       case ChainPair.RulesUnknown unknown ->
           setup.stop().accept(new Stop(ExitCode.WRONG_BUILD, unknown.reason()));

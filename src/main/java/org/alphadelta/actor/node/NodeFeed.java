@@ -14,8 +14,8 @@ import org.alphadelta.core.condition.Condition;
 
 /**
  * What the event stream needs besides the journal: the newest view of each chain, and recent
- * changes of peers and conditions. Actors write here, and HTTP threads read at their own pace. The
- * feed knows no readers, so its size and the actors' work do not depend on them. Thread-safe.
+ * changes of peers and conditions. Only the root actor writes here, and HTTP threads read at their
+ * own pace. The feed knows no readers, so its size and the actor's work do not depend on them.
  */
 public final class NodeFeed {
   private final Map<ChainId, Chain> chains = new ConcurrentHashMap<>();
@@ -46,7 +46,7 @@ public final class NodeFeed {
   }
 
   /** Takes the active conditions. Unlike the log and the journal, the feed gets every change. */
-  public synchronized void evaluated(List<Condition> now, long nowMillis) {
+  public void evaluated(List<Condition> now, long nowMillis) {
     ConditionChange.between(active, now, nowMillis).forEach(conditions::add);
     active = now;
   }

@@ -13,6 +13,7 @@ import java.util.List;
 import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.JournaledBehavior;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
@@ -37,8 +38,9 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
   /** Conditions have started, changed or ended. */
   record Conditions(List<NodeEvent> events) implements Command {}
 
-  /** Journals a chain's inherited accounts, unless that is done, and then runs {@code then}. */
-  record Inherited(NodeEvent.AccountsInherited event, Runnable then) implements Command {}
+  /** Journals a chain's inherited accounts, unless that is done, and then lets the chain run. */
+  record Inherited(NodeEvent.AccountsInherited event, ActorRef<ChainPair.Command> replyTo)
+      implements Command {}
 
   /** The process is about to exit. The reply is sent once the stop is journaled. */
   record Ending(int exitCode, String reason, ActorRef<Done> replyTo) implements Command {}
@@ -87,14 +89,14 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
         }
         yield persist(journal, events, after -> {});
       }
-      case Inherited(NodeEvent.AccountsInherited event, Runnable then) -> {
+      case Inherited(NodeEvent.AccountsInherited event, var replyTo) -> {
         if (ended) {
           yield Effect().none();
         }
         if (!journal.state().records(event)) {
           events.add(event);
         }
-        yield persist(journal, events, after -> then.run());
+        yield persist(journal, events, after -> replyTo.tell(new ChainPair.Run(event.kind())));
       }
       case Ending ending -> {
         if (!ended) {

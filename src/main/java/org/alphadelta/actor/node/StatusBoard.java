@@ -50,7 +50,7 @@ import org.alphadelta.ledger.ChainHead;
 /** Collects the actors' latest notifications. It builds the node's status and facts from them. */
 final class StatusBoard {
   private final NodeSetup setup;
-  private volatile NetworkId network;
+  private NetworkId network;
   private final Map<String, ChainPair.Advanced> chains = new LinkedHashMap<>();
   private final Map<GenesisPairId, List<String>> foreseen = new LinkedHashMap<>();
   private final Map<GenesisPairId, AwaitedAccounts> awaited = new LinkedHashMap<>();
@@ -154,12 +154,12 @@ final class StatusBoard {
         .orElseThrow();
   }
 
-  /** Returns the network of the newest chains. Any thread may ask. */
+  /** Returns the network of the newest chains. */
   NetworkId network() {
     return network;
   }
 
-  /** Returns the validators' names, with all keys that Alpha has named. Any thread may ask. */
+  /** Returns the validators' names, with all keys that Alpha has named. */
   ValidatorNames names() {
     return setup.currentNames();
   }

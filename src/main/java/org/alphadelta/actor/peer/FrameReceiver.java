@@ -25,7 +25,7 @@ final class FrameReceiver {
 
   private final PeerMemory.Holder memory;
   private final Supplier<PeerClass> sender;
-  private final BooleanSupplier awaited;
+  private final Supplier<BooleanSupplier> awaited;
   private final Runnable memoryGranted;
   private FrameReader reader = new FrameReader();
   private final ExpectedFrames expected = new ExpectedFrames();
@@ -35,13 +35,13 @@ final class FrameReceiver {
 
   /**
    * Creates a receiver. {@code memoryGranted} is called on any thread when memory has become
-   * available for a waiting frame. {@code awaited} says whether consensus is waiting for the
-   * sender's block.
+   * available for a waiting frame. {@code awaited} supplies a test for whether consensus is waiting
+   * for the sender's block.
    */
   FrameReceiver(
       PeerMemory.Holder memory,
       Supplier<PeerClass> sender,
-      BooleanSupplier awaited,
+      Supplier<BooleanSupplier> awaited,
       Runnable memoryGranted) {
     this.memory = memory;
     this.sender = sender;
@@ -130,7 +130,8 @@ final class FrameReceiver {
     @Override
     public boolean hasRoom(FrameKind kind, int length) {
       if (reserved.isEmpty()) {
-        reserved = Optional.of(memory.forFrame(memoryOf(kind, length), awaited, memoryGranted));
+        reserved =
+            Optional.of(memory.forFrame(memoryOf(kind, length), awaited.get(), memoryGranted));
       }
       return reserved.get().isHeld();
     }

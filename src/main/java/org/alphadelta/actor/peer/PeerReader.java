@@ -100,7 +100,7 @@ final class PeerReader {
     this.memory = budgets.memory();
     this.gate = new ReadGate(memory);
     this.clock = clock;
-    this.receiver = new FrameReceiver(memory, other::peerClass, other::isAwaited, memoryGranted);
+    this.receiver = new FrameReceiver(memory, other::peerClass, other::awaited, memoryGranted);
     this.router = new MessageRouter(memory, memoryGranted, gate);
   }
 

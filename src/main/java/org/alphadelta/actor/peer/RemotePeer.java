@@ -2,6 +2,7 @@ package org.alphadelta.actor.peer;
 
 import akka.actor.typed.ActorRef;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.alphadelta.actor.peer.budget.CostAccount;
 import org.alphadelta.actor.peer.budget.CostOwner;
 import org.alphadelta.core.PublicKey;
@@ -16,7 +17,7 @@ final class RemotePeer {
   private final ActorRef<Peer.Command> peer;
   private Phase phase;
 
-  private volatile Optional<PeerConnection> connection = Optional.empty();
+  private Optional<PeerConnection> connection = Optional.empty();
 
   RemotePeer(ConnectionOrigin origin, ActorRef<Peer.Command> peer) {
     this.origin = origin;
@@ -47,9 +48,9 @@ final class RemotePeer {
     return connection.map(PeerConnection::peerClass).orElse(PeerClass.UNTRUSTED);
   }
 
-  /** Returns whether consensus is waiting for a block from this peer. */
-  boolean isAwaited() {
-    return connection.filter(open -> open.standing().isAwaited()).isPresent();
+  /** Returns a test for whether consensus waits for this peer's block. Any thread may run it. */
+  BooleanSupplier awaited() {
+    return connection.<BooleanSupplier>map(open -> open.standing()::isAwaited).orElse(() -> false);
   }
 
   /** Returns whether the peer is this node's sentry, or the validator that this node guards. */

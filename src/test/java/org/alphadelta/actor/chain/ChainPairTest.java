@@ -131,7 +131,7 @@ class ChainPairTest extends ActorSystemTest {
     assertThat(inherited.proof()).isEqualTo(InheritingChains.ALPHA_PROOF);
     node.expectNoMessage(ActorSystemRun.SILENCE);
 
-    inherited.journaled().run();
+    inherited.replyTo().tell(new ChainPair.Run(inherited.proof().kind()));
     assertThat(node.expectMessageClass(ChainPair.Advanced.class).view().head().origin().inherited())
         .contains(inherited.proof().root());
     assertThat(look(ChainKind.DELTA)).isEmpty();

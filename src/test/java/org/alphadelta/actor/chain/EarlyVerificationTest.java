@@ -24,7 +24,8 @@ class EarlyVerificationTest {
   private final List<Signature> verified = new CopyOnWriteArrayList<>();
   private final List<Runnable> tasks = new ArrayList<>();
   private final EarlyVerification early =
-      new EarlyVerification((key, message, signature) -> verified.add(signature), tasks::add);
+      new EarlyVerification(
+          (key, message, signature) -> verified.add(signature), tasks::add, () -> {});
 
   @Test
   void verifiesTheTransactionsOfALaterBlock() {
@@ -54,6 +55,7 @@ class EarlyVerificationTest {
     assertThat(tasks).hasSize(EarlyVerification.MAX_RESPONSES);
 
     tasks.removeFirst().run();
+    early.finished();
     early.start(genesis, response);
     assertThat(tasks).hasSize(EarlyVerification.MAX_RESPONSES);
   }

@@ -28,7 +28,7 @@ class FrameReceiverTest {
 
   private final SmallBudget budget = new SmallBudget(1_000_000);
   private final FrameReceiver receiver =
-      new FrameReceiver(budget.holder, () -> PeerClass.MEMBER, () -> false, () -> {});
+      new FrameReceiver(budget.holder, () -> PeerClass.MEMBER, () -> () -> false, () -> {});
 
   @Test
   void memoryForTheFrameAndItsMessageIsReservedOnItsFirstBytes() {

@@ -93,7 +93,7 @@ class PeerOverSocketsTest {
   @Test
   void reportsWhyAPeerHasLeft() throws IOException {
     TestProbe<PeerChange> changes = node.kit.createTestProbe();
-    node.peers.tell(new Peers.Report(changes.getRef()::tell));
+    node.peers.tell(new Peers.Report(changes.getRef()));
     Dialer polite = node.outsider(HERE);
     assertThat(changes.receiveMessage(ListeningNode.PATIENCE).departure()).isEmpty();
     polite.send(new PeerMessage.Goodbye(GoodbyeReason.STOPPING, "bye"));
@@ -104,7 +104,7 @@ class PeerOverSocketsTest {
   @Test
   void forgetsOutsidersThatComeAndGoWithNewKeys() throws IOException {
     TestProbe<PeerChange> changes = node.kit.createTestProbe();
-    node.peers.tell(new Peers.Report(changes.getRef()::tell));
+    node.peers.tell(new Peers.Report(changes.getRef()));
     for (int i = 0; i < 3; i++) {
       try (Dialer outsider =
           Dialer.established(HERE, node.port, Optional.of(Actors.pair(20 + i)))) {

@@ -1,6 +1,7 @@
 package org.alphadelta.actor.peer.mesh;
 
 import java.util.Optional;
+import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.peer.Departure;
 import org.alphadelta.actor.peer.PeerConnection;
 
@@ -12,4 +13,5 @@ import org.alphadelta.actor.peer.PeerConnection;
  * @param departure present if the peer has left
  * @param timeMillis the wall clock's time, in milliseconds since 1970
  */
-public record PeerChange(PeerConnection peer, Optional<Departure> departure, long timeMillis) {}
+public record PeerChange(PeerConnection peer, Optional<Departure> departure, long timeMillis)
+    implements LocalMessage {}

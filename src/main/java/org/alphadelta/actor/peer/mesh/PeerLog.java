@@ -1,7 +1,5 @@
 package org.alphadelta.actor.peer.mesh;
 
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
@@ -11,8 +9,7 @@ import org.alphadelta.log.LogLine;
 import org.alphadelta.wire.PeerClass;
 
 /** Logs the peers that come and go. */
-public record PeerLog(Supplier<NetworkId> network, Supplier<ValidatorNames> names)
-    implements Consumer<PeerChange> {
+public record PeerLog(NetworkId network, ValidatorNames names) {
   /** Untrusted peers have their own codes, so they cannot use up the lines of trusted peers. */
   static LogCode codeOf(PeerClass peerClass, boolean hasLeft) {
     if (peerClass == PeerClass.UNTRUSTED) {
@@ -21,8 +18,7 @@ public record PeerLog(Supplier<NetworkId> network, Supplier<ValidatorNames> name
     return hasLeft ? LogCode.PEER_DISCONNECTED : LogCode.PEER_CONNECTED;
   }
 
-  @Override
-  public void accept(PeerChange change) {
+  public void log(PeerChange change) {
     PeerConnection peer = change.peer();
     LogLine line =
         codeOf(peer.peerClass(), change.departure().isPresent())
@@ -46,7 +42,7 @@ public record PeerLog(Supplier<NetworkId> network, Supplier<ValidatorNames> name
 
   private String describe(PeerConnection peer) {
     return peer.member()
-            .map(key -> "validator " + names.get().of(new Address(network.get(), key)))
+            .map(key -> "validator " + names.of(new Address(network, key)))
             .orElse("node " + peer.nodeKey().brief())
         + " at "
         + peer.address();

@@ -123,8 +123,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
    */
   public record Schedule(GenesisPairId pair, long activation) implements Command {}
 
-  /** Sets the listener for peers that connect and disconnect. {@code changes} must not block. */
-  public record Report(Consumer<PeerChange> changes) implements Command {}
+  /** Sets the actor that is told of peers that connect and disconnect. */
+  public record Report(ActorRef<PeerChange> to) implements Command {}
 
   public record Connected(ActorRef<Connections> replyTo) implements Command {}
 
@@ -193,7 +193,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   private final StaleNodes stale;
   private final UnreachablePeers unreachable;
   private List<Signer> shown = List.of();
-  private Consumer<PeerChange> changes = change -> {};
+  private Optional<ActorRef<PeerChange>> changes = Optional.empty();
   private Consumer<List<UpgradeCertificate>> refusals = certificates -> {};
 
   /** Creates the actor. {@link PeerPort#bind} supplies the inbound connections. */
@@ -259,7 +259,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
           open.all().forEach(served::announceUpgrade);
         }
       }
-      case Report report -> changes = report.changes();
+      case Report report -> changes = Optional.of(report.to());
       case Connected ask ->
           ask.replyTo()
               .tell(
@@ -389,7 +389,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   }
 
   private void changed(PeerChange change) {
-    changes.accept(change);
+    changes.ifPresent(to -> to.tell(change));
   }
 
   private long now() {

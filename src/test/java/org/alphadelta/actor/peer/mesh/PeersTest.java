@@ -8,7 +8,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.ActorSystemRun;
@@ -123,8 +122,8 @@ class PeersTest extends ActorSystemTest {
 
   @Test
   void aPeerComesWithItsFirstConnectionAndLeavesWithItsLast() {
-    List<PeerChange> changes = new CopyOnWriteArrayList<>();
-    peers.tell(new Peers.Report(changes::add));
+    TestProbe<PeerChange> changes = life.probe();
+    peers.tell(new Peers.Report(changes.getRef()));
     serve();
     PeerConnection search =
         Records.with(
@@ -145,13 +144,13 @@ class PeersTest extends ActorSystemTest {
     }
     peers.tell(new Peers.Reported(new PeerReport.Established(second)));
     assertThat(connected().all()).containsExactly(second);
-    assertThat(changes).extracting(PeerChange::departure).containsExactly(Optional.empty());
+    assertThat(changes.receiveMessage().departure()).isEmpty();
+    changes.expectNoMessage(ActorSystemRun.SILENCE);
 
     second.close(GoodbyeReason.MISBEHAVED, "");
     peers.tell(new Peers.Reported(new PeerReport.HungUp(second.peer())));
     assertThat(connected().sinceMillis()).isEmpty();
-    assertThat(changes).hasSize(2);
-    assertThat(changes.getLast().departure().map(Departure::code)).contains("misbehaved");
+    assertThat(changes.receiveMessage().departure().map(Departure::code)).contains("misbehaved");
   }
 
   private PeerConnection another(PublicKey nodeKey) {
