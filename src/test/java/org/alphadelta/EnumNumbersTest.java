@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Arrays;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.consensus.message.Step;
+import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.consensus.round.TimeoutKind;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Role;
@@ -15,6 +16,8 @@ import org.alphadelta.journal.Correlation;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerMessage.Recognition.Verdict;
 import org.alphadelta.wire.RefusalCode;
+import org.alphadelta.wire.Scope;
+import org.alphadelta.wire.Side;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -36,13 +39,16 @@ class EnumNumbersTest {
         .isEqualTo("TIME=1 OPERATOR=2 PARAMETERS=3");
     assertThat(numbers(GoodbyeReason.values()))
         .isEqualTo(
-            "STOPPING=1 DUPLICATE=2 TOO_SLOW=3 SILENT=4 MALFORMED=5 OUT_OF_SCOPE=6 "
-                + "MISBEHAVED=7 CHAIN_CHANGED=8 SLOT_NEEDED=9");
+            "STOPPING=1 DUPLICATE=2 TOO_SLOW=3 SILENT=4 MALFORMED=5 "
+                + "MISBEHAVED=6 CHAIN_CHANGED=7 SLOT_NEEDED=8");
     assertThat(numbers(RefusalCode.values()))
         .isEqualTo(
             "WRONG_NETWORK=1 WRONG_PROTOCOL=2 WRONG_GENESIS=3 WRONG_NODE_KEY=4 "
-                + "SELF_CONNECTION=5 BAD_PROOF=6 UNEXPECTED_MESSAGE=7 BUSY=8 BANNED=9");
+                + "SELF_CONNECTION=5 BAD_PROOF=6 UNEXPECTED_MESSAGE=7");
     assertThat(numbers(Verdict.values())).isEqualTo("MEMBER=1 NO_MEMBER=2");
+    assertThat(numbers(VoteType.values())).isEqualTo("PREVOTE=1 PRECOMMIT=2");
+    assertThat(numbers(Scope.values())).isEqualTo("FULL=1 READ_ONLY=2 BOOTSTRAP=3");
+    assertThat(numbers(Side.values())).isEqualTo("DIALER=1 LISTENER=2");
     assertThat(numbers(ChainKind.values())).isEqualTo("ALPHA=1 DELTA=2");
     assertThat(numbers(Role.values())).isEqualTo("GOVERNOR=1 PUBLIC=2");
   }

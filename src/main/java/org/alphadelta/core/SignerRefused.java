@@ -23,11 +23,6 @@ public final class SignerRefused extends RuntimeException {
     this.rejection = rejection;
   }
 
-  /** Returns whether the same request succeeds once the signer's operator has approved it. */
-  public boolean awaitsApproval() {
-    return rejection.code().equals(NEEDS_APPROVAL);
-  }
-
   /** Returns whether the private key is absent, as after its operator has destroyed it. */
   public boolean lacksKey() {
     return rejection.code().equals(UNKNOWN_KEY);

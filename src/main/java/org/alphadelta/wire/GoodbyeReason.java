@@ -13,8 +13,7 @@ public enum GoodbyeReason implements Numbered, Labeled {
   TOO_SLOW,
   SILENT,
   MALFORMED,
-  /** The peer sent a message that the handshake did not allow on this connection. */
-  OUT_OF_SCOPE,
+
   MISBEHAVED,
   /** This node has switched to other chains. */
   CHAIN_CHANGED,

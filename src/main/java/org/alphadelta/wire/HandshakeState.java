@@ -7,7 +7,14 @@ import org.alphadelta.core.PublicKey;
 /** The state of one side of a handshake. {@link Handshake} lists the legal transitions. */
 public sealed interface HandshakeState {
   /** Returns the kind of message expected next. A refusal may also arrive at any time. */
-  FrameKind awaited();
+  default FrameKind awaited() {
+    return switch (this) {
+      case AwaitsHello awaiting -> FrameKind.HELLO;
+      case DialerAwaitsProof awaiting -> FrameKind.PROOF;
+      case DialerAwaitsWelcome awaiting -> FrameKind.WELCOME;
+      case ListenerAwaitsProof awaiting -> FrameKind.PROOF;
+    };
+  }
 
   /** Returns the peer's hello, once it has arrived. */
   default Optional<Hello> peer() {
@@ -20,23 +27,13 @@ public sealed interface HandshakeState {
   }
 
   /** The initial state. A dialer has sent its hello, and a listener has sent nothing. */
-  record AwaitsHello() implements HandshakeState {
-    @Override
-    public FrameKind awaited() {
-      return FrameKind.HELLO;
-    }
-  }
+  record AwaitsHello() implements HandshakeState {}
 
   /**
    * The dialer has accepted the listener's hello message and waits for the listener to prove its
    * keys.
    */
-  record DialerAwaitsProof(Hello listener) implements HandshakeState {
-    @Override
-    public FrameKind awaited() {
-      return FrameKind.PROOF;
-    }
-  }
+  record DialerAwaitsProof(Hello listener) implements HandshakeState {}
 
   /**
    * The dialer has verified the listener's keys and has sent the proof of its own keys. It waits
@@ -47,21 +44,11 @@ public sealed interface HandshakeState {
     public DialerAwaitsWelcome {
       validatorKeys = List.copyOf(validatorKeys);
     }
-
-    @Override
-    public FrameKind awaited() {
-      return FrameKind.WELCOME;
-    }
   }
 
   /**
    * The listener has accepted the dialer's hello message, and has sent its own hello and the proof
    * of its keys. It waits for the dialer to prove its keys.
    */
-  record ListenerAwaitsProof(Hello dialer, Scope granted) implements HandshakeState {
-    @Override
-    public FrameKind awaited() {
-      return FrameKind.PROOF;
-    }
-  }
+  record ListenerAwaitsProof(Hello dialer, Scope granted) implements HandshakeState {}
 }

@@ -154,21 +154,10 @@ public sealed interface PeerMessage extends WireMessage
 
     /** The receiver's standing with the sender. */
     public enum Verdict implements Numbered {
-      MEMBER(1),
-      NO_MEMBER(2);
+      MEMBER,
+      NO_MEMBER;
 
       static final FieldType<Verdict> TYPE = Numbered.type("verdict", Verdict.class);
-
-      private final int number;
-
-      Verdict(int number) {
-        this.number = number;
-      }
-
-      @Override
-      public int number() {
-        return number;
-      }
     }
   }
 

@@ -16,11 +16,7 @@ public enum RefusalCode implements Numbered, Labeled {
   WRONG_NODE_KEY,
   SELF_CONNECTION,
   BAD_PROOF,
-  UNEXPECTED_MESSAGE,
-  /** No connection slot is free. */
-  BUSY,
-  /** The refusing node has banned the other node. */
-  BANNED;
+  UNEXPECTED_MESSAGE;
 
   /** Encodes this enum as a field of a {@code Codec}. */
   public static final FieldType<RefusalCode> TYPE =

@@ -10,32 +10,26 @@ import org.alphadelta.core.codec.Numbered;
  */
 public enum Scope implements Numbered, Labeled {
   /** The connection may carry all messages. Granted if the listener runs the requested chains. */
-  FULL(1, Phase.FULL),
+  FULL(Phase.FULL),
   /**
    * The connection may carry only blocks, certificates and genesis data. Granted if the listener
    * has left the requested chains through an upgrade and only serves their history.
    */
-  READ_ONLY(2, Phase.READ_ONLY),
+  READ_ONLY(Phase.READ_ONLY),
   /**
    * The connection may carry only the data that a node needs to obtain and verify a genesis.
    * Granted to a dialer that does not know its genesis yet.
    */
-  BOOTSTRAP(3, Phase.BOOTSTRAP);
+  BOOTSTRAP(Phase.BOOTSTRAP);
 
   /** Encodes this enum as a field of a {@code Codec}. */
   public static final FieldType<Scope> TYPE = Numbered.type("scope", Scope.class);
 
-  private final int number;
   private final Phase phase;
 
-  Scope(int number, Phase phase) {
-    this.number = number;
-    this.phase = phase;
-  }
+  Scope(Phase phase) {
 
-  @Override
-  public int number() {
-    return number;
+    this.phase = phase;
   }
 
   /**

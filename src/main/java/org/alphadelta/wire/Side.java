@@ -1,22 +1,14 @@
 package org.alphadelta.wire;
 
+import org.alphadelta.core.codec.Numbered;
+
 /**
  * The two sides of a connection. The handshake signatures cover the signer's side, so an attacker
  * cannot send a node's own signature back to it as the other side's.
  */
-public enum Side {
-  DIALER(1),
-  LISTENER(2);
-
-  private final int number;
-
-  Side(int number) {
-    this.number = number;
-  }
-
-  int number() {
-    return number;
-  }
+public enum Side implements Numbered {
+  DIALER,
+  LISTENER;
 
   Side other() {
     return switch (this) {

@@ -7,6 +7,7 @@ import org.alphadelta.core.codec.CanonicalWriter;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.Numbered;
 
 /**
  * The hello messages of both sides of a handshake. Each side signs them to prove its keys. The
@@ -29,15 +30,9 @@ public record Transcript(Hello dialer, Hello listener) {
   }
 
   /** The key with which a node signs the handshake: its node key or its validator key. */
-  enum Key {
-    NODE(1),
-    VALIDATOR(2);
-
-    private final int number;
-
-    Key(int number) {
-      this.number = number;
-    }
+  enum Key implements Numbered {
+    NODE,
+    VALIDATOR
   }
 
   /**
@@ -70,7 +65,7 @@ public record Transcript(Hello dialer, Hello listener) {
     Bytes content =
         new CanonicalWriter()
             .uint(1, signer.number())
-            .uint(2, key.number)
+            .uint(2, key.number())
             .bytes(3, dialer.nodeKey().bytes())
             .bytes(4, listener.nodeKey().bytes())
             .bytes(5, dialer.nonce())

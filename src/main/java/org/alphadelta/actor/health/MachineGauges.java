@@ -1,12 +1,12 @@
 package org.alphadelta.actor.health;
 
-import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
 import java.util.List;
 import org.alphadelta.actor.health.Facts.Usage;
+import org.alphadelta.actor.peer.socket.AcceptPause;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.Volumes;
 
@@ -41,14 +41,8 @@ public final class MachineGauges {
   }
 
   public static Usage descriptors() {
-    if (!(ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix)) {
-      return Usage.UNKNOWN;
-    }
-    long limit = unix.getMaxFileDescriptorCount();
-    try {
-      return new Usage(unix.getOpenFileDescriptorCount(), limit);
-    } catch (InternalError noneLeft) {
-      return new Usage(limit, limit); // the JVM needs a descriptor to count the others
-    }
+    return AcceptPause.Descriptors.ofProcess()
+        .map(now -> new Usage(now.open(), now.most()))
+        .orElse(Usage.UNKNOWN);
   }
 }

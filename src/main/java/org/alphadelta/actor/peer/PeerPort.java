@@ -46,7 +46,7 @@ public final class PeerPort {
    */
   public static void bind(ActorSystem<?> system, PeerSettings settings, Consumer<Accepted> taker)
       throws IOException {
-    AcceptPause pause = new AcceptPause(AcceptPause.Descriptors.ofProcess());
+    AcceptPause pause = new AcceptPause(AcceptPause.Descriptors::ofProcess);
     PeerPort port = open(settings.listen(), taker, pause);
     try {
       system.classicSystem().registerOnTermination(port::end);

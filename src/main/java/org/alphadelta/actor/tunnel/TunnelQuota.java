@@ -5,6 +5,7 @@ import com.google.common.collect.Multiset;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import org.alphadelta.actor.Pace;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 
@@ -29,17 +30,17 @@ final class TunnelQuota {
   record Key(PublicKey account, PublicKey target) {}
 
   private final Multiset<Key> open = HashMultiset.create();
-  private final Map<Key, Long> paidUntilMillis = new HashMap<>();
+  private final Map<Limit, Pace<Key>> paces = new HashMap<>();
 
   /** Counts a new tunnel, or returns false if it exceeds the limit. */
   boolean take(Key key, Limit limit, long nowMillis) {
-    long pace = limit.pace().toMillis();
-    long until = Math.max(nowMillis, paidUntilMillis.getOrDefault(key, nowMillis)) + pace;
-    if (open.count(key) >= limit.open()
-        || until - nowMillis > Math.min(limit.open(), MAX_BURST) * pace) {
+    Pace<Key> pace =
+        paces.computeIfAbsent(
+            limit, first -> new Pace<>(first.pace(), Math.min(first.open(), MAX_BURST)));
+    if (open.count(key) >= limit.open() || !pace.allows(key, nowMillis)) {
       return false;
     }
-    paidUntilMillis.put(key, until);
+    pace.count(key, nowMillis);
     open.add(key);
     return true;
   }
@@ -49,6 +50,6 @@ final class TunnelQuota {
   }
 
   void forgetPaid(long nowMillis) {
-    paidUntilMillis.values().removeIf(until -> until <= nowMillis);
+    paces.values().forEach(pace -> pace.forgetIdle(nowMillis));
   }
 }

@@ -21,7 +21,7 @@ class PeerPortTest {
   /** A clustered machine stops its node but keeps its process, so the connection would leak. */
   @Test
   void aConnectionThatComesAsThePortEndsIsClosed() throws IOException {
-    AcceptPause pause = new AcceptPause(AcceptPause.Descriptors.ofProcess());
+    AcceptPause pause = new AcceptPause(AcceptPause.Descriptors::ofProcess);
     int port = Ports.free(1, (int) ProcessHandle.current().pid()).getFirst();
     for (int round = 0; round < 500; round++) {
       PeerPort open = PeerPort.open(new ListenAddress(HERE, port), accepted -> {}, pause);

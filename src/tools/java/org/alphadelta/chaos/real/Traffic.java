@@ -30,7 +30,7 @@ import org.alphadelta.wire.WireMessage;
  */
 final class Traffic implements Link.Listener {
   private static final Set<GoodbyeReason> COMPLAINTS =
-      Set.of(GoodbyeReason.MALFORMED, GoodbyeReason.OUT_OF_SCOPE, GoodbyeReason.MISBEHAVED);
+      Set.of(GoodbyeReason.MALFORMED, GoodbyeReason.MISBEHAVED);
 
   private final RunContext run;
   private final FaultPlan plan;

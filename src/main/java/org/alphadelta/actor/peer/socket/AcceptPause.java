@@ -4,6 +4,8 @@ import com.sun.management.UnixOperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.alphadelta.log.LogCode;
 
 /**
@@ -12,45 +14,25 @@ import org.alphadelta.log.LogCode;
  * once a minute.
  */
 public final class AcceptPause {
-  /** Reports the number of open file descriptors and their limit. */
-  public interface Descriptors {
-    long open();
+  /** The number of open file descriptors, and their limit. */
+  public record Descriptors(long open, long most) {
 
-    long most();
+    /** Measures this process. Returns empty if the platform does not report the numbers. */
+    public static Optional<Descriptors> ofProcess() {
+      if (!(ManagementFactory.getOperatingSystemMXBean()
+          instanceof UnixOperatingSystemMXBean unix)) {
+        return Optional.empty();
+      }
+      long most = unix.getMaxFileDescriptorCount();
+      try {
+        return Optional.of(new Descriptors(unix.getOpenFileDescriptorCount(), most));
+      } catch (InternalError noneLeft) {
+        return Optional.of(new Descriptors(most, most)); // counting needs a descriptor too
+      }
+    }
 
-    /**
-     * Returns the file descriptor count and limit of this process. If the platform does not report
-     * them, the result shows no limit.
-     */
-    static Descriptors ofProcess() {
-      return ManagementFactory.getOperatingSystemMXBean()
-              instanceof UnixOperatingSystemMXBean system
-          ? new Descriptors() {
-            @Override
-            public long open() {
-              try {
-                return system.getOpenFileDescriptorCount();
-              } catch (InternalError e) {
-                return most(); // counting needs a descriptor too, and none is left
-              }
-            }
-
-            @Override
-            public long most() {
-              return system.getMaxFileDescriptorCount();
-            }
-          }
-          : new Descriptors() {
-            @Override
-            public long open() {
-              return 0;
-            }
-
-            @Override
-            public long most() {
-              return Long.MAX_VALUE;
-            }
-          };
+    private boolean areShort() {
+      return open > most - Math.max(MIN_RESERVED, most / RESERVED_DIVISOR);
     }
   }
 
@@ -63,9 +45,9 @@ public final class AcceptPause {
   private static final int MIN_RESERVED = 32;
   private static final Duration BACKOFF = Duration.ofMillis(200);
 
-  private final Descriptors descriptors;
+  private final Supplier<Optional<Descriptors>> descriptors;
 
-  public AcceptPause(Descriptors descriptors) {
+  public AcceptPause(Supplier<Optional<Descriptors>> descriptors) {
     this.descriptors = descriptors;
   }
 
@@ -73,13 +55,11 @@ public final class AcceptPause {
    * Returns whether the next connection may be accepted. Sleeps briefly before it returns false.
    */
   public boolean allowsNext() throws InterruptedException {
-    long most = descriptors.most();
-    long open = descriptors.open();
-    boolean allowed = open <= most - Math.max(MIN_RESERVED, most / RESERVED_DIVISOR);
-    if (!allowed) {
-      backOff(open + " of " + most + " file descriptors are in use");
+    Optional<Descriptors> scarce = descriptors.get().filter(Descriptors::areShort);
+    if (scarce.isPresent()) {
+      backOff(scarce.get().open() + " of " + scarce.get().most() + " file descriptors are in use");
     }
-    return allowed;
+    return scarce.isEmpty();
   }
 
   /** Sleeps briefly after a failed accept, because an immediate retry would fail in a busy loop. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.LoggingTestKit;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.log.LogLimit;
@@ -18,18 +19,7 @@ class AcceptPauseTest {
   private final AtomicLong open = new AtomicLong(100);
 
   private final AcceptPause pause =
-      new AcceptPause(
-          new AcceptPause.Descriptors() {
-            @Override
-            public long open() {
-              return open.get();
-            }
-
-            @Override
-            public long most() {
-              return 1_000;
-            }
-          });
+      new AcceptPause(() -> Optional.of(new AcceptPause.Descriptors(open.get(), 1_000)));
 
   @AfterEach
   void end() {
