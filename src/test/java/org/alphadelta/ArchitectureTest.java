@@ -79,13 +79,15 @@ public class ArchitectureTest {
               DescribedPredicate.describe("a line is written", ArchitectureTest::writesALine))
           .because("only LogCode gives a line a listed code and a limit");
 
+  private static final Pattern WRITES_A_LINE =
+      Pattern.compile(
+          "org\\.slf4j\\.Logger.*|java\\.lang\\.System\\.(out|err|getLogger\\(.*)"
+              + "|java\\.util\\.logging\\.Logger\\.(?!getLogger|setLevel).*"
+              + "|akka\\..*\\.(log|getLog)\\(\\)|akka\\.event\\.Logging.*|.*\\.printStackTrace\\(\\)"
+              + "|org\\.alphadelta\\.cli\\.Shell\\.(say|out|err)\\(.*");
+
   private static boolean writesALine(JavaAccess<?> access) {
-    String target = access.getTarget().getFullName();
-    return target.matches(
-        "org\\.slf4j\\.Logger.*|java\\.lang\\.System\\.(out|err|getLogger\\(.*)"
-            + "|java\\.util\\.logging\\.Logger\\.(?!getLogger|setLevel).*"
-            + "|akka\\..*\\.(log|getLog)\\(\\)|akka\\.event\\.Logging.*|.*\\.printStackTrace\\(\\)"
-            + "|org\\.alphadelta\\.cli\\.Shell\\.(say|out|err)\\(.*");
+    return WRITES_A_LINE.matcher(access.getTarget().getFullName()).matches();
   }
 
   @ArchTest
@@ -102,14 +104,14 @@ public class ArchitectureTest {
           .because(
               "libraries complete their futures there; use SpareCores, Replies or an executor");
 
+  private static final Pattern USES_THE_COMMON_POOL =
+      Pattern.compile(
+          ".*\\.parallel(Stream|Sort|SetAll|Prefix)?\\(.*|.*\\.commonPool\\(\\)|.*Task\\.fork\\(\\)"
+              + "|java\\.util\\.concurrent\\.Complet\\w+\\.(\\w+Async|delayedExecutor)\\((?!.*Executor).*"
+              + "|akka\\..*\\.ask\\w*\\(.*");
+
   private static boolean usesTheCommonPool(JavaAccess<?> access) {
-    return access
-        .getTarget()
-        .getFullName()
-        .matches(
-            ".*\\.parallel(Stream|Sort|SetAll|Prefix)?\\(.*|.*\\.commonPool\\(\\)|.*Task\\.fork\\(\\)"
-                + "|java\\.util\\.concurrent\\.Complet\\w+\\.(\\w+Async|delayedExecutor)\\((?!.*Executor).*"
-                + "|akka\\..*\\.ask\\w*\\(.*");
+    return USES_THE_COMMON_POOL.matcher(access.getTarget().getFullName()).matches();
   }
 
   @ArchTest
@@ -324,10 +326,11 @@ public class ArchitectureTest {
 
   /** A switch over networks reads their constants too, in a class that the compiler adds. */
   private static boolean tellsNetworksApart(JavaAccess<?> access) {
-    Set<String> told = new HashSet<>(Set.of("ordinal", "name"));
-    Stream.of(NetworkId.values()).map(Enum::name).forEach(told::add);
+    String name = access.getTarget().getName();
     return access.getTargetOwner().isEquivalentTo(NetworkId.class)
-        && told.contains(access.getTarget().getName());
+        && (name.equals("ordinal")
+            || name.equals("name")
+            || Stream.of(NetworkId.values()).map(Enum::name).anyMatch(name::equals));
   }
 
   @ArchTest

@@ -3,29 +3,33 @@ package org.alphadelta;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaConstructor;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
+import com.tngtech.archunit.junit.ArchTest;
+import java.io.IOException;
 import java.net.URISyntaxException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.Set;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import java.util.stream.Stream;
+import org.objectweb.asm.ClassReader;
 
 /**
  * A node runs no code that only tests run: nothing in its classes can be exchanged by a subclass, a
  * second constructor, a static field or a system property that no user has.
  */
-@Tag("slow")
+@ArchTag("slow")
+@AnalyzeClasses(locations = ArchitectureTest.Built.class)
 class NoTestSwitchTest {
-  private static final Path PRODUCT = Path.of(property("adn.classes"));
-  private static final JavaClasses CLASSES = new ClassFileImporter().importPath(PRODUCT);
+  private static final Path PRODUCT = Path.of(property("adn.classes")).toAbsolutePath().normalize();
 
   /** Akka, Jackson, Logback and picocli instantiate these classes by reflection. */
   private static final List<String> MADE_BY_REFLECTION =
@@ -55,30 +59,34 @@ class NoTestSwitchTest {
           "ProgressLine",
           "VersionCommand");
 
-  @Test
-  void noTestOrToolExtendsAClassOfTheProduct() throws URISyntaxException {
+  /** Reads only the headers of the tests' classes, because importing them would take long. */
+  @ArchTest
+  static void noTestOrToolExtendsAClassOfTheProduct(JavaClasses built)
+      throws IOException, URISyntaxException {
+    Set<String> closed =
+        product(built).stream()
+            .filter(type -> !MADE_TO_BE_EXTENDED.contains(type.getSimpleName()))
+            .map(type -> type.getName().replace('.', '/'))
+            .collect(Collectors.toSet());
     Path tests =
         Path.of(NoTestSwitchTest.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-    SortedSet<String> ours = names(CLASSES);
-    assertThat(new ClassFileImporter().importPaths(tests, PRODUCT))
-        .filteredOn(c -> !ours.contains(c.getName()))
-        .filteredOn(
-            c ->
-                c.getRawSuperclass()
-                    .filter(s -> ours.contains(s.getName()))
-                    .filter(s -> !MADE_TO_BE_EXTENDED.contains(s.getSimpleName()))
-                    .isPresent())
-        .isEmpty();
+    try (Stream<Path> files = Files.walk(tests)) {
+      for (Path file : files.filter(one -> one.toString().endsWith(".class")).toList()) {
+        String parent = new ClassReader(Files.readAllBytes(file)).getSuperName();
+        assertThat(closed.contains(parent)).as("%s extends %s", file, parent).isFalse();
+      }
+    }
   }
 
-  @Test
-  void theProductCallsEveryConstructorItHas() {
-    assertThat(CLASSES)
+  @ArchTest
+  static void theProductCallsEveryConstructorItHas(JavaClasses built) {
+    assertThat(product(built))
         .filteredOn(c -> !MADE_BY_REFLECTION.contains(c.getSimpleName()))
         .flatExtracting(JavaClass::getConstructors)
         .filteredOn(c -> !isCanonical(c))
         .filteredOn(c -> !c.getModifiers().contains(JavaModifier.PRIVATE))
-        .filteredOn(c -> c.getCallsOfSelf().isEmpty() && c.getReferencesToSelf().isEmpty())
+        .filteredOn(
+            c -> c.getAccessesToSelf().stream().noneMatch(use -> isProduct(use.getOriginOwner())))
         .extracting(JavaConstructor::getFullName)
         .isEmpty();
   }
@@ -93,14 +101,14 @@ class NoTestSwitchTest {
                 .count();
   }
 
-  @Test
-  void noStaticFieldChanges() {
-    fields().that().areStatic().should().beFinal().check(CLASSES);
+  @ArchTest
+  static void noStaticFieldChanges(JavaClasses built) {
+    fields().that().areStatic().should().beFinal().check(product(built));
   }
 
-  @Test
-  void systemPropertiesAreReadWhereAUserSetsThem() {
-    assertThat(CLASSES)
+  @ArchTest
+  static void systemPropertiesAreReadWhereAUserSetsThem(JavaClasses built) {
+    assertThat(product(built))
         .filteredOn(c -> c.getMethodCallsFromSelf().stream().anyMatch(NoTestSwitchTest::reads))
         .extracting(JavaClass::getSimpleName)
         .containsExactlyInAnyOrderElementsOf(READERS_OF_PROPERTIES);
@@ -117,8 +125,15 @@ class NoTestSwitchTest {
         .contains(method);
   }
 
-  private static SortedSet<String> names(JavaClasses classes) {
-    return classes.stream().map(JavaClass::getName).collect(Collectors.toCollection(TreeSet::new));
+  private static JavaClasses product(JavaClasses built) {
+    return built.that(
+        DescribedPredicate.describe("are in the product", NoTestSwitchTest::isProduct));
+  }
+
+  private static boolean isProduct(JavaClass type) {
+    return type.getSource()
+        .filter(source -> Path.of(source.getUri()).startsWith(PRODUCT))
+        .isPresent();
   }
 
   private static String property(String key) {

@@ -20,7 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
@@ -38,13 +40,23 @@ record AllCodecs(String name, Class<?> type, Codec<?> codec, Descriptor descript
   private static final Set<String> UNPUBLISHED =
       Set.of("org.alphadelta.serial.MachineMessages", "org.alphadelta.wire.Transcript$Content");
 
+  private static final List<AllCodecs> ALL = find();
+
+  private static final int SEEDS = 12;
+
+  /** Sampling takes longer than any check, because constructors refuse most random values. */
+  private static final Map<AllCodecs, List<Canonical>> SAMPLES = new ConcurrentHashMap<>();
+
   /** Returns every message of the published schema, by name. */
   static Map<String, Descriptor> messages() {
     return SCHEMA;
   }
 
-  /** Returns one element per codec, and one envelope per kind of frame. */
   static List<AllCodecs> list() {
+    return ALL;
+  }
+
+  private static List<AllCodecs> find() {
     List<AllCodecs> found = new ArrayList<>();
     for (Class<?> holder : classes()) {
       for (Field field : holder.getDeclaredFields()) {
@@ -154,8 +166,18 @@ record AllCodecs(String name, Class<?> type, Codec<?> codec, Descriptor descript
     }
   }
 
-  /** Returns a sample value of every record that the decoded type can be. */
-  List<Canonical> samples(Samples samples) {
+  /** Returns several values of every record that the decoded type can be. */
+  List<Canonical> samples() {
+    return SAMPLES.computeIfAbsent(
+        this,
+        first ->
+            LongStream.range(0, SEEDS)
+                .mapToObj(Samples::new)
+                .flatMap(one -> samples(one).stream())
+                .toList());
+  }
+
+  private List<Canonical> samples(Samples samples) {
     if (name.equals("CastBallot.RECORDED")) {
       // The journal's codec has no field for the number of changes.
       return List.of(samples.of(CastBallot.class).recorded());

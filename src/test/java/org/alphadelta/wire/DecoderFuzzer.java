@@ -42,7 +42,7 @@ public final class DecoderFuzzer {
   /** Writes the seed corpus, valid values and frames of every type, into the given directory. */
   public static void main(String[] arguments) throws IOException {
     for (int index = 0; index < CODECS.size(); index++) {
-      for (Canonical value : CODECS.get(index).samples(new Samples(index))) {
+      for (Canonical value : CODECS.get(index).samples()) {
         seed(arguments[0], index, CODECS.get(index).encode(value));
         if (value instanceof WireMessage message) {
           for (Phase phase : Phase.values()) {

@@ -2,11 +2,11 @@ package org.alphadelta.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.stream.IntStream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Committee;
@@ -19,7 +19,6 @@ import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.core.codec.DecodingRejection;
 import org.alphadelta.governance.BallotCount;
 import org.alphadelta.ledger.Account;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,8 +29,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * bytes.
  */
 class MalformedBytesTest {
-  private static final int FEW = 300;
-  private static final int MANY = 3_000;
+  /** {@link DecoderFuzzer} tries many more. */
+  private static final int TRIES = 500;
 
   static List<AllCodecs> codecs() {
     return AllCodecs.list();
@@ -39,31 +38,17 @@ class MalformedBytesTest {
 
   @ParameterizedTest
   @MethodSource("codecs")
-  void mutatedBytesNeverThrowAndNeverLeadToAValueOfAnotherForm(AllCodecs codec) {
-    mutate(codec, 0, FEW);
-  }
-
-  @ParameterizedTest
-  @MethodSource("codecs")
-  @Tag("slow")
-  void severalMutationsNeverThrowOrDecodeNonCanonically(AllCodecs codec) {
-    mutate(codec, FEW, MANY);
-  }
-
-  private static void mutate(AllCodecs codec, int from, int to) {
-    List<List<Canonical>> sets =
-        IntStream.range(0, 50).mapToObj(seed -> codec.samples(new Samples(seed))).toList();
+  void mutatedBytesAreRefusedOrCanonicalAndTheSameToAGeneratedParser(AllCodecs codec)
+      throws IOException {
+    List<Bytes> samples = codec.samples().stream().map(codec::encode).toList();
+    Random random = new Random(1);
     int refused = 0;
-    for (int seed = from; seed < to; seed++) {
-      Random random = new Random(seed);
-      List<Canonical> samples = sets.get(seed % sets.size());
-      Canonical sample = samples.get(random.nextInt(samples.size()));
-      byte[] input = mutated(sample.canonical().toArray(), random);
+    for (int i = 0; i < TRIES; i++) {
+      byte[] input = mutated(samples.get(i % samples.size()).toArray(), random);
       Optional<?> decoded = codec.decode(Bytes.of(input));
       if (decoded.isPresent()) {
-        assertThat(((Canonical) decoded.get()).canonical().toArray())
-            .as("%s, seed %d", codec, seed)
-            .isEqualTo(input);
+        assertThat(codec.encode(decoded.get())).isEqualTo(Bytes.of(input));
+        assertThat(PublishedSchemaTest.rewritten(codec.descriptor(), input)).isEqualTo(input);
       } else {
         refused++;
       }
@@ -75,7 +60,7 @@ class MalformedBytesTest {
   @MethodSource("codecs")
   void randomBytesNeverThrow(AllCodecs codec) {
     Random random = new Random(7);
-    for (int i = 0; i < MANY; i++) {
+    for (int i = 0; i < TRIES; i++) {
       byte[] input = new byte[random.nextInt(80)];
       random.nextBytes(input);
       codec
@@ -88,24 +73,22 @@ class MalformedBytesTest {
   @ParameterizedTest
   @MethodSource("codecs")
   void everyOtherFormOfAValueIsRefusedAtEveryDepth(AllCodecs codec) {
-    for (int seed = 0; seed < 8; seed++) {
-      for (Canonical sample : codec.samples(new Samples(seed))) {
-        byte[] source = sample.canonical().toArray();
-        assertThat(WireTree.write(WireTree.parse(codec.descriptor(), source))).isEqualTo(source);
-        WireTree.spoiled(codec.descriptor(), source)
-            .forEach(
-                (fault, bytes) ->
-                    assertThat(codec.decode(Bytes.of(bytes)))
-                        .as("%s of %s", fault, sample)
-                        .isEmpty());
-      }
+    for (Canonical sample : firstSamples(codec, 3)) {
+      byte[] source = sample.canonical().toArray();
+      assertThat(WireTree.write(WireTree.parse(codec.descriptor(), source))).isEqualTo(source);
+      WireTree.spoiled(codec.descriptor(), source)
+          .forEach(
+              (fault, bytes) ->
+                  assertThat(codec.decode(Bytes.of(bytes)))
+                      .as("%s of %s", fault, sample)
+                      .isEmpty());
     }
   }
 
   @ParameterizedTest
   @MethodSource("codecs")
   void noPrefixOfAValueIsTakenForTheValue(AllCodecs codec) {
-    for (Canonical sample : codec.samples(new Samples(11))) {
+    for (Canonical sample : firstSamples(codec, 1)) {
       byte[] source = sample.canonical().toArray();
       for (int length = 0; length < source.length; length++) {
         Bytes cut = Bytes.of(Arrays.copyOf(source, length));
@@ -201,7 +184,12 @@ class MalformedBytesTest {
         .isEqualTo(ping);
   }
 
-  static byte[] mutated(byte[] source, Random random) {
+  /** Returns this many values of each record, for checks whose work is quadratic in its size. */
+  private static List<Canonical> firstSamples(AllCodecs codec, int each) {
+    return codec.samples().subList(0, each * Samples.leaves(codec.type()).size());
+  }
+
+  private static byte[] mutated(byte[] source, Random random) {
     byte[] bytes = source.clone();
     for (int n = 1 + random.nextInt(3); n > 0; n--) {
       bytes = mutatedOnce(bytes, random);

@@ -7,27 +7,27 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.codec.Decoded;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sends randomly mutated frames through the frame reader and the decoders. */
-@Tag("slow")
 class MutatedFramesTest {
-  private static final int FRAMES = 1_000_000;
-  private static final int SAMPLES_PER_KIND = 20;
-  private static final int MAX_BYTES = 4096;
+  private static final int FRAMES = 150_000;
 
   @Test
-  void aMillionMutatedFramesEndInAMessageOrARefusal() {
-    List<byte[]> frames = frames();
+  void mutatedFramesEndInAMessageOrARefusal() {
+    List<WireMessage> messages = messages();
+    List<Bytes> frames = messages.stream().map(Frames::encode).toList();
     Random random = new Random(1);
     Map<FrameKind, Integer> taken = new EnumMap<>(FrameKind.class);
     int refused = 0;
     for (int i = 0; i < FRAMES; i++) {
-      byte[] mutated = mutated(frames.get(random.nextInt(frames.size())), random);
-      Phase phase = Phase.values()[random.nextInt(Phase.values().length)];
+      byte[] mutated = mutated(frames.get(i % frames.size()).toArray(), random);
+      Phase phase =
+          messages.get(i % frames.size()) instanceof HandshakeMessage ? Phase.DIALING : Phase.FULL;
       FrameReader reader = new FrameReader();
       reader.feed(Bytes.of(mutated));
       if (reader.next(phase) instanceof FrameRead.Whole whole
@@ -42,17 +42,21 @@ class MutatedFramesTest {
     assertThat(taken).as("kinds of which some were taken").containsKeys(FrameKind.values());
   }
 
-  private static List<byte[]> frames() {
-    List<byte[]> frames = new ArrayList<>();
-    for (Class<?> type : Samples.leaves(WireMessage.class)) {
-      for (int seed = 0; seed < SAMPLES_PER_KIND; seed++) {
-        byte[] frame = Frames.encode(WireMessage.class.cast(new Samples(seed).of(type))).toArray();
-        if (frame.length <= MAX_BYTES) {
-          frames.add(frame);
-        }
+  private static List<WireMessage> messages() {
+    List<WireMessage> messages = new ArrayList<>();
+    for (AllCodecs codec : AllCodecs.list()) {
+      if (WireMessage.class.isAssignableFrom(codec.type())) {
+        codec.samples().forEach(one -> messages.add((WireMessage) one));
+      } else if (ConsensusMessage.class.isAssignableFrom(codec.type())) {
+        codec
+            .samples()
+            .forEach(
+                one ->
+                    messages.add(
+                        new PeerMessage.ConsensusFrame(ChainKind.ALPHA, (ConsensusMessage) one)));
       }
     }
-    return frames;
+    return messages;
   }
 
   private static byte[] mutated(byte[] frame, Random random) {

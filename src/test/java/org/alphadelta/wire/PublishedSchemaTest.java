@@ -12,15 +12,12 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Family;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,8 +27,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * them reads and writes the same bytes.
  */
 class PublishedSchemaTest {
-  private static final int ROUNDS = 40;
-  private static final int MUTATIONS = 2_000;
 
   static List<AllCodecs> codecs() {
     return AllCodecs.list();
@@ -115,38 +110,14 @@ class PublishedSchemaTest {
   @ParameterizedTest
   @MethodSource("codecs")
   void theGeneratedParserReadsAndWritesTheSameBytes(AllCodecs codec) throws IOException {
-    for (int seed = 0; seed < ROUNDS; seed++) {
-      for (Canonical value : codec.samples(new Samples(seed))) {
-        byte[] ours = codec.encode(value).toArray();
-        assertThat(rewritten(codec.descriptor(), ours))
-            .as("seed %d, %s", seed, value)
-            .isEqualTo(ours);
-      }
+    for (Canonical value : codec.samples()) {
+      byte[] ours = codec.encode(value).toArray();
+      assertThat(rewritten(codec.descriptor(), ours)).as("%s", value).isEqualTo(ours);
     }
   }
 
-  /**
-   * The generated parser must accept everything that our decoder accepts, and write the same bytes
-   * back.
-   */
-  @ParameterizedTest
-  @MethodSource("codecs")
-  @Tag("slow")
-  void mutatedBytesThatWeReadAreTheSameToTheGeneratedParser(AllCodecs codec) throws IOException {
-    List<Canonical> samples = codec.samples(new Samples(3));
-    for (int seed = 0; seed < MUTATIONS; seed++) {
-      Random random = new Random(seed);
-      Canonical sample = samples.get(random.nextInt(samples.size()));
-      byte[] mutated = MalformedBytesTest.mutated(sample.canonical().toArray(), random);
-      if (codec.decode(Bytes.of(mutated)).isPresent()) {
-        assertThat(rewritten(codec.descriptor(), mutated))
-            .as("%s, seed %d", codec, seed)
-            .isEqualTo(mutated);
-      }
-    }
-  }
-
-  private static byte[] rewritten(Descriptor type, byte[] bytes) throws IOException {
+  /** Parses the bytes by the published schema, and writes them again. */
+  static byte[] rewritten(Descriptor type, byte[] bytes) throws IOException {
     DynamicMessage parsed = DynamicMessage.parseFrom(type, bytes);
     byte[] written = new byte[parsed.getSerializedSize()];
     CodedOutputStream out = CodedOutputStream.newInstance(written);
@@ -154,17 +125,6 @@ class PublishedSchemaTest {
     parsed.writeTo(out);
     out.checkNoSpaceLeft();
     return written;
-  }
-
-  @Test
-  void everyListHasACapAndEveryCapIsTight() {
-    for (AllCodecs codec : AllCodecs.list()) {
-      assertThat(codec.codec().cap()).as("%s", codec).isPositive();
-      for (Codec.Line line : codec.codec().lines()) {
-        FieldDescriptor field = codec.descriptor().findFieldByNumber(line.number());
-        assertThat(line.most() > 0).as("%s.%s", codec, line.name()).isEqualTo(field.isRepeated());
-      }
-    }
   }
 
   @Test

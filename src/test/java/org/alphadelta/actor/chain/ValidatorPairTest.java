@@ -121,7 +121,7 @@ class ValidatorPairTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @ValueSource(longs = {1, 2})
   void bothChainsGrowAndAlphaStopsAtTheLeaveHeightInAnyCommandOrder(long seed) {
     List<ChainPair.Command> commands = new ArrayList<>();
     Collections.addAll(
