@@ -38,7 +38,7 @@ record AllCodecs(String name, Class<?> type, Codec<?> codec, Descriptor descript
 
   /** These decode bytes that the published schema does not describe. */
   private static final Set<String> UNPUBLISHED =
-      Set.of("org.alphadelta.serial.MachineMessages", "org.alphadelta.wire.Transcript$Content");
+      Set.of("org.alphadelta.serial.MessageSerializer", "org.alphadelta.wire.Transcript$Content");
 
   private static final List<AllCodecs> ALL = find();
 
