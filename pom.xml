@@ -68,38 +68,38 @@
     <scala.version>2.13.18</scala.version>
     <akka.version>2.8.5</akka.version>
     <akka.persistence.jdbc.version>5.2.1</akka.persistence.jdbc.version>
-    <flyway.version>11.8.2</flyway.version>
-    <postgresql.version>42.7.14</postgresql.version>
+    <flyway.version>13.13.0</flyway.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <leveldbjni.version>1.8</leveldbjni.version>
     <leveldb.version>0.12</leveldb.version>
     <snappy.version>0.5</snappy.version>
     <protobuf.version>4.36.2</protobuf.version>
     <protoc.version>4.36.2</protoc.version>
-    <bouncycastle.version>1.86</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <corretto.version>2.5.0</corretto.version>
     <ipkcs11wrapper.version>1.0.9</ipkcs11wrapper.version>
     <jetty.version>12.1.15</jetty.version>
     <picocli.version>4.7.7</picocli.version>
-    <config.version>1.4.9</config.version>
-    <prometheus.version>1.9.0</prometheus.version>
+    <config.version>1.4.10</config.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.5.38</logback.version>
-    <jackson.version>2.22.4</jackson.version>
+    <logback.version>1.6.8</logback.version>
+    <jackson.version>2.23.0</jackson.version>
     <victools.version>4.38.0</victools.version>
     <classmate.version>1.7.0</classmate.version>
     <networknt.version>1.5.9</networknt.version>
-    <jspecify.version>1.0.0</jspecify.version>
-    <guava.version>33.4.8-jre</guava.version>
+    <jspecify.version>1.0.1</jspecify.version>
+    <guava.version>33.8.0-jre</guava.version>
     <pcollections.version>5.0.0</pcollections.version>
     <lit-html.version>3.3.2</lit-html.version>
 
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <archunit.version>1.5.0</archunit.version>
+    <awaitility.version>4.4.0</awaitility.version>
+    <archunit.version>1.5.1</archunit.version>
     <tlatools.version>1.1.0</tlatools.version>
     <jmh.version>1.37</jmh.version>
-    <asm.version>9.9.1</asm.version>
+    <asm.version>9.11.1</asm.version>
     <playwright.version>1.58.0</playwright.version>
     <axe.version>4.10.1</axe.version>
 
