@@ -46,8 +46,6 @@ public final class Schema {
           .failOnMissingLocations(true)
           .placeholders(Map.of("node", node))
           .ignoreMigrationPatterns(new String[0])
-          // Version 1 was installed by a plain script, so it has no Flyway history.
-          .baselineOnMigrate(true)
           .group(true)
           .load()
           .migrate()

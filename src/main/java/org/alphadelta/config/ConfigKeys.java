@@ -1,12 +1,10 @@
 package org.alphadelta.config;
 
+import com.google.common.collect.ImmutableMap;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.core.PublicKey;
@@ -26,14 +24,14 @@ public final class ConfigKeys {
       KEYS.add(
           Setting.required(
               "adn.network",
-              labelled(NetworkId.values(), NetworkId::label),
+              ValueFormat.labelled(NetworkId.values(), NetworkId::label),
               "The network that this node joins. It has no default, so that a node never "
                   + "joins a network by accident."));
   public static final Setting<NodeConfig.NodeRole> ROLE =
       KEYS.add(
           "adn.role",
           "validator",
-          labelled(NodeConfig.NodeRole.values(), NodeConfig.NodeRole::label),
+          ValueFormat.labelled(NodeConfig.NodeRole.values(), NodeConfig.NodeRole::label),
           "A validator signs with keys/validator.key while it is in a committee. An "
               + "observer has no validator key and never signs.");
   public static final Setting<String> PASSPHRASE_FILE =
@@ -140,7 +138,7 @@ public final class ConfigKeys {
       KEYS.add(
           "adn.genesis.follow",
           "succession",
-          labelled(NodeConfig.Follow.values(), NodeConfig.Follow::label),
+          ValueFormat.labelled(NodeConfig.Follow.values(), NodeConfig.Follow::label),
           "Which generation of the chains a joining node runs. With succession, it "
               + "follows upgrade certificates from the generation in the pin file to the "
               + "newest. With chain, it stays on the pinned generation.");
@@ -211,9 +209,13 @@ public final class ConfigKeys {
           "adn.ledger.account-index",
           "auto",
           ValueFormat.oneOf(
-              Map.of(
-                  "auto", Optional.empty(), "true", Optional.of(true), "false", Optional.of(false)),
-              List.of("auto", "true", "false")),
+              ImmutableMap.of(
+                  "auto",
+                  Optional.empty(),
+                  "true",
+                  Optional.of(true),
+                  "false",
+                  Optional.of(false))),
           "Whether to index transfers by account, which 'adn account history' needs. With auto, "
               + "only nodes that are not validators do. If it is switched on later, the node "
               + "indexes its stored blocks in the background.");
@@ -253,7 +255,7 @@ public final class ConfigKeys {
       KEYS.add(
           "adn.log.format",
           "text",
-          labelled(LogFormat.values(), LogFormat::label),
+          ValueFormat.labelled(LogFormat.values(), LogFormat::label),
           "Form of the log on standard error: lines of text, or one JSON object per line.");
 
   /** All keys, by section, in the order of the reference configuration file. */
@@ -274,11 +276,5 @@ public final class ConfigKeys {
         standard,
         ValueFormat.duration(STEP),
         meaning + " Include the unit (ms or s).");
-  }
-
-  private static <T> ValueFormat<T> labelled(T[] values, Function<T, String> label) {
-    Map<String, T> choices = new LinkedHashMap<>();
-    Arrays.stream(values).forEach(v -> choices.put(label.apply(v), v));
-    return ValueFormat.oneOf(choices, List.copyOf(choices.keySet()));
   }
 }

@@ -2,9 +2,9 @@ package org.alphadelta.config;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.alphadelta.core.Labeled;
 
 /** The configuration keys for serving the public HTTP port to other hosts. */
 public final class RestKeys {
@@ -14,7 +14,7 @@ public final class RestKeys {
       Pattern.compile("\\*|[a-z][a-z0-9+.-]*://([a-z0-9._-]+|\\[[0-9a-f:]+])(:[0-9]{1,5})?");
 
   /** The header in which trusted proxies name the client. */
-  public enum ClientHeader {
+  public enum ClientHeader implements Labeled {
     EITHER,
     X_FORWARDED_FOR,
     FORWARDED,
@@ -33,13 +33,7 @@ public final class RestKeys {
       KEYS.add(
           "adn.rest.client-header",
           "either",
-          ValueFormat.oneOf(
-              Map.of(
-                  "either", ClientHeader.EITHER,
-                  "x-forwarded-for", ClientHeader.X_FORWARDED_FOR,
-                  "forwarded", ClientHeader.FORWARDED,
-                  "none", ClientHeader.NONE),
-              List.of("either", "x-forwarded-for", "forwarded", "none")),
+          ValueFormat.labelled(ClientHeader.values(), ClientHeader::label),
           "Header in which the trusted proxies name the client. With either, a request whose "
               + "two headers disagree counts as the proxy's own. With none, all requests do.");
   public static final Setting<Integer> MAX_CONNECTIONS =

@@ -1,5 +1,7 @@
 package org.alphadelta.config;
 
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 import com.typesafe.config.ConfigException.BadValue;
 import com.typesafe.config.ConfigFactory;
 import java.nio.file.InvalidPathException;
@@ -56,7 +58,7 @@ public record ValueFormat<T>(
   }
 
   public static ValueFormat<Boolean> bool() {
-    return oneOf(Map.of("true", true, "false", false), List.of("true", "false"));
+    return oneOf(ImmutableMap.of("true", true, "false", false));
   }
 
   /** Accepts a duration with a unit, from {@code least} to ten minutes. */
@@ -195,9 +197,15 @@ public record ValueFormat<T>(
     }
   }
 
-  /** Accepts one of the labels in {@code choices}. Error messages list them in {@code order}. */
-  public static <T> ValueFormat<T> oneOf(Map<String, T> choices, List<String> order) {
-    return new ValueFormat<>(String.join(" or ", order), raw -> text(raw).map(choices::get));
+  /** Accepts one of the labels in {@code choices}. Error messages list them in that order. */
+  public static <T> ValueFormat<T> oneOf(ImmutableMap<String, T> choices) {
+    return new ValueFormat<>(
+        String.join(" or ", choices.keySet()), raw -> text(raw).map(choices::get));
+  }
+
+  /** Accepts the label of one of the values. */
+  public static <T> ValueFormat<T> labelled(T[] values, Function<T, String> label) {
+    return oneOf(Maps.uniqueIndex(List.of(values), label::apply));
   }
 
   private static <T> Optional<List<T>> elements(Object raw, Function<String, Optional<T>> parser) {
