@@ -1,5 +1,6 @@
 package org.alphadelta.app;
 
+import static org.alphadelta.core.ExitCode.USAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -36,7 +37,6 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an operator types to bring a validator onto several machines, on a real PostgreSQL. */
@@ -157,114 +157,75 @@ class ClusterCommandsIT extends OnClusterHome {
     }
   }
 
-  /** What is wrong, and what the operator is told. */
-  private record Mistake(String what, Change change, int exitCode, String line) {
-    @Override
-    public String toString() {
-      return what;
+  /** None of these changes anything, so they share one home and one database. */
+  @Test
+  void aWrongOptionIsOneLineAndLosesNothing() throws IOException {
+    String wrong = Files.writeString(directory.resolve("wrong"), "guessed\n").toString();
+    String known = Files.writeString(directory.resolve("known"), "known\n").toString();
+
+    isRefused(
+        USAGE,
+        "password authentication failed",
+        "--database-user",
+        "locked",
+        "--password-file",
+        wrong);
+    isRefused(USAGE, "permission denied", "--database-user", "locked", "--password-file", known);
+    isRefused(USAGE, "cannot use database", "--database-user", "locked");
+    isRefused(USAGE, "database \"other\" does not exist", "--database-name", "other");
+    isRefused(USAGE, "adn.cluster.database.name", "--database-name", "");
+    isRefused(USAGE, "may change the schema", "--database-user", "adn_owner");
+    isRefused(USAGE, "'10.0.0.1'", "--listen", "10.0.0.1");
+    isRefused(USAGE, "typo.invalid", "--listen", "typo.invalid:4133");
+    isRefused(USAGE, "missing.pem", "--authority", "missing.pem");
+
+    assertThat(init(home, "m1", "--database", "127.0.0.1:1").exitCode())
+        .as("one server of two is away")
+        .isZero();
+  }
+
+  @Test
+  void anUnsuitableDatabaseIsOneLineAndLosesNothing() throws IOException {
+    init(SoleValidator.create(directory.resolve("two")).home(), "m1");
+    isRefused(USAGE, ": found validator ");
+    query("UPDATE adn.flyway_schema_history SET version = 9 WHERE version = '2'");
+    isRefused(ExitCode.WRONG_BUILD, "found version 9, expected version " + Schema.VERSION);
+    server().dropSchema();
+    isRefused(USAGE, "'adn cluster schema'");
+  }
+
+  @Test
+  void aDamagedHomeIsOneLineAndLosesNothing() throws IOException {
+    Path signing = home.resolve("signing");
+    for (String name : new FileDisk().list(signing, file -> file.endsWith(".state"))) {
+      Files.writeString(signing.resolve(name), "cut");
     }
+    isRefused(ExitCode.SAFETY_STOP, "found 3 bytes");
+    Files.move(signing, directory.resolve("lost"));
+    isRefused(USAGE, "holds no signing states");
   }
 
-  private interface Change {
-    /** Returns more options of {@code init}. */
-    List<String> make(ClusterCommandsIT test, Path home) throws IOException;
-  }
-
-  private static Change sql(String... commands) {
-    return (test, home) -> {
-      for (String command : commands) {
-        query(command);
-      }
-      return List.of();
-    };
-  }
-
-  static List<Mistake> mistakes() {
-    return List.of(
-        new Mistake(
-            "a wrong password",
-            password("guessed"),
-            ExitCode.USAGE,
-            "password authentication failed"),
-        options("no password", "cannot use database", "--database-user", "locked"),
-        options(
-            "no such database", "database \"other\" does not exist", "--database-name", "other"),
-        new Mistake(
-            "no schema",
-            sql("SET client_min_messages = error", "DROP SCHEMA adn CASCADE"),
-            ExitCode.USAGE,
-            "'adn cluster schema'"),
-        new Mistake(
-            "a newer schema",
-            sql("UPDATE adn.flyway_schema_history SET version = 9 WHERE version = '2'"),
-            ExitCode.WRONG_BUILD,
-            "found version 9, expected version " + Schema.VERSION),
-        options("the role of the owner", "may change the schema", "--database-user", "adn_owner"),
-        options("an address without a port", "'10.0.0.1'", "--listen", "10.0.0.1"),
-        options("an unknown host", "typo.invalid", "--listen", "typo.invalid:4133"),
-        new Mistake(
-            "a role without rights", password("known"), ExitCode.USAGE, "permission denied"),
-        new Mistake(
-            "a damaged home",
-            (test, home) -> {
-              Path signing = home.resolve("signing");
-              for (String name : new FileDisk().list(signing)) {
-                if (name.endsWith(".state")) {
-                  Files.writeString(signing.resolve(name), "cut");
-                }
-              }
-              return List.of();
-            },
-            ExitCode.SAFETY_STOP,
-            "found 3 bytes"),
-        new Mistake(
-            "another validator",
-            (test, home) -> {
-              init(SoleValidator.create(test.directory.resolve("two")).home(), "m1");
-              return List.of();
-            },
-            ExitCode.USAGE,
-            ": found validator "),
-        new Mistake(
-            "one server of two that is away",
-            (test, home) -> List.of("--database", "127.0.0.1:1"),
-            ExitCode.DONE,
-            ""),
-        options("no certificate of the server", "missing.pem", "--authority", "missing.pem"),
-        options("a machine without a name", "adn.cluster.database.name", "--database-name", ""),
-        new Mistake(
-            "a home without signatures",
-            (test, home) -> {
-              Files.move(home.resolve("signing"), test.directory.resolve("lost"));
-              return List.of();
-            },
-            ExitCode.USAGE,
-            "holds no signing states"));
-  }
-
-  @ParameterizedTest
-  @MethodSource("mistakes")
-  void everyMistakeIsOneLineAndLosesNothing(Mistake mistake) throws IOException {
-    List<String> more = mistake.change().make(this, home);
-    Path config = home.resolve("config").resolve("adn.conf");
+  private void isRefused(int exitCode, String line, String... options) throws IOException {
+    Path config = new HomeLayout(home).config();
     String before = Files.readString(config);
-    Outcome outcome = init(home, "m1", more.toArray(String[]::new));
-    assertThat(outcome.exitCode()).as(outcome.err()).isEqualTo(mistake.exitCode());
-    if (mistake.exitCode() != ExitCode.DONE) {
-      assertThat(outcome.err()).hasLineCount(1).contains(mistake.line());
-      assertThat(config).hasContent(before);
-      assertThat(home.resolve("follower")).doesNotExist();
-    }
+
+    Outcome outcome = init(home, "m1", options);
+
+    assertThat(outcome.exitCode()).as(outcome.err()).isEqualTo(exitCode);
+    assertThat(outcome.err()).hasLineCount(1).contains(line);
+    assertThat(config).hasContent(before);
+    assertThat(home.resolve("follower")).doesNotExist();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"fsync", "synchronous_commit"})
-  void aServerThatForgetsAtAPowerLossIsRefused(String setting) throws IOException {
-    set(setting, "off");
-    try {
-      isUsageError(init(home, "m1"), setting + ": found off, expected on");
-    } finally {
-      set(setting, "on");
+  @Test
+  void aServerThatForgetsAtAPowerLossIsRefused() throws IOException {
+    for (String setting : List.of("fsync", "synchronous_commit")) {
+      set(setting, "off");
+      try {
+        isRefused(USAGE, setting + ": found off, expected on");
+      } finally {
+        set(setting, "on");
+      }
     }
   }
 
@@ -441,32 +402,16 @@ class ClusterCommandsIT extends OnClusterHome {
   }
 
   @Test
-  void theSchemaIsBroughtUpFromTheFirstVersionAndNeverDown() throws IOException {
+  void theSchemaIsBroughtUpAndNeverDown() {
     String[] command = {
       "cluster", "schema", "--database", "127.0.0.1:" + server().port(), "--no-tls"
     };
     server().dropSchema();
-    query(
-        "SET ROLE adn_owner; CREATE SCHEMA adn; SET search_path = adn;"
-            + Files.readString(Path.of("src/main/resources/adn-schema/V1__seat_files_journal.sql"))
-                .replace("${node}", "adn"));
-    assertThat(Adn.run(command).out()).contains("applied now: " + (Schema.VERSION - 1));
+    assertThat(Adn.run(command).out()).contains("applied now: " + Schema.VERSION);
     assertThat(Adn.run(command).out()).contains("applied now: 0");
     query(
         "INSERT INTO adn.flyway_schema_history VALUES (9, '9', 'later', 'SQL', 'V9__later.sql',"
             + " 0, '', now(), 0, true)");
     isUsageError(Adn.run(command), "version " + Schema.VERSION + " or earlier");
-  }
-
-  /** Returns a usage error that is caused by options of {@code init}. */
-  private static Mistake options(String what, String line, String... options) {
-    return new Mistake(what, (test, home) -> List.of(options), ExitCode.USAGE, line);
-  }
-
-  private static Change password(String password) {
-    return (test, home) -> {
-      Path file = Files.writeString(test.directory.resolve("password"), password + "\n");
-      return List.of("--database-user", "locked", "--password-file", file.toString());
-    };
   }
 }

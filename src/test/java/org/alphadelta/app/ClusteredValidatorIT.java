@@ -68,7 +68,7 @@ class ClusteredValidatorIT extends OnPostgres {
     join(sole.home(), 0);
     Path home = another(sole);
     join(home, 1);
-    leavesTheSeatWithoutAGenesis(home);
+
     SoleValidator.command("genesis", "import", sole.pair().toString(), "--home", home.toString());
     try (sole;
         Adn.RunningNode first = holding(sole);
@@ -98,13 +98,14 @@ class ClusteredValidatorIT extends OnPostgres {
               sole.address(), Actors.v(2).hex(), home)
           .isRefused(3, "not-own-key");
 
-      resumesJustAfterItWasRemoved(sole, first, second);
-
-      long later = height(sole, second);
-      second.kill();
+      long height = height(sole, first);
+      String block = "/network/alpha/block/" + height;
+      JsonNode decided = sole.get(first, block).body();
+      first.kill();
       server().kill();
       server().begin();
-      until(() -> height(sole, first) > later + 20);
+      until(() -> height(sole, second) > height + 20);
+      assertThat(sole.get(second, block).body()).isEqualTo(decided);
     }
     assertThat(sql("SELECT holder FROM adn.seat")).as("given up at the end").isEmpty();
     SoleValidator.command("journal", "verify", "--home", home.toString());
@@ -114,6 +115,26 @@ class ClusteredValidatorIT extends OnPostgres {
     Files.writeString(new HomeLayout(home).current(), "damaged");
     assertThat(Adn.run("journal", "verify", "--home", home.toString()).out())
         .contains("damaged current");
+  }
+
+  @Test
+  @Tag("full")
+  void aSuspendedHolderLosesTheSeatAndCanTakeItBack() throws IOException {
+    SoleValidator sole = SoleValidator.found(directory);
+    join(sole.home(), 0);
+    Path home = another(sole);
+    join(home, 1);
+    leavesTheSeatWithoutAGenesis(home);
+    SoleValidator.command("genesis", "import", sole.pair().toString(), "--home", home.toString());
+    try (sole;
+        Adn.RunningNode first = holding(sole);
+        Adn.RunningNode second = Adn.RunningNode.start(home, directory.resolve("m1.log"))) {
+      until(() -> server().joined() == 2);
+      resumesJustAfterItWasRemoved(sole, first, second);
+      long later = height(sole, second);
+      second.kill();
+      until(() -> height(sole, first) > later + 20);
+    }
   }
 
   /**

@@ -16,6 +16,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.store.signing.FileSignState;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -121,8 +122,21 @@ class DatabaseStatesIT extends OnPostgres {
             "DROP FUNCTION adn.full CASCADE"));
   }
 
+  /** One state for each way in which a poll can fail. */
+  static List<State> typicalStates() {
+    List<String> typical = List.of("down", "a newer schema", "another validator", "a full disk");
+    return states().stream().filter(state -> typical.contains(state.name())).toList();
+  }
+
   @ParameterizedTest
   @MethodSource("states")
+  @Tag("full")
+  void waitsThroughEveryState(State state) throws Exception {
+    waitsAndSaysEachReasonOnce(state);
+  }
+
+  @ParameterizedTest
+  @MethodSource("typicalStates")
   void waitsAndSaysEachReasonOnce(State state) throws Exception {
     try (MachinePoller poller = machine.looks("01", log::add)) {
       poller.await();
