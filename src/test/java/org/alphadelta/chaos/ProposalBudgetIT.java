@@ -69,7 +69,10 @@ class ProposalBudgetIT {
       await("the end of the warning", () -> !warnings(voter).contains("proposal-mib"));
 
       Path successor = directory.resolve("successor");
-      list(successor, 200_000);
+      list(successor, MAX_LISTED);
+      Path alpha = successor.resolve("alpha.params");
+      byte[] fitting = Files.readAllBytes(alpha);
+      Files.write(alpha, fitting, StandardOpenOption.APPEND);
       assertThat(
               refused(
                   2,
@@ -84,7 +87,7 @@ class ProposalBudgetIT {
                   byRoot.activation()))
           .contains("--accounts");
 
-      list(successor, MAX_LISTED);
+      Files.write(alpha, fitting);
       ProposedUpgrade.propose(network, proposer, byRoot.activation() + 1);
       await("the second proposal", () -> !open(voter).isEmpty());
       String id = open(voter);
