@@ -2,7 +2,6 @@ package org.alphadelta.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.alphadelta.api.json.Json;
@@ -82,20 +81,13 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
     return Printable.line(isNamed ? names().in(line) : line);
   }
 
-  /**
-   * Formats each scalar field of a record as one line. {@code layout} is a format string with two
-   * arguments: the field's JSON key and its value.
-   */
-  public static List<String> fieldLines(Object json, String layout) {
-    return Json.tree(json).properties().stream()
-        .filter(field -> field.getValue().isValueNode() && !field.getValue().isNull())
-        .map(field -> String.format(Locale.ROOT, layout, field.getKey(), field.getValue().asText()))
-        .toList();
-  }
-
   /** Prints {@code line} under {@code -o text}, or {@code json} under {@code -o json}. */
   protected final void print(String line, Object json) {
     print(List.of(line), json);
+  }
+
+  protected final void print(Table table, Object json) {
+    print(table.lines(), json);
   }
 
   /**

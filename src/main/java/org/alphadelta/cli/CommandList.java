@@ -51,15 +51,15 @@ final class CommandList {
           "adn proposal",
               ImmutableMap.of(
                   "Review and vote",
-                  "list show verify vote tally votes",
+                  "list show verify vote tally",
                   "Propose an upgrade",
-                  "draft check publish submit withdraw"),
+                  "draft publish submit withdraw"),
           "adn signer",
               ImmutableMap.of(
                   "Run a remote signer",
                   "init serve add-key",
                   "Decide what it signs",
-                  "approvals approve dismiss withdraw log",
+                  "approvals approve withdraw log",
                   "Any validator's signing state",
                   "status recover stop"),
           "adn chaos",

@@ -10,6 +10,8 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.genesis.GenesisPair;
 
 /** Reads an input file that is named on the command line. */
 public final class InputFile {
@@ -28,6 +30,13 @@ public final class InputFile {
                     lenientFormat(
                         "%s is damaged or is not a %s file (%s).",
                         file, codec.type(), why.sentence())));
+  }
+
+  /** Reads a genesis pair. Fails with exit code 3 if it is malformed or inconsistent. */
+  public static GenesisPair genesis(Path file) throws IOException {
+    GenesisPair pair = read(file, GenesisPair.CODEC);
+    Failures.requireValid(file, GenesisGenerator.check(pair));
+    return pair;
   }
 
   /**

@@ -1,10 +1,14 @@
 package org.alphadelta.cli;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.base.Strings;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.alphadelta.api.json.Json;
 
 /**
  * Lines of text in aligned columns, two spaces apart. The last cell of a row widens no column, so a
@@ -17,6 +21,25 @@ public final class Table {
 
   public Table row(Object... cells) {
     rows.add(Stream.of(cells).map(Object::toString).toList());
+    return this;
+  }
+
+  /** Adds a row with this label for each value. */
+  public Table rows(String label, Collection<?> values) {
+    values.forEach(value -> row(label, value));
+    return this;
+  }
+
+  /** Adds a row if there is a value. */
+  public Table optional(String label, Optional<?> value) {
+    return rows(label, value.stream().toList());
+  }
+
+  /** Adds a row for each scalar field of a record or a JSON object: its key and its value. */
+  public Table fields(Object json) {
+    Json.tree(json).properties().stream()
+        .filter(field -> field.getValue().isValueNode() && !field.getValue().isNull())
+        .forEach(field -> row(field.getKey(), field.getValue().asText()));
     return this;
   }
 
@@ -39,6 +62,6 @@ public final class Table {
     for (int column = 0; column < row.size(); column++) {
       line.append(Strings.padEnd(row.get(column), widths[column] + GAP, ' '));
     }
-    return line.toString().stripTrailing();
+    return CharMatcher.is(' ').trimTrailingFrom(line);
   }
 }

@@ -1,8 +1,15 @@
 package org.alphadelta.genesis;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
@@ -85,5 +92,34 @@ public record StopReport(
       votes.forEach(vote -> content.element(1, vote.canonical()));
       return Purpose.STOP.signingBytes(chain, content.toBytes());
     }
+  }
+
+  /**
+   * Groups the precommits among these votes by height, round and block, in that order. Most groups
+   * are no quorum.
+   */
+  public static Stream<CommitCertificate> precommits(Stream<SignedVote> votes) {
+    Map<CommitCertificate, Map<PublicKey, VoteSignature>> groups =
+        new TreeMap<>(
+            Comparator.comparingLong(CommitCertificate::height)
+                .thenComparingInt(CommitCertificate::round)
+                .thenComparing(CommitCertificate::value));
+    for (SignedVote signed : votes.toList()) {
+      Vote vote = signed.vote();
+      if (vote.type() == VoteType.PRECOMMIT && vote.value().isPresent()) {
+        var unsigned =
+            new CommitCertificate(vote.height(), vote.round(), vote.value().get(), List.of());
+        groups
+            .computeIfAbsent(unsigned, first -> new TreeMap<>())
+            .put(vote.validator(), new VoteSignature(vote.validator(), signed.signature()));
+      }
+    }
+    return groups.entrySet().stream()
+        .map(
+            group -> {
+              CommitCertificate at = group.getKey();
+              return CommitCertificate.of(
+                  at.height(), at.round(), at.value(), group.getValue().values());
+            });
   }
 }

@@ -37,7 +37,7 @@ class HelpExamplesIT {
    */
   private static final Pattern NOT_RUN =
       Pattern.compile(
-          "^adn (start|cluster|certificate|genesis found|proposal publish|validator (?!list)|journal serve|signer (serve|approv|withdraw|log|stop|dismiss|add-key|init .*--(from|key))|testnet|upgrade (rehearse|follow)|bench|chaos (?!twins|simulate)|backup (restore|ticket))|watch( |$)| -f |--move-to|--fork|signer recover");
+          "^adn (start|cluster|certificate|genesis found|proposal publish|validator (?!list)|journal serve|signer (serve|approv|withdraw|log|stop|add-key|init .*--(from|key))|testnet|upgrade (rehearse|follow)|bench|chaos (?!twins|simulate)|backup (restore|ticket))|watch( |$)| -f |--move-to|--fork|signer recover");
 
   /** The input that a command creates, and that must therefore not exist. */
   private static final Map<String, String> CREATES =

@@ -87,7 +87,7 @@ class GenesisCommandsTest {
     }
     Cli.Outcome hash = cli.run("genesis", "show", pair, "-o", "json");
     assertThat(hash.json().path("alpha.hash")).isEqualTo(made.path("alpha_hash"));
-    cli.run("genesis", "verify", pair, "--pins", pins).exitsWith(0);
+    cli.run("genesis", "show", pair, "--pins", pins).exitsWith(0);
     assertThat(cli.run("genesis", "show", pair).out())
         .contains(governor + ": 1,000 credits", made.path("delta_hash").asText())
         .containsOnlyOnce("43,200 blocks, about 24 h")
@@ -306,7 +306,7 @@ class GenesisCommandsTest {
     assertThat(content(home)).isEqualTo(before);
 
     Path theirs = directory.resolve("theirs/pins.json");
-    Cli.Outcome verified = cli.type("genesis verify %s --pins %s", pair, theirs);
+    Cli.Outcome verified = cli.type("genesis show %s --pins %s", pair, theirs);
     verified.isRefused(3, "genesis-governors-differ");
     assertThat(verified.err()).contains(theirs.toString(), governor, other);
   }
@@ -365,7 +365,7 @@ class GenesisCommandsTest {
       Map<String, Hash> before = content(home);
       imports(torn).isRefused(3, torn.toString());
       assertThat(content(home)).isEqualTo(before);
-      cli.run("genesis", "verify", torn, "--pins", pins).isRefused(3, torn.toString());
+      cli.run("genesis", "show", torn, "--pins", pins).isRefused(3, torn.toString());
     }
   }
 
@@ -378,7 +378,7 @@ class GenesisCommandsTest {
       Path file = directory.resolve("flipped");
       Files.write(file, flipped);
 
-      Cli.Outcome verified = cli.run("genesis", "verify", file, "--pins", pins);
+      Cli.Outcome verified = cli.run("genesis", "show", file, "--pins", pins);
 
       assertThat(verified.exitCode()).describedAs("byte " + at + ": " + verified).isEqualTo(3);
       assertThat(verified.errLines()).hasSize(1);
@@ -448,15 +448,15 @@ class GenesisCommandsTest {
     assertThat(drafted.json().path("target_generation").asInt()).isEqualTo(1);
     assertThat(new JsonMapper().readTree(Files.readString(directory.resolve("upgrade.terms.json"))))
         .isEqualTo(drafted.json());
-    cli.run("proposal", "check", terms, "--source", pair).exitsWith(0);
+    cli.run("proposal", "show", terms, "--source", pair).exitsWith(0);
     create("theirs", "testnet", other);
 
-    cli.type("proposal check %s --source %s", terms, directory.resolve("theirs/genesis.pair"))
+    cli.type("proposal show %s --source %s", terms, directory.resolve("theirs/genesis.pair"))
         .isRefused(3, "header-differs");
     byte[] damaged = Files.readAllBytes(terms);
     damaged[damaged.length - 5] ^= 4;
     Files.write(terms, damaged);
-    cli.run("proposal", "check", terms, "--source", pair).exitsWith(3);
+    cli.run("proposal", "show", terms, "--source", pair).exitsWith(3);
   }
 
   @Test

@@ -55,7 +55,7 @@ class HostileTextTest {
         "status",
         "proposal list",
         "proposal show ID",
-        "proposal votes ID",
+        "proposal tally ID --votes",
         "proposal tally ID",
         "proposal verify ID --params .",
         "journal streams",
@@ -108,7 +108,7 @@ class HostileTextTest {
               "status",
               "proposal list",
               "proposal show ID",
-              "proposal votes ID",
+              "proposal tally ID --votes",
               "proposal tally ID",
               "journal streams",
               "genesis export none")) {

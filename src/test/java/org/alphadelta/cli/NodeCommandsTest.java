@@ -289,7 +289,7 @@ class NodeCommandsTest {
     assertThat(last.fieldNames())
         .toIterable()
         .containsExactlyElementsOf(Json.keys(TallyJson.class));
-    refused(run("proposal votes ID --home HOME"), 4, "height 45");
+    refused(run("proposal tally ID --votes --home HOME"), 4, "height 45");
   }
 
   @Test
@@ -469,7 +469,7 @@ class NodeCommandsTest {
 
   @Test
   void anUnknownProposalIsRefused() {
-    refused(cli.run("proposal", "votes", ID, "--home", home), 3, "unknown-proposal");
+    refused(cli.run("proposal", "tally", "--votes", ID, "--home", home), 3, "unknown-proposal");
   }
 
   @Test

@@ -216,7 +216,7 @@ class ChainSwapTest {
     assertThat(life.progress("completed").sentence()).contains("closed");
 
     life.close();
-    assertThat(told(0, "upgrade", "history"))
+    assertThat(told(0, "journal", "show", "succession"))
         .containsSubsequence(
             "were rebuilt",
             "activated proposal",
@@ -266,7 +266,7 @@ class ChainSwapTest {
 
     life.progress("alpha-started");
     life.close();
-    assertThat(told(0, "upgrade", "history"))
+    assertThat(told(0, "journal", "show", "succession"))
         .containsSubsequence("is blocked: parameters-missing", "resumed after an automatic retry");
   }
 

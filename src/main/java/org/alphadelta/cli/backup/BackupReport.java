@@ -1,11 +1,12 @@
 package org.alphadelta.cli.backup;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.backup.Backup;
 import org.alphadelta.backup.BackupManifest;
+import org.alphadelta.cli.Table;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.Address;
 
@@ -42,22 +43,20 @@ record BackupReport(
         next);
   }
 
-  List<String> lines(String headline) {
-    List<String> lines = new ArrayList<>(List.of(headline, "made       " + origin.created()));
-    lines.add(
-        "validator  "
-            + origin
-                .validator()
-                .map(key -> new Address(origin.network(), key.firstKey()).toString())
-                .orElse("none"));
-    origin.moveTo().ifPresent(ticket -> lines.add("move to    " + ticket));
-    chains.forEach(one -> lines.add("chain      " + one.name() + " at height " + one.height()));
-    lines.add("content    " + files + " files, " + Quantities.bytes(bytes) + ", no keys");
-    reused.ifPresent(
-        part -> lines.add("reused     " + Quantities.bytes(part.bytes()) + " from " + part.from()));
-    if (!next.isEmpty()) {
-      lines.add(next);
-    }
-    return lines;
+  Table lines(String headline) {
+    Optional<Address> validator =
+        origin.validator().map(key -> new Address(origin.network(), key.firstKey()));
+    Table table =
+        new Table()
+            .row(headline)
+            .row("made", origin.created())
+            .row("validator", validator.map(Address::toString).orElse("none"))
+            .optional("move to", origin.moveTo())
+            .rows("chain", Json.list(chains, one -> one.name() + " at height " + one.height()))
+            .row("content", files + " files, " + Quantities.bytes(bytes) + ", no keys")
+            .optional(
+                "reused",
+                reused.map(part -> Quantities.bytes(part.bytes()) + " from " + part.from()));
+    return next.isEmpty() ? table : table.row(next);
   }
 }

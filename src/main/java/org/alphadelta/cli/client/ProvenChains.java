@@ -38,15 +38,9 @@ public final class ProvenChains {
 
   /** Fetches the node's genesis. Fails with exit code 3 if the pin file does not lead to it. */
   public ProvenChains(NodeLink link, Optional<Path> pinFile) throws ConfigException {
-    NodeHttpClient node = link.client();
     this.link = link;
-    this.pins = pinFile.isPresent() ? Optional.of(PinFile.read(pinFile.get())) : Optional.empty();
-    this.running =
-        new RemoteProofs(
-            node,
-            pinFile.isPresent()
-                ? RemoteGenesis.certified(node, pinFile.get())
-                : RemoteGenesis.trusting(node, RemoteGenesis.pair(node)));
+    this.pins = PinFile.read(pinFile);
+    this.running = RemoteProofs.of(link.client(), pinFile);
   }
 
   public NodeHttpClient node() {

@@ -127,12 +127,9 @@ public final class RemoteGenesis {
   /**
    * Like {@link #verified}, but needs no attestations if the pin file or a certificate names the
    * genesis hashes. This is for a governor whose own attestation may be the missing one.
+   *
+   * @param own certificates that the node may lack
    */
-  public static LightClient certified(NodeHttpClient node, Path pins) throws ConfigException {
-    return certified(node, pins, List.of());
-  }
-
-  /** Like {@link #certified(NodeHttpClient, Path)}, with certificates that the node may lack. */
   public static LightClient certified(NodeHttpClient node, Path pins, List<UpgradeCertificate> own)
       throws ConfigException {
     return verified(node, pins, false, own);

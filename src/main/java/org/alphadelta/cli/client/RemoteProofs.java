@@ -3,6 +3,7 @@ package org.alphadelta.cli.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Streams;
 import com.google.common.util.concurrent.Uninterruptibles;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -10,9 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -54,6 +57,18 @@ public final class RemoteProofs {
     this.isRunning = isRunning;
   }
 
+  /**
+   * Starts from a pin file as {@link RemoteGenesis#certified} does, or else from the node's own
+   * genesis.
+   */
+  public static RemoteProofs of(NodeHttpClient node, Optional<Path> pins) throws ConfigException {
+    return new RemoteProofs(
+        node,
+        pins.isPresent()
+            ? RemoteGenesis.certified(node, pins.get(), List.of())
+            : RemoteGenesis.trusting(node, RemoteGenesis.pair(node)));
+  }
+
   /** Asks about the chains that the node ran before an upgrade. */
   public RemoteProofs earlier(GenesisPair predecessor) {
     LightClient earlier = client.earlier(predecessor);
@@ -78,10 +93,23 @@ public final class RemoteProofs {
   }
 
   /**
-   * Like {@link #prove}, but accepts a chain that has stalled before a change of the other chain.
+   * Proves the newest header and the changes that lead to it, which come with the proof of any
+   * account.
    */
-  public ProvenEntry proveEvenIfBehind(StateKey at) {
-    return await(at, entry -> entry.check(client));
+  public ProvenEntry head(ChainKind kind) {
+    return prove(account(kind, client.pair().committee().keys().getFirst()));
+  }
+
+  /**
+   * Like {@link #prove}, for an account, but accepts a chain that has stalled before a change of
+   * the other chain.
+   */
+  public ProvenEntry proveEvenIfBehind(ChainKind kind, PublicKey owner) {
+    return await(account(kind, owner), entry -> entry.check(client));
+  }
+
+  public StateKey account(ChainKind kind, PublicKey owner) {
+    return new ChainReader(node, client.pair().id().chain(kind)).account(owner);
   }
 
   /**

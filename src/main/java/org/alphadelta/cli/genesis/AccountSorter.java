@@ -1,5 +1,7 @@
 package org.alphadelta.cli.genesis;
 
+import com.google.common.collect.Iterators;
+import com.google.common.io.Closer;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -14,8 +16,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
-import java.util.NoSuchElementException;
-import java.util.PriorityQueue;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -59,7 +60,7 @@ final class AccountSorter implements AutoCloseable {
   private final Path directory;
   private final List<byte[]> records = new ArrayList<>();
   private final List<Path> files = new ArrayList<>();
-  private final List<Run> runs = new ArrayList<>();
+  private final Closer runs = Closer.create();
 
   /**
    * Creates a sorter that writes its temporary files to {@code directory}. The caller deletes the
@@ -94,60 +95,27 @@ final class AccountSorter implements AutoCloseable {
    */
   Iterator<Account> sorted() throws IOException {
     spill();
-    PriorityQueue<Run> next = new PriorityQueue<>(Comparator.comparing(run -> run.head, BY_PATH));
+    List<Iterator<byte[]>> sorted = new ArrayList<>();
     for (Path file : files) {
-      Run run = new Run(new BufferedInputStream(Files.newInputStream(file)));
-      runs.add(run);
-      if (run.advance()) {
-        next.add(run);
-      }
+      sorted.add(records(runs.register(new BufferedInputStream(Files.newInputStream(file)))));
     }
-    return new Merge(next);
+    return Iterators.transform(Iterators.mergeSorted(sorted, BY_PATH), Account::of);
   }
 
-  /** Reads one temporary file of sorted accounts during the merge phase of the sort. */
-  private static final class Run {
-    private final InputStream in;
-    private byte[] head = new byte[0];
-
-    Run(InputStream in) {
-      this.in = in;
-    }
-
-    boolean advance() throws IOException {
-      head = in.readNBytes(RECORD);
-      return head.length == RECORD;
-    }
+  private static Iterator<byte[]> records(InputStream run) {
+    return Stream.generate(() -> next(run)).takeWhile(record -> record.length == RECORD).iterator();
   }
 
-  private record Merge(PriorityQueue<Run> runs) implements Iterator<Account> {
-    @Override
-    public boolean hasNext() {
-      return !runs.isEmpty();
-    }
-
-    @Override
-    public Account next() {
-      Run run = runs.poll();
-      if (run == null) {
-        throw new NoSuchElementException();
-      }
-      Account first = Account.of(run.head);
-      try {
-        if (run.advance()) {
-          runs.add(run);
-        }
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-      return first;
+  private static byte[] next(InputStream run) {
+    try {
+      return run.readNBytes(RECORD);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
   @Override
   public void close() throws IOException {
-    for (Run run : runs) {
-      run.in.close();
-    }
+    runs.close();
   }
 }

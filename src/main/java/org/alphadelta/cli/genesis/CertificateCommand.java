@@ -7,11 +7,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.Table;
 import org.alphadelta.cli.WrongPins;
 import org.alphadelta.cli.client.LightClient;
 import org.alphadelta.cli.client.MinHeightOption;
@@ -24,7 +26,6 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
-import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.VerifiedSignatures;
@@ -42,102 +43,38 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code adn certificate}: shows and verifies upgrade certificates. It works offline and needs no
- * node directory.
+ * {@code adn certificate}: verifies upgrade certificates. It works offline and needs no node
+ * directory.
  */
 @Command(
     name = "certificate",
-    description =
-        "Show and verify upgrade certificates (files that prove that an upgrade was "
-            + "approved) offline.",
+    description = "Verify the certificates that prove an upgrade, offline.",
     footer = "  adn certificate verify node1/signing/certificates/*.certificate --pins pins.json")
 public final class CertificateCommand extends CommandGroup {
   private CertificateCommand() {}
 
   public static CommandLine tree(CliContext context) {
     return new CommandLine(new CertificateCommand())
-        .addSubcommand(new ShowCertificate(context.shell()))
         .addSubcommand(new VerifyCertificate(context.shell()));
-  }
-
-  @Command(
-      name = "show",
-      description =
-          "Show the content of an upgrade certificate (a file that proves that an upgrade "
-              + "was approved) without verifying it.",
-      footer = "  adn certificate show upgrade.certificate")
-  static final class ShowCertificate extends AdnCommand {
-    @Parameters(
-        paramLabel = "FILE",
-        description = "Upgrade certificate: a file that proves that an upgrade was approved.")
-    private Path file = Path.of("");
-
-    ShowCertificate(Shell shell) {
-      super(shell);
-    }
-
-    @Override
-    protected int run() throws IOException {
-      UpgradeCertificate certificate = read(file);
-      GenesisPairId target = UpgradeCertificates.successor(certificate.terms());
-
-      record Report(
-          String source,
-          Hash proposalId,
-          long activationHeight,
-          Hash activationBlock,
-          String target,
-          int foundingGovernors,
-          int attestations,
-          int validatorChanges,
-          int governors,
-          int yesVotes,
-          int stayers,
-          int bytes) {}
-      Report report =
-          new Report(
-              certificate.source().chain().toString(),
-              certificate.proposal(),
-              certificate.activation().height(),
-              certificate.activation().hash(),
-              target.toString(),
-              certificate.founders().keys(Role.GOVERNOR).size(),
-              certificate.attestations().size(),
-              certificate.changes().size(),
-              certificate.committee().keys(Role.GOVERNOR).size(),
-              certificate.yesVotes().size(),
-              certificate.stayers().size(),
-              certificate.canonical().length());
-      print(fieldLines(report, "%-18s %s"), report);
-      return ExitCode.DONE;
-    }
   }
 
   @Command(
       name = "verify",
       description =
-          "Verify upgrade certificates (files that prove that an upgrade was approved). "
-              + "Trusts only the governors (validators that approve upgrades) listed in the "
-              + "--pins file. Exits with 3 if a certificate is invalid, or 10 if two "
-              + "certificates contradict each other.",
+          "Verify upgrade certificates from a pin file. Exits with 3 if one is invalid, or 10 if two contradict each other. Without --pins, it only shows them, and exits with 4.",
       footer = "  adn certificate verify upgrade.certificate --pins genesis0/pins.json")
   static final class VerifyCertificate extends AdnCommand {
     @Parameters(
         arity = "1..*",
         paramLabel = "FILE",
-        description =
-            "Upgrade certificates (files that prove that an upgrade was approved), one "
-                + "for each upgrade, in any order.")
+        description = "Upgrade certificates, one for each upgrade, in any order.")
     private List<Path> files = List.of();
 
     @Option(
         names = "--pins",
-        required = true,
         paramLabel = "FILE",
-        description =
-            "Pin file: the list of governors (validators that vouch for a genesis) that "
-                + "you trust.")
-    private Path pins = Path.of("");
+        description = "Pin file with the governors that you trust.")
+    private Optional<Path> pins = Optional.empty();
 
     @Option(
         names = "--proposal",
@@ -148,19 +85,59 @@ public final class CertificateCommand extends CommandGroup {
 
     @Mixin private final MinHeightOption minHeight = new MinHeightOption();
 
+    private record Upgrade(
+        String source,
+        Hash proposalId,
+        long activationHeight,
+        Hash activationBlock,
+        String target,
+        int foundingGovernors,
+        int attestations,
+        int validatorChanges,
+        int governors,
+        int yesVotes,
+        int stayers) {
+      static Upgrade of(UpgradeCertificate certificate) {
+        return new Upgrade(
+            certificate.source().chain().toString(),
+            certificate.proposal(),
+            certificate.activation().height(),
+            certificate.activation().hash(),
+            UpgradeCertificates.successor(certificate.terms()).toString(),
+            certificate.founders().keys(Role.GOVERNOR).size(),
+            certificate.attestations().size(),
+            certificate.changes().size(),
+            certificate.committee().keys(Role.GOVERNOR).size(),
+            certificate.yesVotes().size(),
+            certificate.stayers().size());
+      }
+
+      String sentence() {
+        String changes = ", after " + Quantities.counted(validatorChanges, "validator change");
+        return lenientFormat(
+            "the upgrade at height %s of %s led to %s by proposal %s%s",
+            activationHeight, source, target, proposalId, validatorChanges == 0 ? "" : changes);
+      }
+    }
+
+    private record Report(boolean verified, List<Upgrade> upgrades) {}
+
     VerifyCertificate(Shell shell) {
       super(shell);
     }
 
     @Override
     protected int run() throws IOException, ConfigException {
-      Pins pinned = PinFile.read(pins);
+      Optional<Pins> pinned = PinFile.read(pins);
       List<UpgradeCertificate> certificates = new ArrayList<>();
       for (Path file : files) {
         certificates.add(read(file));
       }
+      if (pinned.isEmpty()) {
+        return show(Json.list(certificates, Upgrade::of));
+      }
       SignatureVerifier verifier = new VerifiedSignatures(Ed25519.verifier());
-      Trust trust = Trust.of(pinned).withCertificates(certificates, verifier);
+      Trust trust = Trust.of(pinned.get()).withCertificates(certificates, verifier);
       if (trust.contradiction().isPresent()) {
         Succession.Contradiction both = trust.contradiction().get();
         throw new OperatorError(
@@ -172,8 +149,15 @@ public final class CertificateCommand extends CommandGroup {
                 files.get(certificates.indexOf(both.other())),
                 both.blame(verifier)));
       }
-      LightClient.require(trust.dispute(), pins);
+      LightClient.require(trust.dispute(), pins.orElseThrow());
       return follow(certificates, trust);
+    }
+
+    private int show(List<Upgrade> upgrades) {
+      Table table = new Table();
+      upgrades.forEach(upgrade -> table.fields(upgrade).row(""));
+      print(table.row("NOT VERIFIED: add --pins FILE"), new Report(false, upgrades));
+      return ExitCode.CANNOT_TELL;
     }
 
     private int follow(List<UpgradeCertificate> all, Trust trust) {
@@ -194,37 +178,8 @@ public final class CertificateCommand extends CommandGroup {
                 "%s: found proposal %s, expected %s.", file, last.proposal(), proposal.get()));
       }
       minHeight.require(last.activation().height(), file);
-      record Upgrade(
-          Hash proposalId,
-          String source,
-          long activationHeight,
-          String target,
-          int validatorChanges) {}
-      record Report(boolean verified, List<Upgrade> upgrades) {}
-      List<Upgrade> upgrades = new ArrayList<>();
-      List<String> lines = new ArrayList<>();
-      for (UpgradeCertificate certificate : line.certificates()) {
-        GenesisPairId target = UpgradeCertificates.successor(certificate.terms());
-        lines.add(
-            lenientFormat(
-                "verified: the upgrade at height %s of %s led to %s by proposal %s%s",
-                certificate.activation().height(),
-                certificate.source().chain(),
-                target,
-                certificate.proposal(),
-                certificate.changes().isEmpty()
-                    ? ""
-                    : ", after "
-                        + Quantities.counted(certificate.changes().size(), "validator change")));
-        upgrades.add(
-            new Upgrade(
-                certificate.proposal(),
-                certificate.source().chain().toString(),
-                certificate.activation().height(),
-                target.toString(),
-                certificate.changes().size()));
-      }
-      print(lines, new Report(true, upgrades));
+      List<Upgrade> upgrades = Json.list(line.certificates(), Upgrade::of);
+      print(Json.list(upgrades, one -> "verified: " + one.sentence()), new Report(true, upgrades));
       return ExitCode.DONE;
     }
 
@@ -237,7 +192,10 @@ public final class CertificateCommand extends CommandGroup {
       if (line.certificates().isEmpty()) {
         Optional<String> wrong =
             WrongPins.explain(
-                certificate.source().chain(), certificate.founders(), line.pinned(), pins);
+                certificate.source().chain(),
+                certificate.founders(),
+                line.pinned(),
+                pins.orElseThrow());
         if (wrong.isPresent()) {
           return wrong.get() + " After several upgrades, give the certificates of all of them.";
         }

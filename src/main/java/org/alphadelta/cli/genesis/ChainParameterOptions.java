@@ -12,6 +12,14 @@ import picocli.CommandLine.Option;
  * blocks.
  */
 public class ChainParameterOptions {
+  /**
+   * States {@link #DEFAULTS} for {@code --help}. A vote and an upgrade start from the values in
+   * force instead.
+   */
+  static final String DEFAULTS_HELP =
+      "With --from, a parameter that you do not name stays as it is. Otherwise the defaults are: a block interval of 2000 ms; in blocks, a voting period of 43200, a notice of 21600, a freeze and a resubmission pause of 3600, a horizon of 1296000, and 10 before Delta starts; fees of 1 for a transfer, 1 for a memo byte and 100 for a new account; the largest blocks, and the newest rules.";
+
+  private static final long DELTA_MIN_ALPHA_BLOCKS = 10;
   private static final long BLOCK_INTERVAL = 2_000;
   private static final long VOTING_PERIOD = 43_200;
   private static final long NOTICE = 21_600;
@@ -21,7 +29,6 @@ public class ChainParameterOptions {
   private static final long TRANSFER_FEE = 1;
   private static final long MEMO_BYTE_FEE = 1;
   private static final long NEW_ACCOUNT_FEE = 100;
-  private static final long DELTA_MIN_ALPHA_BLOCKS = 10;
   private static final ChainParameters DEFAULTS =
       new ChainParameters(
           BLOCK_INTERVAL,
@@ -39,87 +46,64 @@ public class ChainParameterOptions {
       names = "--block-interval-ms",
       paramLabel = "MS",
       description =
-          "Time to wait before proposing an empty block (default: "
-              + BLOCK_INTERVAL
-              + "). The "
-              + "Delta chain waits at least one second.")
+          "Time to wait before proposing an empty block. Delta waits at least one second.")
   private Optional<Long> blockInterval = Optional.empty();
 
   @Option(
       names = "--min-block-interval-ms",
       paramLabel = "MS",
       description =
-          "Minimum time between two Alpha blocks, at most --block-interval-ms (default: 95 "
-              + "percent of it). With 0, traffic can shorten every period that is counted in "
-              + "blocks; use that only for tests and benchmarks.")
+          "Minimum time between two Alpha blocks. It is 95 percent of the block interval, unless it has been set. With 0, traffic can shorten every period, so use that only for tests.")
   private Optional<Long> minBlockInterval = Optional.empty();
 
   @Option(
       names = "--voting-period",
       paramLabel = "PERIOD",
-      description = "Length of a proposal's voting period (default: " + VOTING_PERIOD + " blocks).")
+      description = "Length of a proposal's voting period.")
   private Optional<BlockPeriod> votingPeriod = Optional.empty();
 
   @Option(
       names = "--notice",
       paramLabel = "PERIOD",
       description =
-          "Minimum period between a vote on an upgrade or on parameters and its effect (default: "
-              + NOTICE
-              + " blocks). Must be at least --freeze plus the "
-              + "committee size.")
+          "Minimum period between a vote on an upgrade or on parameters and its effect. Must be at least --freeze plus the committee size.")
   private Optional<BlockPeriod> notice = Optional.empty();
 
   @Option(
       names = "--freeze",
       paramLabel = "PERIOD",
       description =
-          "Validators that vote Yes on an upgrade must report that they are ready at "
-              + "least this long before it activates (default: "
-              + FREEZE
-              + " blocks).")
+          "Yes voters must report that they are ready this long before an upgrade activates.")
   private Optional<BlockPeriod> freeze = Optional.empty();
 
   @Option(
       names = "--horizon",
       paramLabel = "PERIOD",
-      description =
-          "Maximum period between the submission of an upgrade proposal and its "
-              + "activation (default: "
-              + HORIZON
-              + " blocks).")
+      description = "Maximum period between the submission of an upgrade and its activation.")
   private Optional<BlockPeriod> horizon = Optional.empty();
 
   @Option(
       names = "--resubmission-pause",
       paramLabel = "PERIOD",
-      description =
-          "Period that a validator must wait after its upgrade proposal has "
-              + "closed before it can submit another (default: "
-              + RESUBMISSION_PAUSE
-              + " blocks).")
+      description = "Period that a proposer must wait after its upgrade proposal has closed.")
   private Optional<BlockPeriod> resubmissionPause = Optional.empty();
 
   @Option(
       names = "--transfer-fee",
       paramLabel = "CREDITS",
-      description = "Fee that every transfer pays (default: " + TRANSFER_FEE + ").")
+      description = "Fee that every transfer pays.")
   private Optional<Long> transferFee = Optional.empty();
 
   @Option(
       names = "--memo-byte-fee",
       paramLabel = "CREDITS",
-      description =
-          "Additional fee for each byte of a transfer's memo (default: " + MEMO_BYTE_FEE + ").")
+      description = "Additional fee for each byte of a transfer's memo.")
   private Optional<Long> memoByteFee = Optional.empty();
 
   @Option(
       names = "--new-account-fee",
       paramLabel = "CREDITS",
-      description =
-          "Additional fee of a transfer whose recipient has no account yet (default: "
-              + NEW_ACCOUNT_FEE
-              + ").")
+      description = "Additional fee of a transfer whose recipient has no account yet.")
   private Optional<Long> newAccountFee = Optional.empty();
 
   @Option(
@@ -128,15 +112,12 @@ public class ChainParameterOptions {
       description =
           "Maximum size of the transactions in one block, from "
               + ChainParameters.MIN_BLOCK_BYTES
-              + " to the default of "
+              + " to "
               + ChainParameters.MAX_BLOCK_BYTES
               + ".")
   private Optional<Integer> maxBlockBytes = Optional.empty();
 
-  @Option(
-      names = "--rules-version",
-      paramLabel = "N",
-      description = "Version of the rules (default: the newest one that this build has).")
+  @Option(names = "--rules-version", paramLabel = "N", description = "Version of the rules.")
   private Optional<Integer> rulesVersion = Optional.empty();
 
   /** Reads the same parameters from a founding file. */
@@ -202,11 +183,7 @@ public class ChainParameterOptions {
         names = "--delta-min-alpha-blocks",
         converter = BlockPeriod.InBlocks.class,
         paramLabel = "PERIOD",
-        description =
-            "Period for which the Alpha chain must run before the Delta chain "
-                + "produces its first block (default: "
-                + DELTA_MIN_ALPHA_BLOCKS
-                + ").")
+        description = "Period for which Alpha must run before Delta produces its first block.")
     private Optional<BlockPeriod> deltaMinAlphaBlocks = Optional.empty();
 
     long deltaMinAlphaBlocks(Optional<GenesisParameters> source, ChainParameters chain) {

@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
-import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
@@ -73,12 +72,9 @@ final class DeadChain {
 
   private ChainHead head;
 
-  /** A block in one round. */
-  private record Candidate(long height, int round, Hash block) {
+  private record Candidate(long height, Hash block) {
     static final Comparator<Candidate> ORDER =
-        Comparator.comparingLong(Candidate::height)
-            .thenComparingInt(Candidate::round)
-            .thenComparing(Candidate::block);
+        Comparator.comparingLong(Candidate::height).thenComparing(Candidate::block);
   }
 
   /**
@@ -159,21 +155,7 @@ final class DeadChain {
 
   /** Groups the members' precommits by block and round. Most groups are no quorum. */
   private Stream<CommitCertificate> precommits(List<SignedVote> all) {
-    SortedMap<Candidate, Map<PublicKey, VoteSignature>> groups = new TreeMap<>(Candidate.ORDER);
-    for (SignedVote signed : ofMembers(all).toList()) {
-      Vote vote = signed.vote();
-      if (vote.type() == VoteType.PRECOMMIT) {
-        groups
-            .computeIfAbsent(
-                new Candidate(vote.height(), vote.round(), vote.value().orElseThrow()),
-                first -> new TreeMap<>())
-            .put(vote.validator(), new VoteSignature(vote.validator(), signed.signature()));
-      }
-    }
-    List<CommitCertificate> found = new ArrayList<>();
-    groups.forEach(
-        (at, by) -> found.add(CommitCertificate.of(at.height, at.round, at.block, by.values())));
-    return found.stream();
+    return StopReport.precommits(ofMembers(all));
   }
 
   private boolean isQuorum(CommitCertificate group) {
@@ -318,7 +300,7 @@ final class DeadChain {
             vote ->
                 later
                     .computeIfAbsent(
-                        new Candidate(vote.height(), 0, vote.value().orElseThrow()),
+                        new Candidate(vote.height(), vote.value().orElseThrow()),
                         first -> new ArrayList<>())
                     .add(vote));
     return new End(

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.cli.ScratchFolder;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.Table;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Quantities;
@@ -183,59 +184,45 @@ record DeadNetwork(List<GenesisPair> pairs, DeadChain alpha, DeadChain delta) {
   }
 
   /** Describes who has stopped, and every later block that may be final. */
-  List<String> lines() {
-    List<String> lines = new ArrayList<>();
+  void describe(Table table) {
     for (DeadChain chain : chains()) {
       DeadChain.End end = chain.end(alpha.asAlpha());
-      lines.add(GenesisText.row("old " + end.chain(), "ends with block " + end.height()));
-      lines.add(GenesisText.row("  stopped", listed(end.stopped())));
-      lines.add(GenesisText.row("  not stopped", listed(end.notStopped())));
+      table
+          .row("old " + end.chain(), "ends with block " + end.height())
+          .row("  stopped", listed(end.stopped()))
+          .row("  not stopped", listed(end.notStopped()));
       int all = end.stopped().size() + end.notStopped().size();
       if (Quorum.agreement(end.notStopped().size(), all)) {
-        lines.add(
-            GenesisText.row(
-                "  warning", "those are a quorum, and can certify blocks that no founder sees"));
+        table.row("  warning", "those are a quorum, and can certify blocks that no founder sees");
       }
-      end.laterBlocks().forEach(block -> lines.addAll(lines(block)));
-      chain
-          .unproven()
-          .ifPresent(
-              at ->
-                  lines.add(
-                      GenesisText.row(
-                          "  warning",
-                          "a report claims block "
-                              + at
-                              + " without proof; ask its sender for the blocks before it")));
+      end.laterBlocks().forEach(block -> describe(block, table));
+      String advice = " without proof; ask its sender for the blocks before it";
+      table.optional(
+          "  warning", chain.unproven().map(at -> "a report claims block " + at + advice));
     }
     if (alpha.head().split().isPresent()) {
-      lines.add(
-          GenesisText.row(
-              "warning",
-              "an upgrade has activated; if its chains have a block, restart from those instead"));
+      table.row(
+          "warning",
+          "an upgrade has activated; if its chains have a block, restart from those instead");
     }
-    return lines;
   }
 
-  private List<String> lines(DeadChain.LaterBlock block) {
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        GenesisText.row("  MAY BE FINAL", "block " + block.height() + ", " + block.hash().hex()));
-    lines.add(
-        block.precommits().isEmpty()
-            ? GenesisText.row("    locked", "a validator has seen a quorum prevote for it")
-            : GenesisText.row("    precommitted by", listed(block.precommits())));
-    lines.add(
-        GenesisText.row(
-            "    transfers",
-            block.transfers().map(all -> "" + all.size()).orElse("unknown, or invalid")));
+  private void describe(DeadChain.LaterBlock block, Table table) {
+    table.row("  MAY BE FINAL", "block " + block.height() + ", " + block.hash().hex());
+    if (block.precommits().isEmpty()) {
+      table.row("    locked", "a validator has seen a quorum prevote for it");
+    } else {
+      table.row("    precommitted by", listed(block.precommits()));
+    }
+    table.row(
+        "    transfers",
+        block.transfers().map(all -> "" + all.size()).orElse("unknown, or invalid"));
     for (DeadChain.Transfer paid : block.transfers().orElse(List.of())) {
-      lines.add(
+      table.row(
           lenientFormat(
               "      %s: %s from %s to %s",
               paid.id().hex(), Quantities.credits(paid.amount()), paid.sender(), paid.recipient()));
     }
-    return lines;
   }
 
   private String listed(List<Address> validators) {

@@ -24,7 +24,6 @@ public final class GenesisCommandGroup extends CommandGroup {
         .addSubcommand(new GenesisViews.Export(context))
         .addSubcommand(new GenesisShow(context.shell()))
         .addSubcommand(new GenesisPin(context.shell()))
-        .addSubcommand(new GenesisViews.Verify(context.shell()))
         .addSubcommand(new GenesisViews.Diff(context.shell()));
   }
 }

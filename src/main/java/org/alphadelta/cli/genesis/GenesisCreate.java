@@ -2,10 +2,8 @@ package org.alphadelta.cli.genesis;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.api.json.ChainApi;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.ContextCommand;
@@ -13,6 +11,7 @@ import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.ProgressLine;
 import org.alphadelta.cli.ScratchFolder;
 import org.alphadelta.cli.ShortPeriods;
+import org.alphadelta.cli.Table;
 import org.alphadelta.cli.genesis.LineageOptions.Lineage;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
@@ -44,7 +43,8 @@ import picocli.CommandLine.Option;
     name = "create",
     description = {
       "Create the genesis of an upgrade, or of a network whose keys you hold yourself. Writes the genesis, its parameter files and a pin file.",
-      "A PERIOD is a time such as 90m, 24h or 7d, or a number of Alpha blocks such as 43200blocks. The defaults apply only without --from."
+      "A PERIOD is a time such as 90m, 24h or 7d, or a number of Alpha blocks such as 43200blocks.",
+      ChainParameterOptions.DEFAULTS_HELP
     },
     footer = {
       "  adn genesis create --network testnet --generation 0 --out genesis0 --governor "
@@ -203,29 +203,24 @@ final class GenesisCreate extends ContextCommand {
         Optional<Hash> alphaHash,
         Optional<Hash> deltaHash,
         Optional<UpgradeChanges> changes) {}
-    List<String> lines =
-        new ArrayList<>(List.of("alpha.params  " + alpha.cid(), "delta.params  " + delta.cid()));
-    pair.ifPresent(
-        p -> {
-          lines.add("alpha genesis " + p.alpha().hash().hex());
-          lines.add("delta genesis " + p.delta().hash().hex());
-        });
-    lines.add(
-        "validators    "
-            + alpha.committee().size()
-            + ", faults tolerated: "
-            + ChainApi.tolerance(alpha.committee().tolerates()));
-    lines.add("governors     " + alpha.committee().governorBound().summary());
-    changes.ifPresent(
-        all -> {
-          lines.addAll(all.tableOfDifferences());
-          lines.add(
-              (alpha.inherits() ? "The accounts are inherited. " : "")
-                  + (all.differences().isEmpty() ? "All" : "All other")
-                  + " members and parameters stay the same.");
-        });
+    Committee committee = alpha.committee();
+    Table table =
+        new Table()
+            .row("alpha.params", alpha.cid())
+            .row("delta.params", delta.cid())
+            .optional("alpha genesis", pair.map(p -> p.alpha().hash().hex()))
+            .optional("delta genesis", pair.map(p -> p.delta().hash().hex()))
+            .row("validators", GenesisText.size(committee))
+            .row("governors", committee.governorBound().summary());
+    if (changes.isPresent()) {
+      changes.get().tableOfDifferences().forEach(table::row);
+      table.row(
+          (alpha.inherits() ? "The accounts are inherited. " : "")
+              + (changes.get().differences().isEmpty() ? "All" : "All other")
+              + " members and parameters stay the same.");
+    }
     print(
-        lines,
+        table,
         new Report(
             out.toString(),
             alpha.network(),

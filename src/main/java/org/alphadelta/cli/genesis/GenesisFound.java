@@ -22,6 +22,7 @@ import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.ShortPeriods;
+import org.alphadelta.cli.Table;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
@@ -279,15 +280,14 @@ final class GenesisFound extends ContextCommand {
     AccountCounts counts =
         new AccountCounts(
             Optional.empty(), List.of(out.resolve(AccountsFile.STATE)), AccountCounts.THOROUGH);
-    List<String> lines = new ArrayList<>(new GenesisText(chains, counts.of(chains)).lines());
-    old.map(DeadNetwork::lines).ifPresent(lines::addAll);
-    lines.add(
-        GenesisText.row("you are", own.map(one -> one.label(id.network())).orElse("an observer")));
+    Table table = new GenesisText(chains, counts.of(chains)).table();
+    old.ifPresent(network -> network.describe(table));
+    table.row("you are", own.map(one -> one.label(id.network())).orElse("an observer"));
     // Delta's genesis contains the hash of Alpha's, so its hash stands for both.
-    lines.add(GenesisText.row("hash to compare", id.delta().hex()));
+    table.row("hash to compare", id.delta().hex());
     List<DeadChain.End> ends = old.map(DeadNetwork::ends).orElse(List.of());
     print(
-        lines,
+        table,
         new Report(
             out.toString(), id.network(), own.flatMap(Member::name), id.alpha(), id.delta(), ends));
     FewGovernors.note(pair.committee().keys(Role.GOVERNOR).size()).ifPresent(shell()::say);

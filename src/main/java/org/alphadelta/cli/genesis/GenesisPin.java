@@ -17,7 +17,6 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.Shell;
-import org.alphadelta.cli.client.LightClient;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.ProvenEntry;
 import org.alphadelta.cli.client.RemoteGenesis;
@@ -26,14 +25,11 @@ import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.ledger.BlockPin;
-import org.alphadelta.ledger.Mappings;
-import org.alphadelta.ledger.tree.StateKey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -77,18 +73,18 @@ final class GenesisPin extends AdnCommand {
     NodeHttpClient client = NodeHttpClient.at(node);
 
     progress().busy("Asking the node");
-    LightClient known =
-        pins.isPresent()
-            ? RemoteGenesis.certified(client, pins.get())
-            : RemoteGenesis.trusting(client, RemoteGenesis.pair(client, pins, shell()));
-    GenesisPair pair = known.pair();
-    RemoteProofs proofs = new RemoteProofs(client, known);
+    RemoteProofs proofs = RemoteProofs.of(client, pins);
+    if (pins.isEmpty()) {
+      shell().say(RemoteGenesis.UNVERIFIED);
+    }
+    GenesisPair pair = proofs.client().pair();
     // Neither chain may be behind, or the pin would leave it to keys that have left the other.
     List<ProvenEntry> heads =
         awaitsFirstBlock(client, pair)
             ? List.of()
-            : known.settled(
-                () -> Stream.of(ChainKind.values()).map(kind -> latest(proofs, kind)).toList());
+            : proofs
+                .client()
+                .settled(() -> Stream.of(ChainKind.values()).map(proofs::head).toList());
     Map<ChainKind, BlockPin> blocks = new EnumMap<>(ChainKind.class);
     List<PinnedJson> shown = new ArrayList<>();
     for (ProvenEntry latest : heads) {
@@ -115,13 +111,6 @@ final class GenesisPin extends AdnCommand {
   private static boolean awaitsFirstBlock(NodeHttpClient client, GenesisPair pair) {
     return pair.alpha().header().predecessor().isPresent()
         && client.get("/network/alpha/height/latest", HeadJson.class).height() == 0;
-  }
-
-  /** Any state proof brings the latest certified header, and the changes that lead to it. */
-  private static ProvenEntry latest(RemoteProofs proofs, ChainKind kind) {
-    GenesisPair pair = proofs.client().pair();
-    Address anybody = new Address(pair.id().network(), pair.committee().keys().getFirst());
-    return proofs.prove(new StateKey(Mappings.program(kind), Mappings.ACCOUNT, anybody.toString()));
   }
 
   private static String line(PinnedJson block) {

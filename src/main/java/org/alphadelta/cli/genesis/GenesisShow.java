@@ -13,14 +13,23 @@ import org.alphadelta.api.json.ChainApi;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.Table;
+import org.alphadelta.cli.WrongPins;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.ledger.AccountTotals;
+import org.alphadelta.store.chain.StateFiles;
+import org.alphadelta.store.disk.FileDisk;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code adn genesis show}: prints a genesis pair or parameter files, with the supply. */
@@ -28,7 +37,10 @@ import picocli.CommandLine.Parameters;
     name = "show",
     description =
         "Show the validators, parameters, accounts and hashes of a genesis. With -o json, show every field of both chains.",
-    footer = {"  adn genesis show genesis0", "  adn genesis show genesis0/genesis.pair -o json"})
+    footer = {
+      "  adn genesis show genesis0",
+      "  adn genesis show genesis0/genesis.pair --pins genesis0/pins.json -o json"
+    })
 final class GenesisShow extends AdnCommand {
   @Parameters(
       paramLabel = "FILE|DIR",
@@ -36,12 +48,19 @@ final class GenesisShow extends AdnCommand {
           "A genesis.pair file, a parameter file, or a directory that 'adn genesis create' wrote.")
   private Path path = Path.of("");
 
+  @Option(
+      names = "--pins",
+      paramLabel = "FILE",
+      description =
+          "First verify the genesis and its accounts, and that it matches this pin file. Exits with 3 if not, and with 4 if the 'state' directory beside it lacks the accounts.")
+  private Optional<Path> pins = Optional.empty();
+
   GenesisShow(Shell shell) {
     super(shell);
   }
 
   @Override
-  protected int run() throws IOException {
+  protected int run() throws IOException, ConfigException {
     Map<String, String> fields = new LinkedHashMap<>();
     List<GenesisParameters> chains = new ArrayList<>();
     Optional<GenesisPair> pair = Optional.empty();
@@ -59,11 +78,14 @@ final class GenesisShow extends AdnCommand {
       }
     }
     Path directory = Files.isDirectory(path) ? path : path.toAbsolutePath().resolveSibling("");
+    Path state = directory.resolve(AccountsFile.STATE);
+    if (pins.isPresent()) {
+      verify(
+          pair.orElseThrow(() -> OperatorError.no(path + " has no genesis pair to verify.")),
+          state);
+    }
     AccountCounts counts =
-        new AccountCounts(
-            Optional.empty(),
-            List.of(directory.resolve(AccountsFile.STATE)),
-            AccountCounts.THOROUGH);
+        new AccountCounts(Optional.empty(), List.of(state), AccountCounts.THOROUGH);
     progress().busy("Counting accounts");
     pair.map(GenesisFields::of).ifPresent(fields::putAll);
     List<Optional<AccountTotals>> totals = counts.of(chains);
@@ -80,11 +102,33 @@ final class GenesisShow extends AdnCommand {
         .governorBound()
         .warning(committee.size())
         .ifPresent(why -> fields.put("warning", why));
-    List<String> lines = new ArrayList<>(new GenesisText(chains, totals).lines());
-    chains.forEach(chain -> lines.add(GenesisText.row(chain.kind() + ".params", chain.cid())));
-    pair.map(GenesisText::hashes).ifPresent(lines::addAll);
-    print(lines, fields);
+    Table table = new GenesisText(chains, totals).table();
+    chains.forEach(chain -> table.row(chain.kind() + ".params", chain.cid()));
+    table
+        .optional(
+            "replaces Alpha genesis",
+            pair.flatMap(one -> one.alpha().header().predecessor()).map(Hash::hex))
+        .optional("Alpha genesis", pair.map(one -> one.alpha().hash().hex()))
+        .optional("Delta genesis", pair.map(one -> one.delta().hash().hex()))
+        .optional("verified against", pins);
+    print(table, fields);
     return ExitCode.DONE;
+  }
+
+  private void verify(GenesisPair pair, Path state) throws ConfigException {
+    WrongPins.requireMatch(path, pair, PinFile.read(pins.orElseThrow()), pins.orElseThrow());
+    List<AccountsRoot> missing =
+        GenesisAccounts.of(pair, new StateFiles(new FileDisk(), state), shell())
+            .check(Optional.empty());
+    if (!missing.isEmpty()) {
+      throw new OperatorError(
+          ExitCode.CANNOT_TELL,
+          "Cannot verify the accounts of "
+              + path
+              + ": no state directory next to it contains "
+              + missing.getFirst()
+              + ". All other checks passed.");
+    }
   }
 
   /** Returns the directory's genesis.pair, if it was generated from these parameters. */

@@ -1,7 +1,7 @@
 package org.alphadelta.cli.genesis;
 
-import com.google.common.base.Strings;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,13 +10,13 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.ChainApi;
+import org.alphadelta.cli.Table;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Parameter;
 import org.alphadelta.genesis.AccountsRoot;
-import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.ledger.AccountTotals;
 
@@ -27,26 +27,15 @@ import org.alphadelta.ledger.AccountTotals;
  * @param totals the totals of each chain's accounts, where they are known
  */
 record GenesisText(List<GenesisParameters> chains, List<Optional<AccountTotals>> totals) {
-  private static final int LABEL_WIDTH = 24;
+  private record Row(String label, String value) {}
 
-  static String row(String label, Object value) {
-    return Strings.padEnd(label + " ", LABEL_WIDTH, ' ') + value;
+  static String size(Committee committee) {
+    return committee.size() + ", faults tolerated: " + ChainApi.tolerance(committee.tolerates());
   }
 
-  /** Returns the lines that identify a genesis. */
-  static List<String> hashes(GenesisPair pair) {
-    List<String> lines = new ArrayList<>();
-    pair.alpha()
-        .header()
-        .predecessor()
-        .ifPresent(hash -> lines.add(row("replaces Alpha genesis", hash.hex())));
-    lines.add(row("Alpha genesis", pair.alpha().hash().hex()));
-    lines.add(row("Delta genesis", pair.delta().hash().hex()));
-    return lines;
-  }
-
-  List<String> lines() {
-    return Stream.of(
+  Table table() {
+    Table table = new Table();
+    Stream.of(
             value("network", one -> one.network() + " g" + one.generation()),
             once(GenesisText::validators),
             value(
@@ -73,48 +62,50 @@ record GenesisText(List<GenesisParameters> chains, List<Optional<AccountTotals>>
             value("block size limit", one -> Parameter.MAX_BLOCK_BYTES.text(one.chain())),
             value("version of the rules", one -> Parameter.RULES_VERSION.text(one.chain())),
             once(GenesisText::restart),
-            value("accounts", this::accounts),
-            once(GenesisText::balances))
+            once(this::accounts))
         .flatMap(List::stream)
-        .toList();
+        .forEach(row -> table.row(row.label(), row.value()));
+    return table;
   }
 
-  private static List<String> validators(GenesisParameters chain) {
+  private static List<Row> validators(GenesisParameters chain) {
     Committee committee = chain.committee();
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        row(
-            "validators",
-            committee.size() + ", faults tolerated: " + ChainApi.tolerance(committee.tolerates())));
+    List<Row> lines = new ArrayList<>();
+    lines.add(new Row("validators", size(committee)));
     committee.members().stream()
         .map(
             member ->
-                row(
+                new Row(
                     "  " + member.role().label(),
                     member.label(chain.network())
                         + member.retiredFirstKey().map(first -> ", first key " + first).orElse("")))
-        .sorted()
+        .sorted(Comparator.comparing(Row::label).thenComparing(Row::value))
         .forEach(lines::add);
-    lines.add(row("governors", committee.governorBound().summary()));
+    lines.add(new Row("governors", committee.governorBound().summary()));
     committee
         .governorBound()
         .warning(committee.size())
-        .ifPresent(why -> lines.add(row("warning", why)));
+        .ifPresent(why -> lines.add(new Row("warning", why)));
     return lines;
   }
 
-  private static List<String> restart(GenesisParameters chain) {
+  private static List<Row> restart(GenesisParameters chain) {
     return chain.restart().stream()
         .flatMap(
             old ->
                 Stream.of(
-                    row("restarts", old.chain() + " after block " + old.block().height()),
-                    row("  block hash", old.block().hash().hex()),
-                    row("  receipts", Quantities.number(old.receipts()))))
+                    new Row("restarts", old.chain() + " after block " + old.block().height()),
+                    new Row("  block hash", old.block().hash().hex()),
+                    new Row("  receipts", Quantities.number(old.receipts()))))
         .toList();
   }
 
-  private String accounts(GenesisParameters chain) {
+  private List<Row> accounts(GenesisParameters chain) {
+    return Stream.concat(Stream.of(new Row("accounts", count(chain))), balances(chain).stream())
+        .toList();
+  }
+
+  private String count(GenesisParameters chain) {
     if (chain.inherits()) {
       return "inherited from the chain that this one replaces";
     }
@@ -126,9 +117,9 @@ record GenesisText(List<GenesisParameters> chains, List<Optional<AccountTotals>>
             .orElse(", with an unknown supply");
   }
 
-  private static List<String> balances(GenesisParameters chain) {
+  private static List<Row> balances(GenesisParameters chain) {
     if (chain.stored().isPresent()) {
-      return List.of(row("  Merkle root", chain.stored().get().root().hex()));
+      return List.of(new Row("  Merkle root", chain.stored().get().root().hex()));
     }
     Map<PublicKey, String> labels = new TreeMap<>();
     chain
@@ -138,35 +129,38 @@ record GenesisText(List<GenesisParameters> chains, List<Optional<AccountTotals>>
     return chain.accounts().stream()
         .map(
             account ->
-                row(
+                new Row(
                     "  balance",
                     labels.getOrDefault(
                             account.owner(),
                             new Address(chain.network(), account.owner()).toString())
                         + ": "
                         + Quantities.credits(account.balance())))
-        .sorted()
+        .sorted(Comparator.comparing(Row::label).thenComparing(Row::value))
         .toList();
   }
 
   /** Periods are counted in Alpha blocks on both chains. */
-  private List<String> period(
-      String label, ToLongFunction<GenesisParameters> blocks, String meaning) {
+  private List<Row> period(String label, ToLongFunction<GenesisParameters> blocks, String meaning) {
     long interval = chains.getFirst().chain().blockIntervalMillis();
     return value(label, one -> Quantities.blocks(blocks.applyAsLong(one), interval) + meaning);
   }
 
-  private List<String> value(String label, Function<GenesisParameters, String> value) {
-    return once(chain -> List.of(row(label, value.apply(chain))));
+  private List<Row> value(String label, Function<GenesisParameters, String> value) {
+    return once(chain -> List.of(new Row(label, value.apply(chain))));
   }
 
-  private List<String> once(Function<GenesisParameters, List<String>> rows) {
-    List<String> first = rows.apply(chains.getFirst());
+  private List<Row> once(Function<GenesisParameters, List<Row>> rows) {
+    List<Row> first = rows.apply(chains.getFirst());
     return first.equals(rows.apply(chains.getLast()))
         ? first
         : chains.stream()
             .flatMap(
-                chain -> rows.apply(chain).stream().map(row -> row + " (on " + chain.kind() + ")"))
+                chain ->
+                    rows.apply(chain).stream()
+                        .map(
+                            row ->
+                                new Row(row.label(), row.value() + " (on " + chain.kind() + ")")))
             .toList();
   }
 }

@@ -2,7 +2,6 @@ package org.alphadelta.cli.genesis;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,13 +18,11 @@ import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
-import org.alphadelta.config.PinFile;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
@@ -43,27 +40,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The subcommands of {@code adn genesis} that verify, compare and export the genesis blocks of
- * Alpha and Delta.
+ * The subcommands of {@code adn genesis} that compare and export the genesis blocks of Alpha and
+ * Delta.
  */
 public final class GenesisViews {
   private GenesisViews() {}
-
-  /** Identifies the genesis blocks of Alpha and Delta in a command's JSON output. */
-  record Summary(NetworkId network, int generation, Hash alphaHash, Hash deltaHash, String name) {}
-
-  private static Summary json(GenesisPair pair) {
-    GenesisPairId id = pair.id();
-    return new Summary(id.network(), id.generation(), id.alpha(), id.delta(), id.directory());
-  }
-
-  private static List<String> text(GenesisPair pair) {
-    GenesisPairId id = pair.id();
-    return List.of(
-        id.network() + " g" + id.generation(),
-        "alpha " + id.alpha().hex(),
-        "delta " + id.delta().hex());
-  }
 
   /**
    * Returns the genesis blocks of Alpha and Delta that are stored in a node's home directory. Fails
@@ -148,55 +129,6 @@ public final class GenesisViews {
   }
 
   @Command(
-      name = "verify",
-      description =
-          "Verify that a genesis is consistent and matches a pin file. Exits with 3 if either check fails. Exits with 4 if the genesis "
-              + "refers to initial balances that are missing from the 'state' directory next to "
-              + "FILE.",
-      footer = "  adn genesis verify genesis0/genesis.pair --pins pins.json")
-  static final class Verify extends AdnCommand {
-    @Parameters(
-        paramLabel = "FILE",
-        description = "File with the Alpha and Delta genesis blocks, such as genesis.pair.")
-    private Path file = Path.of("");
-
-    @Option(
-        names = "--pins",
-        required = true,
-        paramLabel = "FILE",
-        description =
-            "Pin file: the list of governors (validators that vouch for a genesis) that "
-                + "you trust.")
-    private Path pins = Path.of("");
-
-    Verify(Shell shell) {
-      super(shell);
-    }
-
-    @Override
-    protected int run() throws IOException, ConfigException {
-      Pins pinned = PinFile.read(pins);
-      GenesisPair pair = InputFile.read(file, GenesisPair.CODEC);
-      WrongPins.requireMatch(file, pair, pinned, pins);
-      List<AccountsRoot> missing =
-          GenesisAccounts.of(pair, GenesisAccounts.beside(file), shell()).check(Optional.empty());
-      if (!missing.isEmpty()) {
-        throw new OperatorError(
-            ExitCode.CANNOT_TELL,
-            lenientFormat(
-                "Cannot verify the accounts of %s: no state directory next to it contains %s. All"
-                    + " other checks passed.",
-                file, missing.getFirst()));
-      }
-      record Report(@JsonUnwrapped Summary pair, boolean verified) {}
-      print(
-          "verified: " + pair.id() + ", " + pinned.governors().size() + " pinned governors",
-          new Report(json(pair), true));
-      return ExitCode.DONE;
-    }
-  }
-
-  @Command(
       name = "export",
       description = {
         "Write a node's genesis to a file.",
@@ -241,8 +173,28 @@ public final class GenesisViews {
                             "note: could not export accounts that this home no longer stores: "
                                 + one));
       }
-      record Report(@JsonUnwrapped Summary pair, String file, boolean attested) {}
-      print(text(pair), new Report(json(pair), file.toString(), pins.isPresent()));
+      record Report(
+          NetworkId network,
+          int generation,
+          Hash alphaHash,
+          Hash deltaHash,
+          String name,
+          String file,
+          boolean attested) {}
+      GenesisPairId id = pair.id();
+      print(
+          List.of(
+              id.network() + " g" + id.generation(),
+              "alpha " + id.alpha().hex(),
+              "delta " + id.delta().hex()),
+          new Report(
+              id.network(),
+              id.generation(),
+              id.alpha(),
+              id.delta(),
+              id.directory(),
+              file.toString(),
+              pins.isPresent()));
       return ExitCode.DONE;
     }
 

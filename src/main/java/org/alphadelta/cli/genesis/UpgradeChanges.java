@@ -1,7 +1,6 @@
 package org.alphadelta.cli.genesis;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.google.common.base.Strings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -9,7 +8,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.ChainApi.MemberJson;
-import org.alphadelta.api.json.Json;
+import org.alphadelta.cli.Table;
 import org.alphadelta.cli.genesis.PairSummary.Chain;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.DisplayName;
@@ -59,23 +58,16 @@ public record UpgradeChanges(
   }
 
   private List<String> table(Predicate<Row> isShown) {
-    List<Row> rows = new ArrayList<>();
-    rows.add(new Row("(* differs)", "old: " + name(source), "new: " + name(target), false, ""));
-    rows().stream().filter(isShown).forEach(rows::add);
-    return Json.list(
-        rows,
-        row ->
-            ((row.differs ? "* " : "  ")
-                    + column(rows, row, Row::name)
-                    + column(rows, row, Row::before)
-                    + (row.remark.isEmpty() ? row.after : Strings.padEnd(row.after + " ", 10, ' '))
-                    + row.remark)
-                .stripTrailing());
-  }
-
-  private static String column(List<Row> rows, Row row, Function<Row, String> cell) {
-    int width = rows.stream().map(cell).mapToInt(String::length).max().orElse(0);
-    return Strings.padEnd(cell.apply(row), width + 2, ' ');
+    Table table = new Table().row("  (* differs)", "old: " + name(source), "new: " + name(target));
+    for (Row row : rows().stream().filter(isShown).toList()) {
+      String name = (row.differs ? "* " : "  ") + row.name;
+      if (row.remark.isEmpty()) {
+        table.row(name, row.before, row.after);
+      } else {
+        table.row(name, row.before, row.after, row.remark);
+      }
+    }
+    return table.lines();
   }
 
   private static String name(PairSummary pair) {

@@ -33,7 +33,6 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
-import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -45,9 +44,7 @@ import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.Progression;
 import org.alphadelta.ledger.BlockAge;
 import org.alphadelta.ledger.BlockExecutor;
-import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.OwnSignatures;
-import org.alphadelta.ledger.tree.StateKey;
 import org.alphadelta.store.signing.Recovery;
 
 /**
@@ -333,17 +330,13 @@ final class CertifiedHeights {
   }
 
   private ChainTip ask(NodeHttpClient node, ChainKind kind, Optional<ChainTip> before) {
-    // A state proof brings the latest certified header, and proves any change of the committee.
-    String account = new Address(pair().id().network(), keys.getFirst()).toString();
-
     RemoteProofs asked = proofs.computeIfAbsent(node, one -> new RemoteProofs(one, client));
     if (awaitsFirstBlock(asked, kind)) {
       boolean needed = keys.stream().anyMatch(key -> ChainTip.isNeeded(key, pair().committee()));
       return new ChainTip(pair().id().chain(kind), 0, needed, false, Optional.empty());
     }
     // Delta may need this very validator to make the change that Alpha has made.
-    ProvenEntry latest =
-        asked.proveEvenIfBehind(new StateKey(Mappings.program(kind), Mappings.ACCOUNT, account));
+    ProvenEntry latest = asked.proveEvenIfBehind(kind, keys.getFirst());
     Optional<Header> made =
         latest
             .header()

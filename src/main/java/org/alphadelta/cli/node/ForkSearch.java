@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,13 +25,8 @@ import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.ProvenEntry;
 import org.alphadelta.cli.journal.RecordedEvidence;
 import org.alphadelta.consensus.message.CommitCertificate;
-import org.alphadelta.consensus.message.SignedVote;
-import org.alphadelta.consensus.message.Vote;
-import org.alphadelta.consensus.message.VoteSignature;
-import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
@@ -202,28 +196,20 @@ final class ForkSearch {
             .map(UpgradeCertificate::signedHistory)
             .or(() -> StopReport.CODEC.decode(content).toOptional().map(ForkSearch::ofReport))
             .or(() -> ForkProof.CODEC.decode(content).toOptional());
-    return binary.isPresent() ? binary.get() : SavedResponses.of(file, content).signedHistory();
+    ForkProof history = binary.orElseGet(() -> SavedResponses.of(file, content).signedHistory());
+    if (history.equals(NOTHING)) {
+      throw OperatorError.no(
+          file
+              + " has no blocks, changes or votes to compare. See --help for the kinds of source.");
+    }
+    return history;
   }
 
   /** Each group of precommits becomes a certificate, although most are no quorum. */
   private static ForkProof ofReport(StopReport report) {
-    Map<CommitCertificate, Map<PublicKey, VoteSignature>> groups = new LinkedHashMap<>();
-    for (SignedVote signed :
-        report.chains().stream().flatMap(end -> end.votes().stream()).toList()) {
-      Vote vote = signed.vote();
-      if (vote.type() == VoteType.PRECOMMIT && vote.value().isPresent()) {
-        groups
-            .computeIfAbsent(
-                new CommitCertificate(vote.height(), vote.round(), vote.value().get(), List.of()),
-                first -> new HashMap<>())
-            .put(vote.validator(), new VoteSignature(vote.validator(), signed.signature()));
-      }
-    }
-    List<CommitCertificate> certificates = new ArrayList<>();
-    groups.forEach(
-        (at, by) ->
-            certificates.add(
-                CommitCertificate.of(at.height(), at.round(), at.value(), by.values())));
+    List<CommitCertificate> certificates =
+        StopReport.precommits(report.chains().stream().flatMap(end -> end.votes().stream()))
+            .toList();
     List<Header> headers =
         report.chains().stream().flatMap(end -> end.blocks().stream()).map(Block::header).toList();
     return new ForkProof(List.of(), headers, certificates, List.of());

@@ -16,6 +16,7 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.NetworkOption;
+import org.alphadelta.cli.Table;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.ConfigLoader;
@@ -354,12 +355,12 @@ public final class InitCommand extends ContextCommand {
             config.passphraseFile().toString(),
             pinned.map(p -> created.pinFile().toString()));
     print(
-        List.of(
-            "home       " + created,
-            "network    " + network.id(),
-            "node key   " + nodeKey.hex(),
-            "validator  " + address.map(Address::toString).orElse("none (observer)"),
-            "passphrase " + config.passphraseFile()),
+        new Table()
+            .row("home", created)
+            .row("network", network.id())
+            .row("node key", nodeKey.hex())
+            .row("validator", address.map(Address::toString).orElse("none (observer)"))
+            .row("passphrase", config.passphraseFile()),
         json);
     if (pinned.isEmpty()) {
       shell()

@@ -3,16 +3,15 @@ package org.alphadelta.cli.node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.Table;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
@@ -32,7 +31,7 @@ import picocli.CommandLine.Parameters;
 /** {@code adn keys}: generates and inspects encrypted key files. It never prints a private key. */
 @Command(
     name = "keys",
-    description = "Generate, recover and show keys.",
+    description = "Generate, recover and list keys.",
     footer = "  adn keys list --home node1")
 public final class KeysCommand extends CommandGroup {
   private KeysCommand() {}
@@ -41,7 +40,6 @@ public final class KeysCommand extends CommandGroup {
     return new CommandLine(new KeysCommand())
         .addSubcommand(new Generate(context.shell()))
         .addSubcommand(new KeysRecover(context.shell()))
-        .addSubcommand(new Show(context.shell()))
         .addSubcommand(new KeysList(context))
         .addSubcommand(new KeysNewValidator(context));
   }
@@ -57,6 +55,10 @@ public final class KeysCommand extends CommandGroup {
         description = "Show the address for this network only (default: all networks).")
     private Optional<NetworkId> network = Optional.empty();
 
+    boolean isGiven() {
+      return network.isPresent();
+    }
+
     private List<NetworkId> networks() {
       return network.map(List::of).orElse(List.of(NetworkId.values()));
     }
@@ -68,13 +70,10 @@ public final class KeysCommand extends CommandGroup {
       return new Report(key, addresses);
     }
 
-    List<String> text(PublicKey key) {
-      List<String> lines = new ArrayList<>(List.of("key      " + key.hex()));
-      networks()
-          .forEach(
-              n ->
-                  lines.add(String.format(Locale.ROOT, "%-8s %s", n.label(), new Address(n, key))));
-      return lines;
+    Table text(PublicKey key) {
+      Table table = new Table().row("key", key.hex());
+      networks().forEach(n -> table.row(n.label(), new Address(n, key)));
+      return table;
     }
   }
 
@@ -148,34 +147,6 @@ public final class KeysCommand extends CommandGroup {
       KeyPair pair = derivation.key(phrase);
       phrase.write(words);
       return pair;
-    }
-  }
-
-  @Command(
-      name = "show",
-      description = "Show the public key and addresses of a key file.",
-      footer = "  adn keys show node1/keys/validator.key --passphrase-file node1/keys/passphrase")
-  static final class Show extends AdnCommand {
-    @Parameters(paramLabel = "FILE", description = "Key file, encrypted or not.")
-    private Path file = Path.of("");
-
-    @Option(
-        names = "--passphrase-file",
-        paramLabel = "FILE",
-        description = "File whose first line is the passphrase, if the key is encrypted.")
-    private Optional<Path> passphraseFile = Optional.empty();
-
-    @Mixin private final Addresses addresses = new Addresses();
-
-    Show(Shell shell) {
-      super(shell);
-    }
-
-    @Override
-    protected int run() throws KeyFileException {
-      PublicKey key = KeyFile.readPlainOrEncrypted(file, passphraseFile).publicKey();
-      print(addresses.text(key), addresses.json(key));
-      return ExitCode.DONE;
     }
   }
 }

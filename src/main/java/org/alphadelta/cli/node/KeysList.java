@@ -15,7 +15,6 @@ import org.alphadelta.api.json.ValidatorApi.OwnKeysJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
@@ -30,15 +29,34 @@ import org.alphadelta.crypto.Passphrase;
 import org.alphadelta.crypto.ValidatorKeyFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** {@code adn keys list}: the keys of a home, and whether each validator key is still needed. */
+/**
+ * {@code adn keys list}: a key file's addresses, or a home's keys and whether each is still needed.
+ */
 @Command(
     name = "list",
     description =
-        "List the keys in a node's home directory. If the node runs, also say which validator keys are safe to destroy.",
-    footer = "  adn keys list --home node1 -o json")
+        "List the keys of a node's home, or the addresses of one key file. If the node runs, also say which validator keys are safe to destroy.",
+    footer = {
+      "  adn keys list --home node1 -o json",
+      "  adn keys list node1/keys/validator.key --passphrase-file node1/keys/passphrase"
+    })
 final class KeysList extends ContextCommand {
-  @Mixin private final HomeOption home = new HomeOption();
+  @Parameters(arity = "0..1", paramLabel = "FILE", description = "Key file, encrypted or not.")
+  private Optional<Path> keyFile = Optional.empty();
+
+  @Option(
+      names = "--passphrase-file",
+      paramLabel = "FILE",
+      description = "File whose first line is the passphrase of an encrypted FILE.")
+  private Optional<Path> passphraseFile = Optional.empty();
+
+  @Mixin private final KeysCommand.Addresses addresses = new KeysCommand.Addresses();
+
+  @Option(names = "--home", paramLabel = "DIR", description = "Home directory of the node.")
+  private Optional<Path> home = Optional.empty();
 
   /**
    * One key.
@@ -65,7 +83,19 @@ final class KeysList extends ContextCommand {
 
   @Override
   protected int run() throws KeyFileException, ConfigException, IOException {
-    NodeConfig config = HomeFiles.config(home.existing(), context);
+    if (keyFile.isPresent()) {
+      PublicKey key = KeyFile.readPlainOrEncrypted(keyFile.get(), passphraseFile).publicKey();
+      print(addresses.text(key), addresses.json(key));
+    } else if (home.isPresent() && passphraseFile.isEmpty() && !addresses.isGiven()) {
+      list(HomeFiles.config(HomeFiles.existing(home.get()), context));
+    } else {
+      throw OperatorError.usage(
+          "Give a key file, or --home without --network and --passphrase-file.");
+    }
+    return ExitCode.DONE;
+  }
+
+  private void list(NodeConfig config) throws KeyFileException, IOException {
     NetworkId network = HomeFiles.network(config);
     PublicKey node = HomeFiles.nodeKey(config).publicKey();
     List<Key> keys = new ArrayList<>();
@@ -102,7 +132,6 @@ final class KeysList extends ContextCommand {
                   needs));
         });
     print(keys.stream().flatMap(key -> text(key, config).stream()).toList(), Map.of("keys", keys));
-    return ExitCode.DONE;
   }
 
   /**

@@ -12,6 +12,7 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cli.Table;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.core.ExitCode;
@@ -67,11 +68,11 @@ public final class LogCommand extends CommandGroup {
     @Override
     protected int run() throws IOException {
       JsonNode answer = words.isEmpty() ? admin().get(PATH) : change();
-      List<LogLevelJson> levels = Json.read(answer, LogLevelsJson.class).levels();
-      print(
-          Json.list(
-              levels, one -> String.format(Locale.ROOT, "%-5s  %s", one.level(), one.logger())),
-          answer);
+      Table table = new Table();
+      Json.read(answer, LogLevelsJson.class)
+          .levels()
+          .forEach(one -> table.row(one.level(), one.logger()));
+      print(table, answer);
       return ExitCode.DONE;
     }
 

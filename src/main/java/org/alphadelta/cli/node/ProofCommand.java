@@ -17,7 +17,6 @@ import org.alphadelta.api.json.StateApi.StateValueJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.ContextCommand;
-import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.WrongPins;
@@ -38,7 +37,6 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.VerifiedSignatures;
-import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.ledger.Fork;
@@ -136,8 +134,7 @@ public final class ProofCommand extends CommandGroup {
             "A second source and --save need --fork, which takes no --key, --pins or --min-height.");
       }
       Optional<StateKey> expected = key.map(Verify::stateKey);
-      GenesisPair pair = InputFile.read(genesis, GenesisPair.CODEC);
-      Failures.requireValid(genesis, GenesisGenerator.check(pair));
+      GenesisPair pair = InputFile.genesis(genesis);
       if (isFork) {
         return compare(pair);
       }

@@ -3,19 +3,19 @@ package org.alphadelta.cli.node;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.SharedRecords;
+import org.alphadelta.cli.Table;
 import org.alphadelta.cli.signer.SignerAddKey;
 import org.alphadelta.cli.signer.SignerApprovals;
 import org.alphadelta.cli.signer.SignerApprove;
-import org.alphadelta.cli.signer.SignerDismiss;
 import org.alphadelta.cli.signer.SignerInit;
 import org.alphadelta.cli.signer.SignerLogCommand;
 import org.alphadelta.cli.signer.SignerServe;
@@ -53,7 +53,6 @@ public final class SignerCommand extends CommandGroup {
         .addSubcommand(new SignerServe(context))
         .addSubcommand(new SignerApprovals(context))
         .addSubcommand(new SignerApprove(context))
-        .addSubcommand(new SignerDismiss(context))
         .addSubcommand(new SignerWithdraw(context))
         .addSubcommand(new SignerLogCommand(context))
         .addSubcommand(new SignerAddKey(context))
@@ -100,12 +99,8 @@ public final class SignerCommand extends CommandGroup {
       SigningHold.of(layout).reason().ifPresent(reason -> shell().say("note: " + reason));
       HomeFiles.origin(config).ifPresent(this::noteIfUnknown);
       String owner = config.hasRemoteSigner() ? "signer" : config.clustered() ? "database" : "home";
-      print(
-          Stream.concat(
-                  Stream.of("owner       the " + owner + " has the signing state"),
-                  report.text().stream())
-              .toList(),
-          new Report(owner, report.json()));
+      Table table = new Table().row("owner", "the " + owner + " has the signing state");
+      print(report.text(table), new Report(owner, report.json()));
       return report.anyDamage() ? ExitCode.SAFETY_STOP : ExitCode.DONE;
     }
 
@@ -135,11 +130,12 @@ public final class SignerCommand extends CommandGroup {
               remote.settings().publicKeys(),
               new Approvals(remote).awaiting().size(),
               signed.json());
-      List<String> lines = new ArrayList<>(List.of("link key    " + report.linkKey().hex()));
-      report.keys().forEach(key -> lines.add("key         " + key.hex()));
-      lines.add("requests    " + report.awaitingApproval() + " awaiting approval");
-      lines.addAll(signed.text());
-      print(lines, report);
+      Table table =
+          new Table()
+              .row("link key", report.linkKey().hex())
+              .rows("key", Json.list(report.keys(), PublicKey::hex))
+              .row("requests", report.awaitingApproval() + " awaiting approval");
+      print(signed.text(table), report);
       return signed.anyDamage() ? ExitCode.SAFETY_STOP : ExitCode.DONE;
     }
   }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.KeyJson;
+import org.alphadelta.cli.Table;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
@@ -33,30 +34,29 @@ final class SigningReport {
     return entries.stream().anyMatch(SigningFolder.Damaged.class::isInstance);
   }
 
-  List<String> text() {
-    List<String> lines = new ArrayList<>();
+  /** Adds the report to a table, and returns that table. */
+  Table text(Table table) {
     for (SigningFolder.Entry entry : entries) {
-      lines.addAll(
-          switch (entry) {
-            case SigningFolder.State(var path, SignRecord record) -> text(record);
-            case SigningFolder.Attested(var path, var signed) -> text(signed.attestation());
-            case SigningFolder.Damaged damaged -> List.of("damaged     " + damaged.reason());
-          });
+      switch (entry) {
+        case SigningFolder.State(var path, SignRecord record) -> text(table, record);
+        case SigningFolder.Attested(var path, var signed) -> text(table, signed.attestation());
+        case SigningFolder.Damaged damaged -> table.row("damaged", damaged.reason());
+      }
     }
-    return lines.isEmpty() ? List.of("there is no signing state here") : lines;
+    return entries.isEmpty() ? table.row("there is no signing state here") : table;
   }
 
-  private static List<String> text(SignRecord record) {
+  private static void text(Table table, SignRecord record) {
     String mark =
         record
             .lastHeight()
             .map(h -> h == 0 ? "never signs here again" : "signs nothing above height " + h)
             .orElse("none");
-    return List.of(
-        "chain       " + record.chain(),
-        "  key       " + new Address(record.chain().network(), record.validator().firstKey()),
-        "  signed    " + signed(record),
-        "  mark      " + mark);
+    table
+        .row("chain", record.chain())
+        .row("  key", new Address(record.chain().network(), record.validator().firstKey()))
+        .row("  signed", signed(record))
+        .row("  mark", mark);
   }
 
   private static String signed(SignRecord record) {
@@ -78,10 +78,10 @@ final class SigningReport {
                     + " (watermark raised by an operator)");
   }
 
-  private static List<String> text(Attestation attestation) {
-    return List.of(
-        "attestation " + attestation.pair(),
-        "  key       " + new Address(attestation.pair().network(), attestation.governor()));
+  private static void text(Table table, Attestation attestation) {
+    table
+        .row("attestation", attestation.pair())
+        .row("  key", new Address(attestation.pair().network(), attestation.governor()));
   }
 
   /**

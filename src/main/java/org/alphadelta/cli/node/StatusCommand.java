@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -17,10 +16,11 @@ import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.JsonShape;
 import org.alphadelta.cli.OutputFormat;
+import org.alphadelta.cli.Table;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeOption;
-import org.alphadelta.cli.client.WatchOption;
+import org.alphadelta.cli.client.Watch;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.Home;
@@ -56,8 +56,6 @@ public final class StatusCommand extends ContextCommand {
           "Print the status whenever it changes, until interrupted or until the node stops.")
   private boolean watch;
 
-  @Mixin private final WatchOption poll = new WatchOption();
-
   public StatusCommand(CliContext context) {
     super(context);
   }
@@ -70,7 +68,7 @@ public final class StatusCommand extends ContextCommand {
     NodeHttpClient node = nodeOption.adminOrPublic();
     String path = nodeOption.home().isPresent() ? "/v1/admin/status" : "/v1/node/status";
     AtomicBoolean first = new AtomicBoolean(true);
-    poll.until(
+    Watch.until(
         status -> !watch,
         () -> node.get(path, StatusJson.class),
         StatusText::of,
@@ -114,13 +112,14 @@ public final class StatusCommand extends ContextCommand {
     String phase = use.isPresent() ? "starting or offline work" : "stopped";
     List<ConditionJson> conditions = disks(home, config, network);
     record Report(NetworkId network, String phase, List<ConditionJson> conditions) {}
-    List<String> lines = new ArrayList<>(StatusText.conditions(conditions));
-    lines.add("home     " + home);
-    lines.add("network  " + network);
-    lines.add("phase    " + phase);
-    lines.add("chains   " + pair.map(GenesisPairId::toString).orElseGet(() -> noChains(home)));
+    Table table =
+        StatusText.conditions(conditions)
+            .row("home", home)
+            .row("network", network)
+            .row("phase", phase)
+            .row("chains", pair.map(GenesisPairId::toString).orElseGet(() -> noChains(home)));
     print(
-        lines,
+        table,
         JsonShape.of(
             StatusJson.class, new Report(network, phase, conditions), homeKeys(Optional.of(home))));
     return ExitCode.DONE;

@@ -1,6 +1,5 @@
 package org.alphadelta.cli.node;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -10,16 +9,18 @@ import org.alphadelta.api.json.NodeApi.ConditionJson;
 import org.alphadelta.api.json.NodeApi.GenesisStatusJson;
 import org.alphadelta.api.json.NodeApi.ScheduledJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.cli.Table;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GovernorBound;
 
 /** Formats a node's status as one screen of text, beginning with what is wrong. */
 final class StatusText {
   private StatusText() {}
 
   static List<String> of(StatusJson status) {
-    List<String> text = new ArrayList<>(conditions(status.conditions()));
-    if (text.isEmpty()) {
-      line(text, "health", "ok, no conditions");
+    Table text = conditions(status.conditions());
+    if (status.conditions().isEmpty()) {
+      text.row("health", "ok, no conditions");
     }
     String build =
         status.build()
@@ -27,22 +28,21 @@ final class StatusText {
             + status.version()
             + ", rules up to version "
             + status.newestRulesVersion();
-    line(text, "network", status.network() + " g" + status.generation() + ", " + build);
-    line(text, "phase", status.phase());
-    line(text, "genesis", genesis(status.genesis()));
-    line(
-        text,
+    text.row("network", status.network() + " g" + status.generation() + ", " + build);
+    text.row("phase", status.phase());
+    text.row("genesis", genesis(status.genesis()));
+    text.row(
         "validator",
         status.validator().map(key -> key.address().toString()).orElse("none (observer)"));
-    line(text, "node key", status.nodeKey().hex());
-    status.seat().ifPresent(seat -> line(text, "seat", seat.sentence()));
-    line(text, "peers", status.peers() + listed(", STALE: ", status.stalePeers()));
+    text.row("node key", status.nodeKey().hex());
+    status.seat().ifPresent(seat -> text.row("seat", seat.sentence()));
+    text.row("peers", status.peers() + listed(", STALE: ", status.stalePeers()));
     status
         .scheduled()
         .ifPresent(
             scheduled ->
-                line(text, scheduled.activated() ? "split" : "scheduled", scheduled(scheduled)));
-    status.chains().forEach(chain -> line(text, chain.chain().label(), chain(chain)));
+                text.row(scheduled.activated() ? "split" : "scheduled", scheduled(scheduled)));
+    status.chains().forEach(chain -> text.row(chain.chain().label(), chain(chain)));
     status.chains().stream()
         .filter(
             chain ->
@@ -50,11 +50,11 @@ final class StatusText {
                     && chain.network() == status.network()
                     && chain.generation() == status.generation())
         .forEach(alpha -> governors(text, alpha));
-    status.upgrade().ifPresent(up -> line(text, "upgrade", up.step() + ": " + up.sentence()));
+    status.upgrade().ifPresent(up -> text.row("upgrade", up.step() + ": " + up.sentence()));
     if (status.evidence() > 0) {
-      line(text, "evidence", status.evidence() + listed(" against ", status.offenders()));
+      text.row("evidence", status.evidence() + listed(" against ", status.offenders()));
     }
-    return text;
+    return text.lines();
   }
 
   /**
@@ -62,25 +62,23 @@ final class StatusText {
    * the stalls of both chains, share it. An effect stands below its cause, which takes on its
    * urgency.
    */
-  static List<String> conditions(List<ConditionJson> all) {
-    List<String> text = new ArrayList<>();
+  static Table conditions(List<ConditionJson> all) {
+    Table text = new Table();
     List<ConditionJson> causes = all.stream().map(one -> cause(one, all)).distinct().toList();
     for (int i = 0; i < causes.size(); i++) {
       ConditionJson one = causes.get(i);
       List<ConditionJson> group =
           all.stream().filter(other -> cause(other, all).equals(one)).toList();
-      line(
-          text,
-          group.getFirst().severity().toUpperCase(Locale.ROOT),
-          one.code() + ": " + one.sentence());
+      text.row(
+          group.getFirst().severity().toUpperCase(Locale.ROOT), one.code() + ": " + one.sentence());
       group.stream()
           .filter(other -> !other.equals(one))
-          .forEach(effect -> line(text, "  effect", effect.code() + ": " + effect.sentence()));
+          .forEach(effect -> text.row("  effect", effect.code() + ": " + effect.sentence()));
       if (i + 1 == causes.size() || !causes.get(i + 1).nextStep().equals(one.nextStep())) {
-        line(text, "  since", one.since());
-        line(text, "  next", one.nextStep());
-        line(text, "  see", one.page());
-        text.add("");
+        text.row("  since", one.since());
+        text.row("  next", one.nextStep());
+        text.row("  see", one.page());
+        text.row("");
       }
     }
     return text;
@@ -134,19 +132,13 @@ final class StatusText {
         + chain.tolerates();
   }
 
-  private static void governors(List<String> text, ChainStatusJson alpha) {
-    line(text, "governors", alpha.governorBound().summary());
-    alpha
-        .governorBound()
-        .warning(alpha.committeeSize())
-        .ifPresent(why -> line(text, "warning", why));
+  private static void governors(Table text, ChainStatusJson alpha) {
+    GovernorBound bound = alpha.governorBound();
+    text.row("governors", bound.summary())
+        .optional("warning", bound.warning(alpha.committeeSize()));
   }
 
   private static String listed(String prefix, List<?> items) {
     return items.isEmpty() ? "" : prefix + String.join(", ", Json.list(items, Object::toString));
-  }
-
-  private static void line(List<String> text, String name, String value) {
-    text.add(String.format(Locale.ROOT, "%-10s %s", name, value));
   }
 }

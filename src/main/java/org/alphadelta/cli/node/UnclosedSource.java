@@ -6,7 +6,6 @@ import org.alphadelta.cli.client.ProvenEntry;
 import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.cli.client.RemoteProofs;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -15,8 +14,6 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.ledger.CommitteeChange;
-import org.alphadelta.ledger.Mappings;
-import org.alphadelta.ledger.tree.StateKey;
 
 /**
  * The source chains of an upgrade whose Delta still lacks its closing block. That block may need
@@ -48,10 +45,7 @@ record UnclosedSource(GenesisPair pair, List<ChainTip> tips) {
   }
 
   private static Optional<ChainTip> delta(RemoteProofs source, List<PublicKey> keys) {
-    String account = new Address(source.client().pair().id().network(), keys.getFirst()).toString();
-    ProvenEntry latest =
-        source.proveEvenIfBehind(
-            new StateKey(Mappings.program(ChainKind.DELTA), Mappings.ACCOUNT, account));
+    ProvenEntry latest = source.proveEvenIfBehind(ChainKind.DELTA, keys.getFirst());
     if (latest.split().isPresent() || latest.header().flatMap(Header::upgrade).isPresent()) {
       return Optional.empty();
     }

@@ -1,13 +1,12 @@
 package org.alphadelta.cli.node;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.Table;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.RulesVersion;
@@ -65,14 +64,12 @@ public final class VersionCommand extends AdnCommand {
         Map<String, String> modules) {}
     String java = Runtime.version() + " (" + System.getProperty("java.vendor", "unknown") + ")";
     String networks = build.kind().networks();
-    List<String> lines =
-        new ArrayList<>(List.of(title, "networks  " + networks, "java      " + java));
+    Table table = new Table().row(title).row("networks", networks).row("java", java);
     Map<String, String> modules = new LinkedHashMap<>();
     build.modules().forEach(m -> modules.put(m.name(), m.present() ? "present" : "absent"));
-    modules.forEach(
-        (name, state) -> lines.add(String.format(Locale.ROOT, "%-24s %s", name, state)));
+    modules.forEach(table::row);
     print(
-        lines,
+        table,
         new Full(
             build.version(),
             build.kind().label(),

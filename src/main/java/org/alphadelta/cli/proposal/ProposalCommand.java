@@ -14,17 +14,15 @@ public final class ProposalCommand extends CommandGroup {
   private ProposalCommand() {}
 
   public static CommandLine tree(CliContext context) {
-    CommandLine proposal =
-        new CommandLine(new ProposalCommand())
-            .addSubcommand(new ProposalFileCommands.Draft(context))
-            .addSubcommand(new ProposalFileCommands.Check(context))
-            .addSubcommand(new ProposalPublish(context))
-            .addSubcommand(new ProposalVerify(context))
-            .addSubcommand(new ProposalList(context))
-            .addSubcommand(new ProposalQueryCommands.Show(context))
-            .addSubcommand(new ProposalQueryCommands.Votes(context))
-            .addSubcommand(new ProposalQueryCommands.TallyNow(context));
-    ProposalAdminCommands.all(context).forEach(proposal::addSubcommand);
-    return proposal;
+    return new CommandLine(new ProposalCommand())
+        .addSubcommand(new ProposalDraft(context))
+        .addSubcommand(new ProposalPublish(context))
+        .addSubcommand(new ProposalVerify(context))
+        .addSubcommand(new ProposalList(context))
+        .addSubcommand(new ProposalShow(context))
+        .addSubcommand(new ProposalTally(context))
+        .addSubcommand(new ProposalSubmit(context))
+        .addSubcommand(new ProposalVote(context))
+        .addSubcommand(new ProposalWithdraw(context));
   }
 }

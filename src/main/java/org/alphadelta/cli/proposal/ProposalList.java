@@ -20,7 +20,6 @@ import org.alphadelta.cli.validator.ValidatorText;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.ChangeStatus;
 import org.alphadelta.governance.ProposalStatus;
@@ -87,9 +86,7 @@ final class ProposalList extends ContextCommand {
 
   @Override
   protected int run() throws IOException, ConfigException {
-    if (limit < 0) {
-      throw OperatorError.usage("--limit must not be negative.");
-    }
+
     ProposalLookup lookup = new ProposalLookup(node.publicPort(context));
     ProposalsJson first = lookup.node().get("/v1/proposals", ProposalsJson.class);
     List<ProposalJson> upgrades = new ArrayList<>(first.proposals());

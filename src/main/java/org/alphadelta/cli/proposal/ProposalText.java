@@ -1,11 +1,11 @@
 package org.alphadelta.cli.proposal;
 
-import com.google.common.base.Strings;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.regex.Pattern;
 import org.alphadelta.api.json.ChainApi.CommitteeJson;
 import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
 import org.alphadelta.api.json.GovernanceApi.BallotJson;
@@ -13,16 +13,17 @@ import org.alphadelta.api.json.GovernanceApi.ElectorateJson;
 import org.alphadelta.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.api.json.GovernanceApi.RuleJson;
 import org.alphadelta.api.json.GovernanceApi.TallyJson;
+import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.api.json.GovernanceApi.ToleranceJson;
 import org.alphadelta.api.json.GovernanceApi.ValidatorJson;
 import org.alphadelta.api.json.GovernanceApi.VoteJson;
 import org.alphadelta.api.json.GovernanceApi.VotesJson;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.core.Digits;
+import org.alphadelta.cli.Table;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.GovernorBound;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.chain.ValidatorNames;
@@ -31,8 +32,6 @@ import org.alphadelta.governance.ProposalStatus;
 
 /** Formats proposals, votes and tallies as text. */
 final class ProposalText {
-  private static final Pattern DEADLINE =
-      Pattern.compile("^((?:voting_ends|activation)_height +)([0-9]+)$");
 
   private ProposalText() {}
 
@@ -52,31 +51,34 @@ final class ProposalText {
   }
 
   /**
-   * Formats a proposal as lines of text: one line for each scalar field of {@code json}, then one
-   * for each validator in {@code successor}, the committee of the new chains.
+   * Lists the scalar fields of a proposal or of its terms, and the committee of the new chains. It
+   * says how far the deadlines are from the height {@code now}, unless they have passed.
    */
-  static List<String> fields(Record json, CommitteeJson successor) {
-    List<String> lines = new ArrayList<>(AdnCommand.fieldLines(json, "%-24s %s"));
-    successor
-        .members()
-        .forEach(m -> lines.add(format("%-24s %s %s", "successor", m.address(), m.role())));
-    return lines;
+  static List<String> fields(
+      Record proposal, CommitteeJson successor, long now, OptionalLong interval) {
+    ObjectNode json = (ObjectNode) Json.tree(proposal);
+    for (String deadline : List.of("voting_ends_height", "activation_height")) {
+      if (json.has(deadline)) {
+        json.put(deadline, Quantities.height(json.path(deadline).asLong(), now, interval));
+      }
+    }
+    return new Table()
+        .fields(json)
+        .rows("successor", Json.list(successor.members(), one -> one.address() + " " + one.role()))
+        .lines();
   }
 
   /**
-   * Like {@link #fields(Record, CommitteeJson)}, and says how far the heights are from {@code now}.
+   * Returns the terms of a proposal file as JSON, without the genesis headers, and with a plain
+   * list of members.
    */
-  static List<String> fields(
-      Record json, CommitteeJson successor, long now, OptionalLong interval) {
-    return Json.list(
-        fields(json, successor),
-        line ->
-            DEADLINE
-                .matcher(line)
-                .replaceFirst(
-                    found ->
-                        found.group(1)
-                            + Quantities.height(Digits.toLong(found.group(2)), now, interval)));
+  static ObjectNode json(TermsJson terms) {
+    record Member(Address address, Role role, Optional<DisplayName> name) {}
+    ObjectNode json =
+        ((ObjectNode) Json.tree(terms)).remove(List.of("alpha_header", "delta_header"));
+    List<Member> members =
+        Json.list(terms.successor().members(), m -> new Member(m.address(), m.role(), m.name()));
+    return json.set("successor", Json.tree(members));
   }
 
   static String activated(UpgradeCertificateJson upgrade) {
@@ -86,23 +88,14 @@ final class ProposalText {
   }
 
   static List<String> votes(VotesJson json, ValidatorNames names) {
-    int width =
-        json.votes().stream()
-            .mapToInt(vote -> names.of(vote.cast().voter()).length())
-            .max()
-            .orElse(0);
-    return json.votes().isEmpty()
-        ? List.of("no votes at height " + json.height())
-        : Json.list(
-            json.votes(),
-            vote -> vote(vote, Strings.padEnd(names.of(vote.cast().voter()), width, ' ')));
-  }
-
-  private static String vote(VoteJson vote, String voter) {
-    BallotJson cast = vote.cast();
-    String role = vote.role().map(Role::label).orElse("-");
-    String ready = vote.readiness().map(r -> ", ready at height " + r.height()).orElse("");
-    return format("%s  %-8s %-8s at height %s%s", voter, role, cast.ballot(), cast.height(), ready);
+    Table table = new Table();
+    for (VoteJson vote : json.votes()) {
+      BallotJson cast = vote.cast();
+      String role = vote.role().map(Role::label).orElse("-");
+      String ready = vote.readiness().map(r -> ", ready at height " + r.height()).orElse("");
+      table.row(names.of(cast.voter()), role, cast.ballot(), "at height " + cast.height() + ready);
+    }
+    return json.votes().isEmpty() ? List.of("no votes at height " + json.height()) : table.lines();
   }
 
   static List<String> tally(TallyJson t, OptionalLong interval) {

@@ -5,11 +5,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import org.alphadelta.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.RequestApi.VoteRequestJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeJson;
+import org.alphadelta.api.json.ValidatorApi.ChangeVoteRequestJson;
+import org.alphadelta.api.json.ValidatorApi.SubmittedChangeJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.Failures;
@@ -18,7 +22,6 @@ import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.JsonShape;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.genesis.AccountCounts;
-import org.alphadelta.cli.validator.ChangeSender;
 import org.alphadelta.cli.validator.ValidatorText;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
@@ -27,6 +30,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.CastBallot;
+import org.alphadelta.governance.ChangeStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -43,7 +47,7 @@ import picocli.CommandLine.Parameters;
           + " times, and to Yes until voting ends."
     },
     footer = "  adn proposal vote 5f0c93ab yes --home " + "node1 --yes")
-final class ProposalVote extends ProposalAdminCommands.AdminRequest {
+final class ProposalVote extends ProposalRequest {
   @Parameters(index = "0", paramLabel = "ID", description = "Proposal id, or its first digits.")
   private HashPrefix id = HashPrefix.UNSET;
 
@@ -79,8 +83,8 @@ final class ProposalVote extends ProposalAdminCommands.AdminRequest {
     if (ballot == Ballot.YES && before.change().status().isApproved()) {
       shell().say("The change is approved already, and needs no more votes.");
       print(
-          ValidatorText.line(changeSender().await(change, now -> true).change()),
-          JsonShape.of(ProposalAdminCommands.Report.class, Map.of("proposal_id", change)));
+          ValidatorText.line(await(change, now -> true).change()),
+          JsonShape.of(Report.class, Map.of("proposal_id", change)));
       return ExitCode.DONE;
     }
     if (ballot == Ballot.YES && before.tally().isPresent()) {
@@ -91,16 +95,31 @@ final class ProposalVote extends ProposalAdminCommands.AdminRequest {
               + names().inFull(before.change().summary())
               + ".");
     }
-    ChangeSender.Voted voted = changeSender().vote(change, ballot, force);
-    ChangeJson after = voted.detail().change();
-    print(
-        ValidatorText.line(after),
-        new ProposalAdminCommands.Report(Optional.of(change), voted.transaction(), voted.height()));
-    if (voted.late()) {
+    return cast(change);
+  }
+
+  private int cast(Hash change) throws IOException, ConfigException, InterruptedException {
+    SubmittedChangeJson sent =
+        send(
+            "/changes/" + change + "/vote",
+            Json.write(new ChangeVoteRequestJson(ballot, Optional.of(force))));
+    Function<ChangeJson, Optional<Long>> counted =
+        now ->
+            now.votes().stream()
+                .filter(vote -> vote.voter().equals(sent.sender()) && vote.ballot() == ballot)
+                .map(vote -> vote.height())
+                .findFirst();
+    ChangeJson after =
+        await(change, now -> counted.apply(now).isPresent() || now.status() != ChangeStatus.OPEN)
+            .change();
+    Optional<Long> height = counted.apply(after);
+    print(ValidatorText.line(after), new Report(Optional.of(change), sent.transaction(), height));
+    if (height.isEmpty() && after.status().isApproved() != (ballot == Ballot.YES)) {
       shell()
           .say("The vote came too late and was not counted. The change is " + after.status() + ".");
+      return ExitCode.NO;
     }
-    return voted.late() ? ExitCode.NO : ExitCode.DONE;
+    return ExitCode.DONE;
   }
 
   private int voteOnUpgrade(NodeHttpClient admin, Hash proposal)

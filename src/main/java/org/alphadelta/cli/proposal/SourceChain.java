@@ -1,12 +1,12 @@
 package org.alphadelta.cli.proposal;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 import org.alphadelta.api.json.ChainApi.HeadJson;
+import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.InputFile;
@@ -16,8 +16,12 @@ import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.cli.genesis.SourcePair;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.ProposalRules;
+import org.alphadelta.governance.ProposalTerms;
 import picocli.CommandLine.Option;
 
 /**
@@ -29,21 +33,8 @@ final class SourceChain {
       names = "--source",
       paramLabel = "FILE",
       description =
-          "File with the Alpha and Delta genesis blocks of the network that is to be "
-              + "upgraded. It lists only the first validators; if they have changed, use --node or --home.")
+          "In place of a node, the genesis file of the chains that are to be upgraded. It lists only the first validators.")
   private Optional<Path> file = Optional.empty();
-
-  @Option(
-      names = "--node",
-      paramLabel = "URL",
-      description = "URL of the public port of a node on the chain that is to be upgraded.")
-  private Optional<URI> node = Optional.empty();
-
-  @Option(
-      names = "--home",
-      paramLabel = "DIR",
-      description = "Home directory of a running node on the chain that is to be upgraded.")
-  private Optional<Path> home = Optional.empty();
 
   /**
    * The chains that a proposal would upgrade. {@code height} is Alpha's current height, and is
@@ -53,23 +44,49 @@ final class SourceChain {
     GenesisPair pair() {
       return chains.pair();
     }
+
+    List<String> text(TermsJson terms) {
+      OptionalLong interval =
+          OptionalLong.of(chains.parameters(ChainKind.ALPHA).blockIntervalMillis());
+      return ProposalText.fields(terms, terms.successor(), height.orElse(Long.MAX_VALUE), interval);
+    }
+
+    /**
+     * Fails with exit code 3 if the terms in {@code file} break a rule. The activation height is
+     * checked only if the chain's height is known.
+     */
+    void requirePossible(Path file, ProposalTerms terms) {
+      Committee committee = chains.members();
+      Optional<Rejection> rejection =
+          ProposalRules.checkTerms(terms, pair().id().chain(ChainKind.ALPHA), committee);
+      if (rejection.isEmpty() && height.isPresent()) {
+        rejection =
+            ProposalRules.checkHeights(
+                    terms.activationHeight(),
+                    height.getAsLong() + 1,
+                    chains.parameters(ChainKind.ALPHA),
+                    committee.size())
+                .or(() -> ProposalRules.checkIdentities(terms, committee));
+      }
+      String caveat = " (judged by the founders; after a validator change, use --node)";
+      Failures.requireValid(node.isPresent() ? file : file + caveat, rejection);
+    }
   }
 
-  Source source(CliContext context) throws IOException, ConfigException {
-    long named = Stream.of(file, node, home).filter(Optional::isPresent).count();
-    if (named != 1) {
+  boolean isGiven() {
+    return file.isPresent();
+  }
+
+  Source read(NodeOption node, CliContext context) throws IOException, ConfigException {
+    if (file.isPresent() == node.isGiven()) {
       throw OperatorError.usage("Give exactly one of --source, --node and --home.");
     }
     if (file.isPresent()) {
-      GenesisPair pair = InputFile.read(file.get(), GenesisPair.CODEC);
-      Failures.requireValid(file.get(), GenesisGenerator.check(pair));
+      GenesisPair pair = InputFile.genesis(file.get());
       return new Source(
           new SourcePair(pair, pair.committee()), OptionalLong.empty(), Optional.empty());
     }
-    NodeHttpClient client =
-        node.isPresent()
-            ? NodeHttpClient.at(node.get())
-            : NodeOption.publicPort(home.orElseThrow(), context);
+    NodeHttpClient client = node.publicPort(context);
     GenesisPair pair = RemoteGenesis.pair(client);
     long height = client.get("/network/alpha/height/latest", HeadJson.class).height();
     return new Source(

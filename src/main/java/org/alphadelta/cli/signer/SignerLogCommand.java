@@ -13,7 +13,6 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.signer.serve.SignerLog;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** {@code adn signer log}: prints a remote signer's record of approvals and refusals. */
 @Command(
@@ -23,9 +22,6 @@ import picocli.CommandLine.Option;
     footer = "  adn signer log --home signer1")
 public final class SignerLogCommand extends ContextCommand {
   @Mixin private final SignerHomeOption directory = new SignerHomeOption();
-
-  @Option(names = "--approvals", description = "Leave out the refusals.")
-  private boolean onlyApprovals;
 
   /** An entry, which has the id of an approval or the code of a refusal. */
   record Line(
@@ -71,11 +67,8 @@ public final class SignerLogCommand extends ContextCommand {
   protected int run() throws IOException {
     record Report(List<Line> entries) {}
     List<Line> lines =
-        new SignerLog(directory.existing())
-            .entries().stream()
-                .filter(entry -> !onlyApprovals || entry.event() != SignerLog.Event.REFUSED)
-                .map(Line::of)
-                .toList();
+        new SignerLog(directory.existing()).entries().stream().map(Line::of).toList();
+
     print(
         lines.isEmpty()
             ? List.of("the record is empty")

@@ -1,23 +1,28 @@
 package org.alphadelta.cli.signer;
 
+import java.util.Optional;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
 import org.alphadelta.signer.serve.Approvals;
 import org.alphadelta.signer.serve.Permission;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code adn signer withdraw}: takes back an approval that the signer has not used. */
+/** {@code adn signer withdraw}: takes back an unused approval, or dismisses a request. */
 @Command(
     name = "withdraw",
-    description = "Withdraw an approval that a remote signer has not used yet.",
+    description =
+        "Withdraw an unused approval of a remote signer, or dismiss a request. A dismissed request returns if the node asks again. A dismissed Yes stays refused until you approve it, and the validator may vote No instead.",
     footer = "  adn signer withdraw ID --home signer1")
 public final class SignerWithdraw extends ContextCommand {
   @Mixin private final SignerHomeOption directory = new SignerHomeOption();
 
-  @Parameters(paramLabel = "ID", description = "Id of an approval, from 'adn signer approvals'.")
+  @Parameters(
+      paramLabel = "ID",
+      description = "Id of an approval or a request, from 'adn signer approvals'.")
   private String id = "";
 
   public SignerWithdraw(CliContext context) {
@@ -26,8 +31,15 @@ public final class SignerWithdraw extends ContextCommand {
 
   @Override
   protected int run() {
-    Permission permission = new Approvals(directory.existing()).withdraw(SignerApprovals.id(id));
-    print("withdrawn " + permission.id().hex(), SignerApprovals.Request.of(permission));
+    Approvals approvals = new Approvals(directory.existing());
+    Hash whole = SignerApprovals.id(id);
+    Optional<Permission> request =
+        approvals.awaiting(whole).filter(any -> approvals.approved(whole).isEmpty());
+    request.ifPresent(approvals::dismiss);
+    Permission permission = request.orElseGet(() -> approvals.withdraw(whole));
+    print(
+        (request.isPresent() ? "dismissed " : "withdrawn ") + whole.hex(),
+        SignerApprovals.Request.of(permission));
     return ExitCode.DONE;
   }
 }

@@ -87,7 +87,7 @@ final class ValidatorApply extends ContextCommand {
             ? asFounder(FoundingFile.read(founding.get()))
             : AdminFile.node(HomeFiles.existing(home))
                 .post(
-                    ChangeCommand.ADMIN
+                    GovernanceCommand.ADMIN
                         + "/application"
                         + name.map(one -> "?name=" + one).orElse(""),
                     "application/json",

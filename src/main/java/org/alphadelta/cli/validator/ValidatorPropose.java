@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.ValidatorApi.ApplicationJson;
 import org.alphadelta.api.json.ValidatorApi.ChainValidatorsJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeRequestJson;
 import org.alphadelta.api.json.ValidatorApi.ParameterChangeJson;
@@ -45,7 +46,7 @@ final class ValidatorPropose extends CommandGroup {
   }
 
   @Command
-  private abstract static class Propose extends ChangeCommand {
+  private abstract static class Propose extends GovernanceCommand {
     @Mixin final RationaleOptions words = new RationaleOptions();
 
     Propose(CliContext context) {
@@ -57,7 +58,7 @@ final class ValidatorPropose extends CommandGroup {
     @Override
     protected final int run() throws IOException, ConfigException, InterruptedException {
       Hash id = send("/changes", Json.write(request())).changeId();
-      if (report(id, change -> true).change().status() == ChangeStatus.OPEN) {
+      if (report(id).change().status() == ChangeStatus.OPEN) {
         shell()
             .say(
                 "Every governor, this one included, votes with: adn proposal vote "
@@ -65,6 +66,25 @@ final class ValidatorPropose extends CommandGroup {
                     + " yes");
       }
       return ExitCode.DONE;
+    }
+  }
+
+  @Command
+  private abstract static class OfMember extends Propose {
+    @Parameters(
+        index = "0",
+        paramLabel = "VALIDATOR",
+        description = "The validator's name, or any address that it has had.")
+    private String validator = "";
+
+    OfMember(CliContext context) {
+      super(context);
+    }
+
+    final ChangeRequestJson about(
+        String kind, Optional<ApplicationJson> application, Optional<Role> role) {
+      return new ChangeRequestJson(
+          kind, Optional.of(validator), application, role, Optional.empty(), words.rationale());
     }
   }
 
@@ -118,12 +138,7 @@ final class ValidatorPropose extends CommandGroup {
       name = "remove",
       description = "Propose to remove a validator.",
       footer = "  adn validator propose remove dave --title Retired --home node1")
-  private static final class Remove extends Propose {
-    @Parameters(
-        index = "0",
-        paramLabel = "VALIDATOR",
-        description = "The validator's name, or any address that it has had.")
-    private String validator = "";
+  private static final class Remove extends OfMember {
 
     Remove(CliContext context) {
       super(context);
@@ -131,13 +146,7 @@ final class ValidatorPropose extends CommandGroup {
 
     @Override
     ChangeRequestJson request() {
-      return new ChangeRequestJson(
-          "remove",
-          Optional.of(validator),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          words.rationale());
+      return about("remove", Optional.empty(), Optional.empty());
     }
   }
 
@@ -146,12 +155,7 @@ final class ValidatorPropose extends CommandGroup {
       description =
           "Propose to replace a validator's lost or stolen key by the key in an application.",
       footer = "  adn validator propose replace dave application.json --home node1")
-  private static final class Replace extends Propose {
-    @Parameters(
-        index = "0",
-        paramLabel = "VALIDATOR",
-        description = "The validator's name, or any address that it has had.")
-    private String validator = "";
+  private static final class Replace extends OfMember {
 
     @Parameters(
         index = "1",
@@ -165,13 +169,7 @@ final class ValidatorPropose extends CommandGroup {
 
     @Override
     ChangeRequestJson request() throws IOException {
-      return new ChangeRequestJson(
-          "replace",
-          Optional.of(validator),
-          Optional.of(ApplicationFile.read(file)),
-          Optional.empty(),
-          Optional.empty(),
-          words.rationale());
+      return about("replace", Optional.of(ApplicationFile.read(file)), Optional.empty());
     }
   }
 
@@ -179,12 +177,7 @@ final class ValidatorPropose extends CommandGroup {
       name = "role",
       description = "Propose to make a validator a governor or a public validator.",
       footer = "  adn validator propose role dave governor --home node1")
-  private static final class SetRole extends Propose {
-    @Parameters(
-        index = "0",
-        paramLabel = "VALIDATOR",
-        description = "The validator's name, or any address that it has had.")
-    private String validator = "";
+  private static final class SetRole extends OfMember {
 
     @Parameters(index = "1", paramLabel = "governor|public", description = "The new role.")
     private Role role = Role.PUBLIC;
@@ -195,13 +188,7 @@ final class ValidatorPropose extends CommandGroup {
 
     @Override
     ChangeRequestJson request() {
-      return new ChangeRequestJson(
-          "role",
-          Optional.of(validator),
-          Optional.empty(),
-          Optional.of(role),
-          Optional.empty(),
-          words.rationale());
+      return about("role", Optional.empty(), Optional.of(role));
     }
   }
 
@@ -209,7 +196,7 @@ final class ValidatorPropose extends CommandGroup {
       name = "parameters",
       description = {
         "Propose to change fees, periods, limits or the version of the rules on both chains.",
-        "A value that you do not name stays as it is. The defaults below are only those of a new network. After the vote, a notice period runs before the change is approved."
+        "A value that you do not name stays as it is, and 'adn validator list --parameters' shows it.  After the vote, a notice period runs before the change is approved."
       },
       footer = "  adn validator propose parameters --transfer-fee 2 --home node1")
   private static final class SetParameters extends Propose {
@@ -222,7 +209,7 @@ final class ValidatorPropose extends CommandGroup {
     @Override
     ChangeRequestJson request() throws IOException, ConfigException {
       ChainValidatorsJson alpha =
-          lookup()
+          new ChangeLookup(publicPort())
               .validators()
               .alpha()
               .orElseThrow(

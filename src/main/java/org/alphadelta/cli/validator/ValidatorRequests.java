@@ -35,7 +35,7 @@ final class ValidatorRequests {
         "If the old key may be stolen, ask the governors to replace it instead, because the thief can rotate too."
       },
       footer = "  adn validator rotate-key --home node1 --wait")
-  static final class RotateKey extends ChangeCommand {
+  static final class RotateKey extends GovernanceCommand {
     private static final Pattern APPROVE = Pattern.compile("adn signer approve [0-9a-f]+");
 
     @Mixin private final ConfirmOption confirmation = new ConfirmOption();
@@ -49,7 +49,7 @@ final class ValidatorRequests {
       confirmation.require(
           shell(),
           "The current key can never be a validator of this chain again. Its credits stay in its account.");
-      report(sendWhenApproved(), change -> true);
+      report(sendWhenApproved());
       shell()
           .say(
               "Back up the new key now, with validator.pub or a remote signer's signer.conf. The old key alone can no longer run this validator.");
@@ -60,14 +60,15 @@ final class ValidatorRequests {
     /**
      * Waits for a remote signer's operator. The node journals nothing until the signer has agreed.
      */
-    private Hash sendWhenApproved() throws IOException, ConfigException, InterruptedException {
+    private Hash sendWhenApproved() throws IOException, InterruptedException {
       Set<String> shown = new HashSet<>();
       Deadline deadline = deadline();
       do {
         try {
           return send("/rotation", Bytes.EMPTY).changeId();
         } catch (OperatorError refused) {
-          if (!isPatient() || !NodeHttpClient.isRefusal(refused, SignerRefused.NEEDS_APPROVAL)) {
+          boolean isPatient = waits() || shell().terminal().isPresent();
+          if (!isPatient || !NodeHttpClient.isRefusal(refused, SignerRefused.NEEDS_APPROVAL)) {
             throw refused;
           }
           APPROVE
@@ -94,7 +95,7 @@ final class ValidatorRequests {
       description =
           "Take this validator out of the committee. The node goes on following the chains.",
       footer = "  adn validator leave --home node1 --wait")
-  static final class Leave extends ChangeCommand {
+  static final class Leave extends GovernanceCommand {
     @Option(
         names = "--force",
         description =
@@ -114,7 +115,7 @@ final class ValidatorRequests {
           "Leaving cannot be taken back, and this key can never be a validator of this chain again.");
       Hash id =
           send("/departure", Json.write(new DepartureRequestJson(Optional.of(force)))).changeId();
-      if (report(id, change -> true).deltaEffectiveHeight().isEmpty()) {
+      if (report(id).deltaEffectiveHeight().isEmpty()) {
         shell()
             .say(
                 "Keep the node running until 'adn proposal show "

@@ -1,9 +1,10 @@
 package org.alphadelta.cli.validator;
 
-import com.google.common.base.Strings;
-import java.util.ArrayList;
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
@@ -11,11 +12,14 @@ import org.alphadelta.api.json.ValidatorApi.ChainValidatorsJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeTallyJson;
+import org.alphadelta.api.json.ValidatorApi.ChangeVoteJson;
 import org.alphadelta.api.json.ValidatorApi.CommitteeMemberJson;
 import org.alphadelta.api.json.ValidatorApi.OutlookJson;
 import org.alphadelta.api.json.ValidatorApi.ParameterChangeJson;
 import org.alphadelta.api.json.ValidatorApi.ValidatorsJson;
+import org.alphadelta.cli.Table;
 import org.alphadelta.core.Quantities;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.GovernorBound;
 import org.alphadelta.core.chain.Parameter;
@@ -32,66 +36,51 @@ public final class ValidatorText {
 
   private ValidatorText() {}
 
-  static List<String> validators(ValidatorsJson all, ValidatorNames names) {
+  static Table validators(ValidatorsJson all, ValidatorNames names) {
     if (all.alpha().isEmpty()) {
-      return List.of(NOT_STARTED);
+      return new Table().row(NOT_STARTED);
     }
     ChainValidatorsJson alpha = all.alpha().get();
     List<CommitteeMemberJson> members = alpha.validators();
-
     long governors = members.stream().filter(member -> member.role() == Role.GOVERNOR).count();
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        "Alpha height "
-            + alpha.height()
-            + ": "
-            + size(members.size(), governors, alpha.tolerates()));
-    lines.addAll(governors(alpha.governorBound(), members.size()));
-    int width =
-        members.stream().mapToInt(member -> names.of(member.address()).length()).max().orElse(0);
-    members.forEach(
-        member ->
-            lines.add(member(member, Strings.padEnd(names.of(member.address()), width, ' '))));
-    all.delta()
-        .filter(delta -> !roles(delta).equals(roles(alpha)))
-        .ifPresent(
-            delta ->
-                lines.add(
-                    "Delta still has an earlier committee at height "
-                        + delta.height()
-                        + ". Keep its validators running."));
+    String size = size(members.size(), governors, alpha.tolerates());
+    Table table = new Table().row("Alpha height " + alpha.height() + ": " + size);
+    governors(new Table(), alpha.governorBound(), members.size()).lines().forEach(table::row);
+    members.forEach(one -> table.row("  " + names.of(one.address()), one.role(), activity(one)));
+    if (all.delta().filter(delta -> !roles(delta).equals(roles(alpha))).isPresent()) {
+      long height = all.delta().get().height();
+      table.row(
+          "Delta still has an earlier committee at height "
+              + height
+              + ". Keep its validators running.");
+    }
     Stream.concat(all.scheduled().stream(), all.open().stream())
-        .forEach(change -> lines.add("change " + line(change)));
-    return lines;
+        .forEach(change -> table.row("change " + line(change)));
+    return table;
   }
 
   /** Lists the parameters in force on Alpha, and those of Delta that differ from them. */
-  static List<String> parameters(ValidatorsJson all) {
+  static Table parameters(ValidatorsJson all) {
+    Table table = new Table();
     if (all.alpha().isEmpty()) {
-      return List.of(NOT_STARTED);
+      return table.row(NOT_STARTED);
     }
     ChainParameters alpha = all.alpha().get().parameters().toParameters();
     ChainParameters delta = all.delta().map(one -> one.parameters().toParameters()).orElse(alpha);
-    return Json.list(
-        List.of(Parameter.values()),
-        one ->
-            Strings.padEnd(one.key(), 27, ' ')
-                + one.text(alpha)
-                + (one.value(delta) == one.value(alpha)
-                    ? ""
-                    : "; on Delta " + one.text(one.value(delta), alpha.blockIntervalMillis())));
+    for (Parameter one : Parameter.values()) {
+      String own = "; on Delta " + one.text(one.value(delta), alpha.blockIntervalMillis());
+      table.row(one.key(), one.text(alpha) + (one.value(delta) == one.value(alpha) ? "" : own));
+    }
+    return table;
   }
 
   private static List<String> roles(ChainValidatorsJson chain) {
     return Json.list(chain.validators(), member -> member.key().hex() + member.role());
   }
 
-  private static String member(CommitteeMemberJson member, String name) {
-    return String.format(
-        Locale.ROOT,
-        "  %s  %-8s  since %s, %s%s",
-        name,
-        member.role(),
+  private static String activity(CommitteeMemberJson member) {
+    return lenientFormat(
+        "since %s, %s%s",
         member.since(),
         member.lastSeen().map(height -> "last signed " + height).orElse("has not signed recently"),
         member.identity().equals(member.address())
@@ -107,11 +96,8 @@ public final class ValidatorText {
         + tolerates;
   }
 
-  private static List<String> governors(GovernorBound bound, int members) {
-    return Stream.concat(
-            Stream.of(field("governors", bound.summary())),
-            bound.warning(members).map(why -> field("warning", why)).stream())
-        .toList();
+  private static Table governors(Table table, GovernorBound bound, int members) {
+    return table.row("governors", bound.summary()).optional("warning", bound.warning(members));
   }
 
   /** Returns one line for a list of changes. */
@@ -147,147 +133,106 @@ public final class ValidatorText {
   /** Describes a change, its votes and its effect. */
   public static List<String> detail(ChangeDetailJson detail) {
     ChangeJson change = detail.change();
-    List<String> lines = new ArrayList<>();
-    lines.add(field("change", change.changeId().hex()));
-    lines.addAll(
-        change
-            .parameters()
-            .map(ValidatorText::table)
-            .orElse(List.of(field("what", change.summary()))));
-    lines.add(field("by", change.proposer() + " at Alpha height " + change.createdAtHeight()));
-    lines.add(field("status", change.status() + " (" + progress(change) + ")"));
+    Table table = new Table().row("change", change.changeId().hex());
     change
         .parameters()
-        .filter(values -> change.status() == ChangeStatus.OPEN)
-        .ifPresent(
-            values -> lines.add(field("notice", notice(detail, values.before().toParameters()))));
-    detail
-        .deltaEffectiveHeight()
-        .ifPresent(height -> lines.add(field("delta", "from Delta height " + height)));
-    change
-        .votes()
-        .forEach(
-            vote ->
-                lines.add(
-                    field(
-                        "vote " + vote.ballot(),
-                        vote.voter() + " at Alpha height " + vote.height())));
-    detail
-        .tally()
-        .ifPresent(
-            tally -> {
-              lines.add(
-                  field(
-                      "needed",
-                      tally.needed()
-                          + " Yes from "
-                          + Quantities.counted(tally.governors(), "governor")));
-              tally
-                  .silent()
-                  .forEach(governor -> lines.add(field("not voted", governor.toString())));
-            });
-    lines.addAll(confirmations(detail));
+        .ifPresentOrElse(
+            values -> differences(values, table), () -> table.row("what", change.summary()));
+    table
+        .row("by", change.proposer() + " at Alpha height " + change.createdAtHeight())
+        .row("status", change.status() + " (" + progress(change) + ")")
+        .optional("notice", notice(detail))
+        .optional("delta", detail.deltaEffectiveHeight().map(at -> "from Delta height " + at));
+    votes(detail, table);
     if (change.awaitsConfirmation()) {
-      lines.add(field("newcomer", "has not confirmed yet that its node is in sync"));
+      table.row("newcomer", "has not confirmed yet that its node is in sync");
     }
-    change
-        .confirmedAtHeight()
-        .ifPresent(height -> lines.add(field("newcomer", "was in sync at Alpha height " + height)));
-    detail
-        .outlook()
-        .map(outlook -> change.parameters().isPresent() ? lapsing(outlook) : outlook(outlook))
-        .ifPresent(lines::addAll);
-    detail
-        .namesakes()
-        .forEach(
-            other ->
-                lines.add(field("warning", "the newcomer is not the former validator " + other)));
-    detail
-        .deltaParameters()
-        .map(
-            own -> "this also replaces Delta's other values; see 'adn validator list --parameters'")
-        .ifPresent(warning -> lines.add(field("warning", warning)));
-    change.rationale().map(Rationale::sentence).ifPresent(lines::add);
-    return lines;
+    table.optional(
+        "newcomer", change.confirmedAtHeight().map(at -> "was in sync at Alpha height " + at));
+    detail.outlook().ifPresent(outlook -> outlook(change, outlook, table));
+    for (Address other : detail.namesakes()) {
+      table.row("warning", "the newcomer is not the former validator " + other);
+    }
+    if (detail.deltaParameters().isPresent()) {
+      table.row(
+          "warning",
+          "this also replaces Delta's other values; see 'adn validator list --parameters'");
+    }
+    change.rationale().map(Rationale::sentence).ifPresent(table::row);
+    return table.lines();
   }
 
-  /** Describes the committee that a change would leave. */
-  private static List<String> outlook(OutlookJson outlook) {
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        field("afterwards", size(outlook.members(), outlook.governors(), outlook.tolerates())));
-    lines.addAll(governors(outlook.governorBound(), outlook.members()));
-    lines.add(
-        field(
-            "quorum",
-            "a block needs "
-                + outlook.needed()
-                + "; this node has seen "
-                + outlook.seen()
-                + " lately"
-                + (outlook.quorum() ? "" : ", so THE CHAINS WOULD STALL")));
-    outlook.unseen().forEach(validator -> lines.add(field("not seen", validator.toString())));
-    lines.addAll(lapsing(outlook));
-    if (outlook.governorBound().block() == 1) {
-      lines.add(
-          field(
-              "note", "with fewer than four governors, a lost governor's key cannot be replaced"));
+  /** Lists the governors' votes, and whose builds have a new version of the rules. */
+  private static void votes(ChangeDetailJson detail, Table table) {
+    for (ChangeVoteJson vote : detail.change().votes()) {
+      table.row("vote " + vote.ballot(), vote.voter() + " at Alpha height " + vote.height());
     }
-    return lines;
+    if (detail.tally().isPresent()) {
+      ChangeTallyJson tally = detail.tally().get();
+      String governors = Quantities.counted(tally.governors(), "governor");
+      table
+          .row("needed", tally.needed() + " Yes from " + governors)
+          .rows("not voted", tally.silent());
+      tally
+          .confirmationsNeeded()
+          .map(needed -> Quantities.counted(needed, "validator"))
+          .ifPresent(
+              needed -> table.row("needed", needed + " to confirm the version after the notice"));
+    }
+    table.rows("confirmed", detail.change().confirmed());
+    detail.tally().ifPresent(tally -> table.rows("unconfirmed", tally.unconfirmed()));
   }
 
-  private static List<String> lapsing(OutlookJson outlook) {
-    return Stream.concat(
-            outlook.lapsingChanges().stream().map(id -> "validator change " + id.brief()),
-            outlook.lapsingUpgrades().stream().map(id -> "upgrade proposal " + id.brief()))
-        .map(other -> field("would lapse", other))
-        .toList();
+  /** Describes the committee that a change would leave, and the proposals that would lapse. */
+  private static void outlook(ChangeJson change, OutlookJson outlook, Table table) {
+    boolean changesMembers = change.parameters().isEmpty();
+    if (changesMembers) {
+      table.row("afterwards", size(outlook.members(), outlook.governors(), outlook.tolerates()));
+      String quorum =
+          "a block needs "
+              + outlook.needed()
+              + "; this node has seen "
+              + outlook.seen()
+              + " lately";
+      governors(table, outlook.governorBound(), outlook.members())
+          .row("quorum", quorum + (outlook.quorum() ? "" : ", so THE CHAINS WOULD STALL"))
+          .rows("not seen", outlook.unseen());
+    }
+    outlook
+        .lapsingChanges()
+        .forEach(id -> table.row("would lapse", "validator change " + id.brief()));
+    outlook
+        .lapsingUpgrades()
+        .forEach(id -> table.row("would lapse", "upgrade proposal " + id.brief()));
+    if (changesMembers && outlook.governorBound().block() == 1) {
+      table.row("note", "with fewer than four governors, a lost governor's key cannot be replaced");
+    }
   }
 
   /** Shows the parameters that differ, old against new. */
-  private static List<String> table(ParameterChangeJson values) {
+  private static void differences(ParameterChangeJson values, Table table) {
     ChainParameters before = values.before().toParameters();
     ChainParameters after = values.after().toParameters();
-    List<Parameter> differing = Parameter.differing(before, after);
-    int keys = differing.stream().mapToInt(one -> one.key().length()).max().orElse(0);
-    int olds = differing.stream().mapToInt(one -> one.text(before).length()).max().orElse(0);
-    List<String> lines = new ArrayList<>();
-    lines.add(field("what", "change these parameters of both chains"));
-    for (Parameter one : differing) {
-      String old =
-          Strings.padEnd(one.key(), keys + 2, ' ') + Strings.padEnd(one.text(before), olds, ' ');
-      lines.add(field("", old + "  ->  " + one.text(after)));
+    Table differences = new Table();
+    for (Parameter one : Parameter.differing(before, after)) {
+      differences.row(one.key(), one.text(before), "->", one.text(after));
     }
-    return lines;
+    table.row("what", "change these parameters of both chains").rows("", differences.lines());
   }
 
-  private static String notice(ChangeDetailJson detail, ChainParameters inForce) {
+  private static Optional<String> notice(ChangeDetailJson detail) {
+    ChangeJson change = detail.change();
+    if (change.parameters().isEmpty() || change.status() != ChangeStatus.OPEN) {
+      return Optional.empty();
+    }
+    ChainParameters inForce = change.parameters().get().before().toParameters();
     OptionalLong interval = OptionalLong.of(inForce.blockIntervalMillis());
-    return detail
-        .change()
+    return change
         .noticeEndsHeight()
         .map(end -> "until Alpha height " + Quantities.height(end, detail.height(), interval))
-        .orElse(Parameter.NOTICE.text(inForce) + ", from the deciding Yes to the approval");
-  }
-
-  /** Says whose builds have a new version of the rules. */
-  private static List<String> confirmations(ChangeDetailJson detail) {
-    List<String> lines = new ArrayList<>();
-    detail
-        .tally()
-        .flatMap(ChangeTallyJson::confirmationsNeeded)
-        .map(needed -> Quantities.counted(needed, "validator"))
-        .ifPresent(
-            needed ->
-                lines.add(field("needed", needed + " to confirm the version after the notice")));
-    detail.change().confirmed().forEach(one -> lines.add(field("confirmed", one.toString())));
-    detail.tally().stream()
-        .flatMap(tally -> tally.unconfirmed().stream())
-        .forEach(one -> lines.add(field("unconfirmed", one.toString())));
-    return lines;
-  }
-
-  private static String field(String name, String value) {
-    return Strings.padEnd(name, 13, ' ') + value;
+        .or(
+            () ->
+                Optional.of(
+                    Parameter.NOTICE.text(inForce) + ", from the deciding Yes to the approval"));
   }
 }

@@ -14,6 +14,7 @@ import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.Table;
 import org.alphadelta.cli.TimeInput;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeOption;
@@ -36,8 +37,6 @@ import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.BlockAge;
 import org.alphadelta.ledger.CommitteeChange;
-import org.alphadelta.ledger.Mappings;
-import org.alphadelta.ledger.tree.StateKey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -159,7 +158,7 @@ final class AccountShow extends ContextCommand {
                 read(client, trusted, ChainKind.ALPHA),
                 read(client, trusted, ChainKind.DELTA));
     Report report = trusted.map(proofs -> proofs.client().settled(ask)).orElseGet(ask);
-    print(lines(report), report);
+    print(text(report), report);
     warn(Stream.concat(report.alpha().stream(), report.delta().stream()).toList());
     return report.alpha().isPresent() && report.delta().isPresent()
         ? ExitCode.DONE
@@ -191,19 +190,14 @@ final class AccountShow extends ContextCommand {
                         + ". 'adn validator list' shows the names. For your own account, give its key file."));
   }
 
-  /** The proof of any account comes with the validator changes up to its block. */
   private static Committee provenCommittee(RemoteProofs proofs) {
-    GenesisPair pair = proofs.client().pair();
-    if (proofs.awaitsFirstBlock(ChainKind.ALPHA)) {
-      return pair.committee();
-    }
-    Address any = new Address(pair.id().network(), pair.committee().keys().getFirst());
-    StateKey key =
-        new StateKey(Mappings.program(ChainKind.ALPHA), Mappings.ACCOUNT, any.toString());
-    return proofs
-        .lastChange(proofs.prove(key))
-        .map(CommitteeChange::next)
-        .orElseGet(pair::committee);
+    Committee founders = proofs.client().pair().committee();
+    return proofs.awaitsFirstBlock(ChainKind.ALPHA)
+        ? founders
+        : proofs
+            .lastChange(proofs.head(ChainKind.ALPHA))
+            .map(CommitteeChange::next)
+            .orElse(founders);
   }
 
   /** An encrypted file states its public key in plain text. */
@@ -281,17 +275,17 @@ final class AccountShow extends ContextCommand {
         && client.get("/network/" + kind + "/height/latest", HeadJson.class).height() == 0;
   }
 
-  private List<String> lines(Report report) {
+  private Table text(Report report) {
     PairJson pair = report.pair();
-    return List.of(
-        "address  " + report.address(),
-        "network  " + pair.network() + " g" + pair.generation() + " " + pair.alpha().brief(),
-        "alpha    " + line(report.alpha()),
-        "delta    " + line(report.delta()),
-        "proof    "
-            + (report.proven()
-                ? "proven for these blocks from " + pins.orElseThrow() + "; newer blocks may exist"
-                : "none; add --pins FILE to verify the node's answer"));
+    String proof =
+        pins.map(file -> "proven for these blocks from " + file + "; newer blocks may exist")
+            .orElse("none; add --pins FILE to verify the node's answer");
+    return new Table()
+        .row("address", report.address())
+        .row("network", pair.network() + " g" + pair.generation() + " " + pair.alpha().brief())
+        .row("alpha", line(report.alpha()))
+        .row("delta", line(report.delta()))
+        .row("proof", proof);
   }
 
   private static String line(Optional<OnChain> found) {

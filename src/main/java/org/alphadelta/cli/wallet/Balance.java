@@ -12,7 +12,6 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.ledger.Mappings;
-import org.alphadelta.ledger.tree.StateKey;
 
 /**
  * An account on one chain, after the newest block that a node has shown.
@@ -24,8 +23,7 @@ import org.alphadelta.ledger.tree.StateKey;
 record Balance(Optional<AccountJson> account, Optional<Header> header, boolean isAfterSplit) {
   /** Verifies the node's answer from a trusted genesis. Fails with exit code 3 if it is false. */
   static Balance proven(RemoteProofs proofs, ChainKind kind, Address address) {
-    StateKey key = new StateKey(Mappings.program(kind), Mappings.ACCOUNT, address.toString());
-    ProvenEntry entry = proofs.prove(key);
+    ProvenEntry entry = proofs.prove(proofs.account(kind, address.key()));
     return new Balance(
         entry.json().value().map(AccountJson.class::cast),
         entry.header(),

@@ -5,17 +5,16 @@ import static com.google.common.base.Strings.lenientFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.ChainApi.BlockJson;
-import org.alphadelta.api.json.ChainApi.HeaderJson;
 import org.alphadelta.api.json.ChainApi.TransactionJson;
 import org.alphadelta.api.json.ChainApi.TransferJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.Table;
 import org.alphadelta.cli.client.NodeLink;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.ProvenChain;
@@ -94,7 +93,7 @@ public final class BlockCommand extends CommandGroup {
       BlockJson claimed =
           link.client().get("/network/" + chain + "/block/" + block + query, BlockJson.class);
       BlockJson json = pins.isPresent() ? proven(claimed, new ProvenChains(link, pins)) : claimed;
-      print(lines(json), json);
+      print(text(json), json);
       return json.afterSplit().orElse(false) ? ExitCode.NO : ExitCode.DONE;
     }
 
@@ -122,36 +121,35 @@ public final class BlockCommand extends CommandGroup {
       return BlockJson.of(found, proven.isAfterSplit(height));
     }
 
-    private List<String> lines(BlockJson block) {
-      HeaderJson json = block.header();
-      Header header = RemoteGenesis.decoded(json.canonical(), Header.CODEC);
-      List<String> lines = new ArrayList<>();
-      lines.add("block         " + header.height() + " of " + header.chain());
+    private Table text(BlockJson block) {
+      Header header = RemoteGenesis.decoded(block.header().canonical(), Header.CODEC);
+      Table table = new Table().row("block", header.height() + " of " + header.chain());
       if (block.afterSplit().orElse(false)) {
-        lines.add("status        after the split, so its transfers do not count on the new chain");
+        table.row("status", "after the split, so its transfers do not count on the new chain");
       }
-      lines.add("hash          " + header.hash());
-      lines.add("time          " + Instant.ofEpochMilli(header.timeMillis()));
-      lines.add("previous      " + header.previous());
-      lines.add("state root    " + header.stateRoot());
-      header.inherited().ifPresent(root -> lines.add("inherits      accounts with root " + root));
-      header.anchor().ifPresent(at -> lines.add("anchor        alpha block " + at.height()));
-      header.upgrade().ifPresent(id -> lines.add("upgrade       activates proposal " + id));
-      lines.add("proposer      " + json.proposer());
-      lines.add(
-          "signatures    "
-              + block
-                  .certificate()
-                  .map(own -> own.signatures().size() + ", in round " + own.round())
-                  .orElse("none on this node; a later block certifies this one"));
-      lines.add(
-          "proof         "
-              + (pins.isPresent()
+      String signatures =
+          block
+              .certificate()
+              .map(own -> own.signatures().size() + ", in round " + own.round())
+              .orElse("none on this node; a later block certifies this one");
+      table
+          .row("hash", header.hash())
+          .row("time", Instant.ofEpochMilli(header.timeMillis()))
+          .row("previous", header.previous())
+          .row("state root", header.stateRoot())
+          .optional("inherits", header.inherited().map(root -> "accounts with root " + root))
+          .optional("anchor", header.anchor().map(at -> "alpha block " + at.height()))
+          .optional("upgrade", header.upgrade().map(id -> "activates proposal " + id))
+          .row("proposer", block.header().proposer())
+          .row("signatures", signatures)
+          .row(
+              "proof",
+              pins.isPresent()
                   ? "verified from the pin file"
-                  : "none; add --pins FILE to verify the node's answer"));
-      lines.add("transactions  " + block.transactions().size());
-      block.transactions().forEach(one -> lines.add("  " + one.id() + "  " + summary(one)));
-      return lines;
+                  : "none; add --pins FILE to verify the node's answer")
+          .row("transactions", block.transactions().size());
+      block.transactions().forEach(one -> table.row("  " + one.id() + "  " + summary(one)));
+      return table;
     }
 
     private static String summary(TransactionJson transaction) {

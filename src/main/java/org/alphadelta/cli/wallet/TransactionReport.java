@@ -1,7 +1,5 @@
 package org.alphadelta.cli.wallet;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.DropJson;
@@ -9,7 +7,7 @@ import org.alphadelta.api.json.ChainApi.PayloadJson;
 import org.alphadelta.api.json.ChainApi.TransactionStatus;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.api.json.ChainApi.TransferJson;
-import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.Table;
 import org.alphadelta.cli.client.InclusionOption;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
@@ -111,45 +109,38 @@ record TransactionReport(
         content.filter(one -> one.id().equals(id)).map(Transaction::canonical));
   }
 
-  List<String> lines(boolean isPinned) {
-    List<String> lines = new ArrayList<>(List.of("transaction  " + id));
-    status.ifPresent(known -> lines.add("status       " + words(known)));
-    if (content.isPresent()) {
-      Transaction transaction = content.get();
-      lines.add("chain        " + transaction.chain());
-      lines.add("from         " + sender(transaction));
-      lines.add("sequence     " + transaction.sequence());
-      if (payload(transaction) instanceof TransferJson transfer) {
-        lines.add("to           " + transfer.recipient());
-        lines.add("amount       " + Quantities.credits(transfer.amount()));
-        transfer.memo().ifPresent(memo -> lines.add("memo         " + readable(memo)));
-        transfer
-            .nonce()
-            .ifPresent(
-                nonce ->
-                    lines.add(
-                        "nonce        "
-                            + nonce.hex()
-                            + (transfer.idempotent().isPresent()
-                                ? ", from an idempotency key"
-                                : "")));
-        transfer.lastValidHeight().ifPresent(last -> lines.add("valid        up to block " + last));
-        transfer.maxFee().ifPresent(most -> lines.add("highest fee  " + Quantities.credits(most)));
-      } else {
-        lines.addAll(AdnCommand.fieldLines(payload(transaction), "%-12s %s"));
-      }
+  Table text(boolean isPinned) {
+    Table table =
+        new Table().row("transaction", id).optional("status", status.map(TransactionReport::words));
+    content.ifPresent(transaction -> describe(transaction, table));
+    String proof =
+        isPinned
+            ? "verified from the pin file"
+            : "verified from the node's genesis; add --pins FILE to verify that too";
+    return table
+        .optional("fee", fee)
+        .optional(
+            "proof",
+            status.map(known -> known.isProven() ? proof : "none; the status is the node's word"));
+  }
+
+  private static void describe(Transaction transaction, Table table) {
+    table
+        .row("chain", transaction.chain())
+        .row("from", sender(transaction))
+        .row("sequence", transaction.sequence());
+    if (payload(transaction) instanceof TransferJson transfer) {
+      String origin = transfer.idempotent().isPresent() ? ", from an idempotency key" : "";
+      table
+          .row("to", transfer.recipient())
+          .row("amount", Quantities.credits(transfer.amount()))
+          .optional("memo", transfer.memo().map(TransactionReport::readable))
+          .optional("nonce", transfer.nonce().map(nonce -> nonce.hex() + origin))
+          .optional("valid", transfer.lastValidHeight().map(last -> "up to block " + last))
+          .optional("highest fee", transfer.maxFee().map(Quantities::credits));
+    } else {
+      table.fields(payload(transaction));
     }
-    fee.ifPresent(known -> lines.add("fee          " + known));
-    String root =
-        isPinned ? "the pin file" : "the node's genesis; add --pins FILE to verify that too";
-    status.ifPresent(
-        known ->
-            lines.add(
-                "proof        "
-                    + (known.isProven()
-                        ? "verified from " + root
-                        : "none; the status is the node's word")));
-    return lines;
   }
 
   private static Address sender(Transaction transaction) {

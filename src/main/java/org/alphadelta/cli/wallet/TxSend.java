@@ -41,7 +41,7 @@ final class TxSend extends ContextCommand {
     progress().busy("Waiting for the node");
     ProvenChains chains = sending.connect(node, context);
     TransactionReport report = send(chains, signed);
-    print(report.lines(chains.isPinned()), report.json(chains.isPinned()));
+    print(report.text(chains.isPinned()), report.json(chains.isPinned()));
     return report.exitCode();
   }
 

@@ -112,7 +112,7 @@ final class TxShow extends ContextCommand {
   }
 
   private int show(TransactionReport report) {
-    print(report.lines(pins.isPresent()), report.json(pins.isPresent()));
+    print(report.text(pins.isPresent()), report.json(pins.isPresent()));
     if (report.isProven() || !wantsProof()) {
       return report.exitCode();
     }

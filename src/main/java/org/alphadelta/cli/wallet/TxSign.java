@@ -4,14 +4,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
@@ -63,8 +61,7 @@ final class TxSign extends AdnCommand {
   @Override
   protected int run() throws IOException, KeyFileException {
     Payload.TransferPublic terms = transfer.payload(shell().random());
-    GenesisPair pair = InputFile.read(genesis, GenesisPair.CODEC);
-    Failures.requireValid(genesis, GenesisGenerator.check(pair));
+    GenesisPair pair = InputFile.genesis(genesis);
     ChainId chain = pair.id().chain(transfer.chain());
     transfer.requireNetwork(chain, genesis);
     Fee fee = Fee.of(pair.of(transfer.chain()).parameters().chain(), terms, true);
@@ -75,7 +72,7 @@ final class TxSign extends AdnCommand {
             new Transaction(chain, sender.publicKey(), sequence, payload), sender);
     SignedFile.write(file, signed);
     TransactionReport report = TransactionReport.of(signed.transaction(), Optional.empty());
-    print(report.lines(false), report.json(false));
+    print(report.text(false), report.json(false));
     if (transfer.maxFee().isEmpty()) {
       shell()
           .say(

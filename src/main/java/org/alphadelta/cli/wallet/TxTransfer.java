@@ -83,7 +83,7 @@ final class TxTransfer extends ContextCommand {
         new Payment(
             sending.start(chains, payer.apply(chains), shell()), transfer, payload, key::lock);
     TransactionReport report = sequence.isPresent() ? payment.pay(sequence.get()) : payment.pay();
-    print(report.lines(chains.isPinned()), report.json(chains.isPinned()));
+    print(report.text(chains.isPinned()), report.json(chains.isPinned()));
     return report.exitCode();
   }
 

@@ -81,7 +81,7 @@ public final class Approvals {
       if (isApprovedOrSigned(id)) {
         requests.delete(id);
         throw OperatorError.no(
-            "This Yes is approved or signed. If 'adn signer approvals' lists it as unused, run 'adn signer withdraw' first.");
+            "This Yes is approved or signed. If 'adn signer approvals' lists it as unused, run 'adn signer withdraw' again.");
       }
       dismissed.write(id, request);
     }
@@ -146,7 +146,7 @@ public final class Approvals {
             .orElseThrow(
                 () ->
                     OperatorError.no(
-                        "No approval with this id is in force. 'adn signer log' shows whether it has expired or taken effect."))
+                        "No request or approval has this id. 'adn signer log' shows whether it has expired or taken effect."))
             .permission();
     unused.delete(id);
     if (approved(id).isPresent()) {

@@ -89,9 +89,9 @@ final class SignerRejections {
   static Rejection yesOpen(Hash yes) {
     return Rejection.of(
         "signer-yes-open",
-        "The signer has not refused that Yes. On its host, withdraw any approval, and run 'adn signer dismiss "
+        "The signer has not refused that Yes. On its host, run 'adn signer withdraw "
             + yes.hex()
-            + "'. Then try again.");
+            + "' until it says dismissed. Then try again.");
   }
 
   static Rejection yesSigned() {

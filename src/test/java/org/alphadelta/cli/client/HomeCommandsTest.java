@@ -189,7 +189,7 @@ class HomeCommandsTest {
     Path home = home();
     Path wrong = secret("wrong", "something else\n");
 
-    cli.type("keys show %s --passphrase-file %s", home.resolve("keys/node.key"), wrong)
+    cli.type("keys list %s --passphrase-file %s", home.resolve("keys/node.key"), wrong)
         .isRefused(2, "passphrase");
     Files.writeString(home.resolve("keys/passphrase"), "something else\n");
     cli.run("keys", "list", "--home", home).isRefused(2, "passphrase");
@@ -206,7 +206,7 @@ class HomeCommandsTest {
 
     String key = first.json().path("key").asText();
     second.isRefused(2, file.toString());
-    assertThat(cli.run("keys", "show", file, "--passphrase-file", secret).out())
+    assertThat(cli.run("keys", "list", file, "--passphrase-file", secret).out())
         .contains(key, "ax1", "axtest1", "axdev1");
   }
 

@@ -104,8 +104,8 @@ class CertificateCommandTest {
       Path file = files.findFirst().orElseThrow();
       String name = directory.relativize(file).toString();
       verify(name).exitsWith(0);
-      assertThat(cli.run("certificate", "show", file.toString()).out())
-          .contains(ONE.proposal().hex(), "yes_votes          3");
+      assertThat(cli.run("certificate", "verify", file.toString()).exitsWith(4).out())
+          .containsIgnoringWhitespaces(ONE.proposal().hex(), "yes_votes 3", "NOT VERIFIED");
       TestFiles.flipBit(file, Files.size(file) - 1);
       verify(name).exitsWith(3);
     }

@@ -45,7 +45,7 @@ class GenesisAccountsTest {
   }
 
   private Cli.Outcome verify(Path pair) {
-    return cli.type("genesis verify %s --pins %s", pair, directory.resolve("genesis/pins.json"));
+    return cli.type("genesis show %s --pins %s", pair, directory.resolve("genesis/pins.json"));
   }
 
   private static List<String> lines(int count) {

@@ -106,10 +106,10 @@ class SignerCommandTest {
 
       text.exitsWith(0);
       assertThat(text.out())
-          .contains("chain       " + ALPHA)
+          .containsIgnoringWhitespaces("chain " + ALPHA)
           .contains("height 12, round 1, prevote for " + VALUE.brief())
           .contains("nothing yet")
-          .contains("mark      none");
+          .containsIgnoringWhitespaces("mark none");
       JsonNode states = json.json().path("sign_states");
       assertThat(states).hasSize(2);
       JsonNode alpha =
@@ -153,7 +153,7 @@ class SignerCommandTest {
     Cli.Outcome status =
         cli.run("signer", "status", "--home", home).exitsWith(ExitCode.SAFETY_STOP);
     assertThat(status.out())
-        .contains("damaged     ", file.getFileName().toString(), "chain       " + DELTA);
+        .containsIgnoringWhitespaces("damaged", file.getFileName().toString(), "chain " + DELTA);
     recover().exitsWith(ExitCode.SAFETY_STOP);
     assertThat(signing()).isEqualTo(before);
   }

@@ -22,10 +22,11 @@ class StatusTextTest {
 
     assertThat(
             StatusText.conditions(
-                Json.list(
-                    List.of(effect, cause),
-                    one -> NodeApi.ConditionJson.of(NetworkId.TESTNET, one))))
-        .startsWith("CRITICAL   too-few-peers: a", "  effect   chain-stalled: b")
+                    Json.list(
+                        List.of(effect, cause),
+                        one -> NodeApi.ConditionJson.of(NetworkId.TESTNET, one)))
+                .lines())
+        .startsWith("CRITICAL  too-few-peers: a", "  effect  chain-stalled: b")
         .filteredOn(line -> line.startsWith("  next"))
         .hasSize(1);
   }

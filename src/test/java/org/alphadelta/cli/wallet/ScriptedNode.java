@@ -278,6 +278,7 @@ final class ScriptedNode implements AutoCloseable {
               chains.alpha, Actors.pair(voter), new Payload.VoteOnChange(id, Ballot.YES)));
     }
     chains.alphaTo(chains.alpha.height() + 25);
+    chains.deltaBlock(); // A payment would otherwise wait for Delta to make the change too.
     assertThat(chains.alpha.parameters().transferFee()).isEqualTo(credits);
   }
 

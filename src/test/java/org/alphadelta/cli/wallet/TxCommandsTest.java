@@ -52,7 +52,7 @@ class TxCommandsTest extends WalletFixture {
     assertThat(sent.path("new_account_fee").asLong()).isEqualTo(100);
     assertThat(sent.at("/payload/last_valid_height").asLong()).isEqualTo(4 + 9000);
     assertThat(node.offered).hasSize(1);
-    assertThat(cli.run("keys", "show", node.key).exitsWith(0).out()).contains(FROM.toString());
+    assertThat(cli.run("keys", "list", node.key).exitsWith(0).out()).contains(FROM.toString());
   }
 
   @ParameterizedTest

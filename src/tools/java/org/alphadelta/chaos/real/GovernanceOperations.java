@@ -361,7 +361,7 @@ final class GovernanceOperations {
         Payload.CastVote.class,
         () -> {
           Terminal.Outcome no = crew.type(node, "proposal vote %s no --yes", proposal);
-          if ((no.out() + no.err()).contains("adn signer dismiss")) {
+          if ((no.out() + no.err()).contains("adn signer withdraw")) {
             dismissYes.run();
           }
           return no;

@@ -229,7 +229,7 @@ final class SignerHost {
   }
 
   void dismiss(String request) {
-    run.terminal().type("signer dismiss %s --home %s", request, home);
+    run.terminal().type("signer withdraw %s --home %s", request, home);
   }
 
   void approveAll() {

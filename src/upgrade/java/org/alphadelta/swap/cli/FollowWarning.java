@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Quantities;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -43,12 +44,12 @@ record FollowWarning(
                 lines.add(
                     lenientFormat(
                         "- The old Alpha has grown by %s since. No payment that the old chains have made since their split counts on the new ones.",
-                        count(blocks, "block"))));
+                        Quantities.counted(blocks, "block"))));
     lines.add(
         isIn(next)
             ? lenientFormat(
                 "- This validator will sign on the new chains, whose committee has %s.",
-                count(next.size(), "member"))
+                Quantities.counted(next.size(), "member"))
             : "- This node is not in the first committee of the new chains, and will follow them without signing.");
     if (Progression.isFinal(target.network())) {
       lines.add(
@@ -70,14 +71,12 @@ record FollowWarning(
     }
     return lenientFormat(
         "%s. They will tolerate %s instead of %s, and fewer if others have left too.",
-        lose, count(Quorum.margin(members - 1, members), "fault"), Quorum.margin(members, members));
+        lose,
+        Quantities.counted(Quorum.margin(members - 1, members), "fault"),
+        Quorum.margin(members, members));
   }
 
   private boolean isIn(Committee committee) {
     return committee.keys().stream().anyMatch(isOwn);
-  }
-
-  private static String count(long number, String noun) {
-    return number + " " + noun + (number == 1 ? "" : "s");
   }
 }

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.actor.NodeEnvironment;
@@ -16,6 +15,7 @@ import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cli.Table;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.journal.Journal;
 import org.alphadelta.cli.proposal.SentryAdvice;
@@ -171,11 +171,9 @@ final class PreflightCommand extends ContextCommand {
     record Row(String name, String answer, String detail) {}
     record Report(Optional<Hash> proposalId, boolean ready, List<Row> checks) {}
     List<Row> rows = Json.list(checks, c -> new Row(c.name(), c.answer().label(), c.detail()));
-    print(
-        Json.list(
-            rows,
-            r -> String.format(Locale.ROOT, "%-8s %-17s %s", r.answer(), r.name(), r.detail())),
-        new Report(proposal, !fails && !waits, rows));
+    Table table = new Table();
+    rows.forEach(row -> table.row(row.answer(), row.name(), row.detail()));
+    print(table, new Report(proposal, !fails && !waits, rows));
     if (fails) {
       return ExitCode.PREFLIGHT_FAILS;
     }

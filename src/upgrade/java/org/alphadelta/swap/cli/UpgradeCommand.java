@@ -28,7 +28,6 @@ public final class UpgradeCommand extends CommandGroup {
         .addSubcommand(new PreflightCommand(context))
         .addSubcommand(new RetryCommand(context))
         .addSubcommand(new FollowCommand(context))
-        .addSubcommand(new UpgradeQueryCommands.Show(context))
-        .addSubcommand(new UpgradeQueryCommands.History(context));
+        .addSubcommand(new UpgradeStatusCommand(context));
   }
 }

@@ -6,13 +6,12 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.alphadelta.cli.TimeInput;
 import org.alphadelta.core.OperatorError;
-import picocli.CommandLine.Option;
 
-/** A picocli mixin for {@code --interval} in commands that poll a node. */
-public final class WatchOption {
+/** Polls a node for the commands that have {@code --watch}. */
+public final class Watch {
   private static final int MAX_FAILURES = 60;
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   /** The request that a command sends to the node on each poll. */
   @FunctionalInterface
@@ -20,18 +19,13 @@ public final class WatchOption {
     T send() throws IOException;
   }
 
-  @Option(
-      names = "--interval",
-      paramLabel = "TIME",
-      converter = TimeInput.InSeconds.class,
-      description = "Time between polls of the node (default: 1s).")
-  private int interval = 1;
+  private Watch() {}
 
   /**
    * Polls a node until a response satisfies {@code last}. A response is printed only if it differs
    * from the previous one in the part that {@code watched} extracts.
    */
-  public <T> void until(
+  public static <T> void until(
       Predicate<T> last, Request<T> request, Function<T, List<?>> watched, Consumer<T> print)
       throws IOException, InterruptedException {
     List<?> shown = List.of();
@@ -45,13 +39,13 @@ public final class WatchOption {
       if (last.test(json)) {
         return;
       }
-      sleep();
+      Thread.sleep(INTERVAL);
       json = patiently(request);
     }
   }
 
   /** Outlasts the moment in which an upgrade has closed the old chains and not opened the new. */
-  private <T> T patiently(Request<T> request) throws IOException, InterruptedException {
+  private static <T> T patiently(Request<T> request) throws IOException, InterruptedException {
     for (int failures = 0; ; failures++) {
       try {
         return request.send();
@@ -60,12 +54,7 @@ public final class WatchOption {
           throw e;
         }
       }
-      sleep();
+      Thread.sleep(INTERVAL);
     }
-  }
-
-  /** Sleeps until the next poll. */
-  void sleep() throws InterruptedException {
-    Thread.sleep(Duration.ofSeconds(Math.max(1, interval)));
   }
 }

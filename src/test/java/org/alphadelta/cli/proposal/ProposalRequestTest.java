@@ -1,32 +1,34 @@
-package org.alphadelta.cli.client;
+package org.alphadelta.cli.proposal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
+import org.alphadelta.cli.client.Deadline;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Sha256;
 import org.junit.jupiter.api.Test;
 
-class InclusionOptionTest {
+class ProposalRequestTest {
   @Test
   void aWaitOutlastsANodeThatIsAway() throws InterruptedException {
     TransactionStatusJson included = TransactionStatusJson.pruned(7, Optional.empty());
     AtomicBoolean isAway = new AtomicBoolean(true);
 
     TransactionStatusJson found =
-        new InclusionOption()
-            .await(
-                Sha256.plain(Bytes.EMPTY),
-                () -> {
-                  if (isAway.getAndSet(false)) {
-                    throw new OperatorError(ExitCode.UNREACHABLE, "The node restarts.");
-                  }
-                  return Optional.of(included);
-                });
+        ProposalRequest.status(
+            Sha256.plain(Bytes.EMPTY),
+            true,
+            new Deadline(60),
+            () -> {
+              if (isAway.getAndSet(false)) {
+                throw new OperatorError(ExitCode.UNREACHABLE, "The node restarts.");
+              }
+              return Optional.of(included);
+            });
 
     assertThat(found).isEqualTo(included);
   }

@@ -1,0 +1,119 @@
+package org.alphadelta.cli.proposal;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.alphadelta.api.json.ChainApi.DropJson;
+import org.alphadelta.api.json.ChainApi.TransactionStatus;
+import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
+import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.HashPrefix;
+import org.alphadelta.cli.client.Deadline;
+import org.alphadelta.cli.client.InclusionOption;
+import org.alphadelta.cli.client.NodeLink;
+import org.alphadelta.cli.validator.GovernanceCommand;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.ledger.pool.DropReasons;
+import picocli.CommandLine.Command;
+
+/** Base class of the subcommands of {@code adn proposal} that send a transaction. */
+@Command
+abstract class ProposalRequest extends GovernanceCommand {
+  /** A transaction about a proposal. {@code height} is that of its block, if that is known. */
+  record Report(Optional<Hash> proposalId, Hash transaction, Optional<Long> height) {
+    String line() {
+      return "transaction " + transaction + height.map(block -> " in block " + block).orElse("");
+    }
+  }
+
+  ProposalRequest(CliContext context) {
+    super(context);
+  }
+
+  final ProposalLookup proposals() throws IOException, ConfigException {
+    return new ProposalLookup(publicPort());
+  }
+
+  /**
+   * Returns the validator change with this id. An upgrade needs only the admin port, so a failure
+   * of the public port is ignored.
+   */
+  final Optional<ChangeDetailJson> change(Hash id) throws IOException {
+    try {
+      return proposals().changes().find(id);
+    } catch (OperatorError | ConfigException unread) {
+      return Optional.empty();
+    }
+  }
+
+  final Hash proposal(HashPrefix typed) throws IOException, ConfigException {
+    Optional<Hash> whole = typed.whole();
+    return whole.isPresent() ? whole.get() : proposals().id(typed);
+  }
+
+  /** Returns the node's view of a transaction that it has accepted. */
+  final TransactionStatusJson status(Hash transaction)
+      throws IOException, ConfigException, InterruptedException {
+    progress().busy("Waiting for a block");
+    NodeLink link = new NodeLink(this::publicPort);
+    String path = "/network/alpha/transaction/" + transaction;
+    return status(
+        transaction,
+        waits(),
+        deadline(),
+        () -> link.ask(node -> node.find(path, TransactionStatusJson.class)));
+  }
+
+  /**
+   * Polls until the node knows a transaction, which a standby machine does only from the block. The
+   * wait outlasts a restart.
+   */
+  static TransactionStatusJson status(
+      Hash id,
+      boolean needsBlock,
+      Deadline deadline,
+      Supplier<Optional<TransactionStatusJson>> lookup)
+      throws InterruptedException {
+    do {
+      Optional<TransactionStatusJson> found = deadline.attempt(lookup);
+      found.ifPresent(status -> requireAlive(id, status));
+      if (found.isPresent() && (!needsBlock || found.get().height().isPresent())) {
+        return found.get();
+      }
+    } while (deadline.pause());
+    throw deadline.exceeded(
+        "a block with transaction " + id,
+        "It may still be included, so check before you send it again.");
+  }
+
+  private static void requireAlive(Hash id, TransactionStatusJson status) {
+    if (status.status() == TransactionStatus.AFTER_SPLIT) {
+      throw OperatorError.no(
+          "Transaction "
+              + id
+              + " is in a block after the split, so it does not count. Send it on the new chain.");
+    }
+    if (status.dropped().isPresent()) {
+      DropJson drop = status.dropped().get();
+      throw new OperatorError(
+          DropReasons.isFinal(drop.reason()) ? ExitCode.NO : ExitCode.CANNOT_TELL,
+          "Transaction " + id + " was " + InclusionOption.explain(drop));
+    }
+  }
+
+  /** Prints the id of a transaction that the node has accepted. */
+  final int printResult(Hash proposal, Hash transaction)
+      throws IOException, ConfigException, InterruptedException {
+    Report report =
+        new Report(
+            Optional.of(proposal),
+            transaction,
+            waits() ? status(transaction).height() : Optional.empty());
+    print(report.line(), report);
+    return ExitCode.DONE;
+  }
+}

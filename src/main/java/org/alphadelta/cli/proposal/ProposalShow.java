@@ -1,0 +1,126 @@
+package org.alphadelta.cli.proposal;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.alphadelta.api.json.GovernanceApi.ProposalJson;
+import org.alphadelta.api.json.GovernanceApi.TallyJson;
+import org.alphadelta.api.json.GovernanceApi.TermsJson;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.HashPrefix;
+import org.alphadelta.cli.InputFile;
+import org.alphadelta.cli.OutputFormat;
+import org.alphadelta.cli.client.NodeOption;
+import org.alphadelta.cli.genesis.AccountCounts;
+import org.alphadelta.cli.validator.ValidatorText;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.governance.ProposalTerms;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code adn proposal show}: prints a proposal of a node, or checks and prints a draft. */
+@Command(
+    name = "show",
+    description = {
+      "Show a proposed upgrade or validator change, or check a draft.",
+      "An upgrade is compared with the chains that it would replace. A validator change is shown with its votes and the committee that it would leave. A draft that breaks a rule of the chain exits with 3."
+    },
+    footer = {
+      "  adn proposal show 5f0c93ab --home node1",
+      "  adn proposal show upgrade.terms --home node1"
+    })
+final class ProposalShow extends ReviewingCommand {
+  @Parameters(
+      paramLabel = "ID|FILE",
+      description = "Proposal id or its first digits, or a file from 'adn proposal draft'.")
+  private Path subject = Path.of("");
+
+  @Option(
+      names = "--params",
+      paramLabel = "DIR",
+      description =
+          "Directory with the parameter files (default: the node's copies, or the directory of FILE).")
+  private Optional<Path> params = Optional.empty();
+
+  @Mixin private final NodeOption node = new NodeOption();
+  @Mixin private final SourceChain source = new SourceChain();
+
+  ProposalShow(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run() throws IOException, ConfigException {
+    Optional<HashPrefix> typed = typedId();
+    if (typed.isEmpty() || source.isGiven()) {
+      showDraft();
+      return ExitCode.DONE;
+    }
+    ProposalLookup proposals = new ProposalLookup(node.publicPort(context));
+    Hash id = proposals.id(typed.get());
+    proposals
+        .changes()
+        .find(id)
+        .ifPresentOrElse(
+            change -> print(ValidatorText.detail(change), change),
+            () -> showUpgrade(proposals, id));
+    return ExitCode.DONE;
+  }
+
+  /** An id is never read as a file, so that no file can stand in for a proposal on the chain. */
+  private Optional<HashPrefix> typedId() {
+    try {
+      return Optional.of(HashPrefix.parse(subject.toString()));
+    } catch (IllegalArgumentException notAnId) {
+      if (Files.notExists(subject) && !subject.toString().equals("-")) {
+        throw OperatorError.usage(
+            "'" + subject + "' is neither a file nor 4 to 64 hexadecimal digits.");
+      }
+      return Optional.empty();
+    }
+  }
+
+  private void showUpgrade(ProposalLookup proposals, Hash id) {
+    ProposalJson json = proposals.get(id, "", ProposalJson.class);
+    warnFirst(json.terms());
+    boolean showsDeadlines = json.status() == ProposalStatus.OPEN && format() == OutputFormat.TEXT;
+    List<String> fields =
+        ProposalText.fields(
+            json,
+            json.terms().successor(),
+            showsDeadlines ? proposals.get(id, "/tally", TallyJson.class).height() : Long.MAX_VALUE,
+            showsDeadlines ? proposals.blockInterval() : OptionalLong.empty());
+    progress().busy("Counting accounts");
+    ProposedFiles files = proposals.files(id, params, node.home());
+    AccountCounts counts = files.counts(Optional.of(proposals.node()), AccountCounts.THOROUGH);
+    ProposalReview review =
+        ProposalReview.of(
+            json.terms(), OptionalLong.of(json.createdAtHeight()), proposals, files, counts);
+    print(review.after(fields), review.in(json));
+  }
+
+  private void showDraft() throws IOException, ConfigException {
+    ProposalTerms terms = InputFile.read(subject, ProposalTerms.CODEC);
+    SourceChain.Source from = source.read(node, context);
+    from.requirePossible(subject, terms);
+    TermsJson shown = TermsJson.of(terms);
+    warnFirst(shown);
+    if (from.height().isEmpty()) {
+      shell().say("note: the activation height was not checked. That needs --node or --home.");
+    }
+    ProposedFiles files =
+        ProposedFiles.in(params.orElse(subject.toAbsolutePath().resolveSibling("")));
+    AccountCounts counts = files.counts(from.node(), AccountCounts.BRIEF);
+    ProposalReview review = ProposalReview.of(shown, from.chains(), files, counts);
+    print(review.after(from.text(shown)), review.in(ProposalText.json(shown)));
+  }
+}

@@ -1,0 +1,137 @@
+package org.alphadelta.cli.proposal;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.ChainApi.TransactionJson;
+import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
+import org.alphadelta.api.json.GovernanceApi.TermsJson;
+import org.alphadelta.api.json.RequestApi.ProposalRequestJson;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ConfirmOption;
+import org.alphadelta.cli.InputFile;
+import org.alphadelta.cli.ShortPeriods;
+import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.cli.genesis.AccountCounts;
+import org.alphadelta.cli.genesis.AccountsFile;
+import org.alphadelta.cli.genesis.GenesisAccounts;
+import org.alphadelta.cli.genesis.ParameterFiles;
+import org.alphadelta.cli.genesis.SourcePair;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Cid;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.genesis.AccountsRoot;
+import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.store.chain.StateFiles;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code adn proposal submit}: uploads the parameter files, and proposes an upgrade. */
+@Command(
+    name = "submit",
+    description = "Submit an upgrade proposal. The node gets the parameter files first.",
+    footer = "  adn proposal submit upgrade.terms --home node1 --params next")
+final class ProposalSubmit extends ProposalRequest {
+  @Parameters(paramLabel = "FILE", description = "Proposal file written by 'adn proposal draft'.")
+  private Path file = Path.of("");
+
+  @Option(
+      names = "--params",
+      paramLabel = "DIR",
+      description = "Directory that 'adn genesis create' wrote (default: the directory of FILE).")
+  private Optional<Path> params = Optional.empty();
+
+  @Mixin private final ConfirmOption confirmation = new ConfirmOption();
+
+  ProposalSubmit(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run() throws IOException, ConfigException, InterruptedException {
+    ProposalTerms terms = InputFile.read(file, ProposalTerms.CODEC);
+    TermsJson shown = TermsJson.of(terms);
+    ProposalReview.warning(shown).ifPresent(shell()::say);
+    Path directory =
+        params.orElseGet(
+            () -> Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(Path.of("")));
+    Map<Cid, Bytes> contents = new LinkedHashMap<>();
+    for (Cid cid : List.of(terms.alphaParams(), terms.deltaParams())) {
+      contents.put(cid, ParameterFiles.content(directory, cid));
+    }
+    NodeHttpClient admin = admin();
+    ProposalLookup node = proposals();
+    GenesisParameters target = ParameterFiles.parameters(directory, terms.alphaParams());
+    ShortPeriods.warning(Optional.empty(), target.chain())
+        .flatMap(any -> terms.alphaHeader().predecessor())
+        .flatMap(node::pair)
+        .flatMap(
+            pair -> SourcePair.at(node.node(), pair, OptionalLong.empty()).shortPeriods(target))
+        .ifPresent(warning -> confirmation.require(shell(), warning));
+    bringAccounts(directory, contents.values());
+    for (Map.Entry<Cid, Bytes> entry : contents.entrySet()) {
+      admin.post("/v1/admin/parameters", "application/octet-stream", entry.getValue());
+      shell().say("uploaded parameter file " + entry.getKey());
+    }
+    Hash transaction =
+        admin.submit("/v1/admin/proposals", new ProposalRequestJson(terms.canonical()));
+    shell().say("submitted the proposal as transaction " + transaction);
+    TransactionStatusJson status = status(transaction);
+    Optional<Hash> id = status.transaction().map(sent -> id(terms, sent));
+    Report report = new Report(id, transaction, status.height());
+    ProposedFiles files = ProposedFiles.in(directory);
+    AccountCounts counts = files.counts(Optional.of(node.node()), AccountCounts.BRIEF);
+    ProposalReview review = ProposalReview.of(shown, OptionalLong.empty(), node, files, counts);
+    String named = "proposal    " + id.map(Hash::hex).orElse("see 'adn proposal list'");
+    print(review.after(List.of(named, report.line())), review.in(report));
+    return ExitCode.DONE;
+  }
+
+  /** The id covers the transaction's sequence number, which the node has chosen. */
+  private static Hash id(ProposalTerms terms, TransactionJson sent) {
+    ChainIdJson chain = sent.chain();
+    return terms.id(
+        new ChainId(chain.network(), chain.generation(), chain.chain(), chain.genesisHash()),
+        sent.sender().key(),
+        sent.sequence());
+  }
+
+  /**
+   * Copies the initial accounts of the proposed chains into the proposing node's directory. The
+   * other validators fetch the accounts from this node, and cannot vote Yes without them.
+   */
+  private void bringAccounts(Path directory, Collection<Bytes> files) {
+    List<GenesisParameters> chains =
+        files.stream()
+            .flatMap(content -> GenesisParameters.CODEC.decode(content).toOptional().stream())
+            .toList();
+    Path folder = directory.resolve(AccountsFile.STATE);
+    StateFiles own = new StateFiles(new FileDisk(), new HomeLayout(home()).state());
+    for (AccountsRoot missing :
+        new GenesisAccounts(chains, new StateFiles(new FileDisk(), folder), shell())
+            .check(Optional.of(own))) {
+      if (!own.has(missing)) {
+        throw OperatorError.usage(
+            folder
+                + " does not contain "
+                + missing
+                + ". Copy the state directory that 'adn genesis create' wrote.");
+      }
+    }
+  }
+}

@@ -1,0 +1,108 @@
+package org.alphadelta.cli.proposal;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
+import org.alphadelta.api.json.GovernanceApi.TallyJson;
+import org.alphadelta.api.json.GovernanceApi.VotesJson;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.HashPrefix;
+import org.alphadelta.cli.JsonShape;
+import org.alphadelta.cli.client.NodeOption;
+import org.alphadelta.cli.client.Watch;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.governance.ProposalStatus;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code adn proposal tally}: prints the count of an upgrade's votes, or the votes themselves. */
+@Command(
+    name = "tally",
+    description =
+        "Show the vote count, the approval rules, and how many faulty validators each chain would tolerate after the upgrade.",
+    footer = {
+      "  adn proposal tally 5f0c93ab --home node1",
+      "  adn proposal tally 5f0c93ab --home node1 --votes",
+      "  adn proposal tally 5f0c93ab --home node1 --watch"
+    })
+final class ProposalTally extends ContextCommand {
+  @Parameters(paramLabel = "ID", description = "Proposal id, or its first digits.")
+  private HashPrefix id = HashPrefix.UNSET;
+
+  @Mixin private final NodeOption node = new NodeOption();
+
+  @Option(names = "--votes", description = "List each validator's vote and readiness instead.")
+  private boolean listsVotes;
+
+  @Option(
+      names = "--watch",
+      description = "Print the count whenever it changes, until the proposal is decided.")
+  private boolean watches;
+
+  ProposalTally(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run() throws IOException, ConfigException, InterruptedException {
+    if (listsVotes && watches) {
+      throw OperatorError.usage("Give --votes or --watch, not both.");
+    }
+    ProposalLookup proposals = new ProposalLookup(node.publicPort(context));
+    Hash proposal = proposals.id(id);
+    if (watches) {
+      follow(proposals, proposal);
+    } else if (listsVotes) {
+      VotesJson json = proposals.get(proposal, "/votes", VotesJson.class);
+      print(ProposalText.votes(json, names()), json);
+    } else {
+      TallyJson json = proposals.get(proposal, "/tally", TallyJson.class);
+      print(ProposalText.tally(json, proposals.blockInterval()), json);
+    }
+    return ExitCode.DONE;
+  }
+
+  private void follow(ProposalLookup proposals, Hash proposal)
+      throws IOException, InterruptedException {
+    OptionalLong interval = proposals.blockInterval();
+    AtomicBoolean isStored = new AtomicBoolean();
+    Watch.until(
+        tally -> tally.filter(json -> json.status() == ProposalStatus.OPEN).isEmpty(),
+        () -> proposals.find(proposal, "/tally", TallyJson.class),
+        tally -> tally.map(ProposalTally::count).orElse(List.of()),
+        tally -> {
+          tally.ifPresent(json -> print(ProposalText.tally(json, interval), json));
+          isStored.set(tally.isPresent());
+        });
+    if (!isStored.get()) {
+      UpgradeCertificateJson done =
+          proposals.upgrade(proposal).orElseThrow(() -> proposals.missing(proposal));
+      print(
+          ProposalText.activated(done),
+          JsonShape.of(
+              TallyJson.class,
+              Map.of(
+                  "proposal_id",
+                  proposal,
+                  "status",
+                  ProposalStatus.APPROVED,
+                  "activation_height",
+                  done.activationHeight())));
+    }
+  }
+
+  /** Returns the parts of a tally that do not change with every block. */
+  private static List<Object> count(TallyJson tally) {
+    return List.of(
+        tally.status(), tally.governors(), tally.publics(), tally.committed(), tally.divergent());
+  }
+}

@@ -1,0 +1,46 @@
+package org.alphadelta.cli.proposal;
+
+import java.io.IOException;
+import java.util.Map;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ConfirmOption;
+import org.alphadelta.cli.HashPrefix;
+import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code adn proposal withdraw}: closes this validator's own upgrade proposal. */
+@Command(
+    name = "withdraw",
+    description = "Withdraw this validator's own upgrade proposal before voting ends.",
+    footer = "  adn proposal withdraw 5f0c93ab --home node1 " + "--yes")
+final class ProposalWithdraw extends ProposalRequest {
+  @Parameters(paramLabel = "ID", description = "Proposal id, or its first digits.")
+  private HashPrefix id = HashPrefix.UNSET;
+
+  @Mixin private final ConfirmOption confirmation = new ConfirmOption();
+
+  ProposalWithdraw(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run() throws IOException, ConfigException, InterruptedException {
+    NodeHttpClient admin = admin();
+    Hash proposal = proposal(id);
+    if (change(proposal).isPresent()) {
+      throw OperatorError.usage(
+          "Its proposer withdraws a validator change with 'adn proposal vote "
+              + proposal.brief()
+              + " no'.");
+    }
+    confirmation.require(
+        shell(), "Proposal " + proposal + " cannot be reopened once it is withdrawn.");
+    return printResult(
+        proposal, admin.submit("/v1/admin/proposals/" + proposal + "/withdraw", Map.of()));
+  }
+}

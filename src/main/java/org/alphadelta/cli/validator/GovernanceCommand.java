@@ -1,0 +1,148 @@
+package org.alphadelta.cli.validator;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
+import org.alphadelta.api.json.ValidatorApi.ChangeJson;
+import org.alphadelta.api.json.ValidatorApi.SubmittedChangeJson;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.TimeInput;
+import org.alphadelta.cli.client.AdminFile;
+import org.alphadelta.cli.client.Deadline;
+import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.cli.client.NodeOption;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.governance.ChangeRejections;
+import org.alphadelta.governance.ChangeStatus;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/**
+ * Base class of the commands that ask the local node to sign a proposal of either kind, or a vote
+ * on one.
+ */
+@Command
+public abstract class GovernanceCommand extends ContextCommand {
+  static final String ADMIN = "/v1/admin/validators";
+
+  @Option(
+      names = "--home",
+      required = true,
+      paramLabel = "DIR",
+      description = "Home directory of the running node that signs the transaction.")
+  private Path home = Path.of("");
+
+  @Option(
+      names = "--wait",
+      description =
+          "Wait for a final block, and for a validator change to take effect on both chains. Exits with 3 if that can no longer happen.")
+  private boolean wait;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "TIME",
+      converter = TimeInput.InSeconds.class,
+      description =
+          "Time limit for each wait (default: ${DEFAULT-VALUE}s). Exits with 4 if it is exceeded.")
+  private int timeout = 120;
+
+  protected GovernanceCommand(CliContext context) {
+    super(context);
+  }
+
+  protected final Path home() {
+    return home;
+  }
+
+  protected final boolean waits() {
+    return wait;
+  }
+
+  protected final Deadline deadline() {
+    return new Deadline(timeout);
+  }
+
+  protected final NodeHttpClient admin() throws IOException {
+    return AdminFile.node(HomeFiles.existing(home));
+  }
+
+  protected final NodeHttpClient publicPort() throws IOException, ConfigException {
+    return NodeOption.publicPort(home, context);
+  }
+
+  /**
+   * Sends a request about a validator change. While another change is about to take effect, it
+   * waits and tries again.
+   */
+  protected final SubmittedChangeJson send(String path, Bytes body)
+      throws IOException, InterruptedException {
+    NodeHttpClient admin = admin();
+    return poll(
+        "the scheduled change to take effect",
+        "Nothing was sent.",
+        () -> {
+          try {
+            return Optional.of(
+                admin.post(ADMIN + path, "application/json", body, SubmittedChangeJson.class));
+          } catch (OperatorError refused) {
+            if (NodeHttpClient.isRefusal(refused, ChangeRejections.CHANGE_SCHEDULED)) {
+              return Optional.empty();
+            }
+            throw refused;
+          }
+        });
+  }
+
+  /**
+   * Waits until the chain's record of a validator change satisfies {@code included} or, with {@code
+   * --wait}, until the change is effective. Fails with exit code 4 at the time limit.
+   */
+  protected final ChangeDetailJson await(Hash id, Predicate<ChangeJson> included)
+      throws IOException, ConfigException, InterruptedException {
+    ChangeLookup lookup = new ChangeLookup(publicPort());
+    Predicate<ChangeDetailJson> isDone =
+        now -> wait ? now.deltaEffectiveHeight().isPresent() : included.test(now.change());
+    ChangeDetailJson detail =
+        poll(
+            wait ? "the change to take effect" : "a block with the transaction",
+            "It may still happen, so check with 'adn proposal show " + id.brief() + "'.",
+            () -> lookup.find(id).filter(isDone.or(GovernanceCommand::hasFailed)));
+    if (wait && hasFailed(detail)) {
+      throw OperatorError.no(
+          "Change " + id + " did not take effect. Its status is " + detail.change().status() + ".");
+    }
+    return detail;
+  }
+
+  /** Prints a change once a block has it, so that the next command can rely on it. */
+  final ChangeDetailJson report(Hash id) throws IOException, ConfigException, InterruptedException {
+    ChangeDetailJson detail = await(id, change -> true);
+    print(ValidatorText.detail(detail), detail);
+    return detail;
+  }
+
+  private static boolean hasFailed(ChangeDetailJson detail) {
+    ChangeStatus status = detail.change().status();
+    return status != ChangeStatus.OPEN && !status.isApproved();
+  }
+
+  private <T> T poll(String awaited, String advice, Supplier<Optional<T>> attempt)
+      throws InterruptedException {
+    Deadline deadline = deadline();
+    progress().busy("Waiting for " + awaited);
+    Optional<T> result = attempt.get();
+    while (result.isEmpty() && deadline.pause()) {
+      result = attempt.get();
+    }
+    progress().erase();
+    return result.orElseThrow(() -> deadline.exceeded(awaited, advice));
+  }
+}

@@ -1,0 +1,135 @@
+package org.alphadelta.swap.cli;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.alphadelta.actor.UpgradeStep;
+import org.alphadelta.api.json.GenesisApi.PairJson;
+import org.alphadelta.api.json.NodeApi.UpgradeJson;
+import org.alphadelta.api.json.NodeApi.UpgradesJson;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.SharedRecords;
+import org.alphadelta.cli.Table;
+import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.cli.client.NodeOption;
+import org.alphadelta.cli.client.Watch;
+import org.alphadelta.cli.journal.Journal;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.Home;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.swap.ChainSwap;
+import org.alphadelta.swap.ChainSwapEvent;
+import org.alphadelta.swap.ChainSwapState;
+import org.alphadelta.swap.Obstacle;
+import org.alphadelta.swap.Upgrade;
+import org.alphadelta.swap.UpgradeStatusText;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code adn upgrade status}: prints the step that each upgrade has reached. */
+@Command(
+    name = "status",
+    description =
+        "Show the progress of the newest upgrade. 'adn journal show succession' lists every step.",
+    footer = {
+      "  adn upgrade status --home node1",
+      "  adn upgrade status --home node1 --watch",
+      "  adn upgrade status --node http://127.0.0.1:4180 -o json"
+    })
+final class UpgradeStatusCommand extends ContextCommand {
+
+  @Mixin private final NodeOption where = new NodeOption();
+
+  @Option(names = "--watch", description = "Print each step until the upgrade is done.")
+  private boolean watches;
+
+  UpgradeStatusCommand(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run() throws IOException, ConfigException, InterruptedException {
+    Optional<Home> home = where.home().map(HomeFiles::existing);
+    Optional<NodeHttpClient> node =
+        home.isPresent()
+            ? NodeOption.ifRunning(home.get(), context)
+            : Optional.of(where.publicPort(context));
+    // A machine of a cluster may not be the one that upgrades, so its database knows better.
+    boolean readsJournal =
+        home.isPresent()
+            && (node.isEmpty() || SharedRecords.shared(home.get(), context).isPresent());
+    Optional<Journal> journal =
+        readsJournal ? Optional.of(Journal.ofHome(home.get().root(), context)) : Optional.empty();
+    Supplier<UpgradesJson> upgrades =
+        () ->
+            journal
+                .map(found -> upgrades(found, context.codecs()))
+                .orElseGet(() -> node.orElseThrow().get("/v1/upgrades", UpgradesJson.class));
+    if (!watches) {
+      UpgradesJson json = upgrades.get();
+      print(text(json), json);
+      return ExitCode.DONE;
+    }
+    if (node.isEmpty()) {
+      throw new OperatorError(
+          ExitCode.UNREACHABLE,
+          "node unreachable: the node is stopped. Start it, or leave out --watch.");
+    }
+    Watch.until(
+        UpgradeStatusCommand::isDone,
+        upgrades::get,
+        UpgradeStatusCommand::text,
+        json -> print(text(json), json));
+    return ExitCode.DONE;
+  }
+
+  private static boolean isDone(UpgradesJson json) {
+    String step = json.upgrades().isEmpty() ? "" : json.upgrades().getFirst().step();
+    return step.equals(UpgradeStep.COMPLETED.label())
+        || step.equals(UpgradeStep.HANDED_OVER.label());
+  }
+
+  /** Builds from the journal what a node answers to {@code /v1/upgrades}. */
+  private static UpgradesJson upgrades(Journal journal, EventCodecs codecs) {
+    ChainSwapState state = ChainSwapState.EMPTY;
+    for (ChainSwapEvent event : journal.events(ChainSwap.STREAM, ChainSwapEvent.class, codecs)) {
+      state = state.after(event);
+    }
+    return new UpgradesJson(
+        Stream.concat(state.shown().stream(), state.known().stream())
+            .distinct()
+            .map(UpgradeStatusCommand::json)
+            .toList());
+  }
+
+  private static UpgradeJson json(Upgrade upgrade) {
+    return new UpgradeJson(
+        upgrade.proposal(),
+        upgrade.label(),
+        Optional.of(PairJson.of(upgrade.target())),
+        upgrade.obstacle().map(Obstacle::sentence),
+        UpgradeStatusText.of(upgrade));
+  }
+
+  private static List<String> text(UpgradesJson json) {
+    Table table = new Table();
+    for (UpgradeJson upgrade : json.upgrades()) {
+      table
+          .row("")
+          .row("proposal", upgrade.proposalId())
+          .row("target", upgrade.target().map(PairJson::name).orElse("none"))
+          .row("step", upgrade.step())
+          .row("", upgrade.sentence());
+    }
+    return json.upgrades().isEmpty()
+        ? List.of("no upgrade so far")
+        : table.lines().stream().skip(1).toList();
+  }
+}
