@@ -68,7 +68,7 @@ class LightClientTest {
   /** Does not wait for a chain that is behind. */
   private static void proveBoth(RemoteProofs proofs) {
     Stream.of(ChainKind.values())
-        .map(kind -> proofs.proveEvenIfBehind(ProofCase.key(kind)))
+        .map(kind -> proofs.proveEvenIfBehind(kind, PAIR.committee().keys().getFirst()))
         .toList()
         .forEach(entry -> LightClient.require(entry.checkCurrent(proofs.client()), "node"));
   }

@@ -194,6 +194,14 @@ class ForkSearchTest {
   }
 
   @Test
+  void aFileWithoutHistoryIsNoSource() throws IOException {
+    for (String content : List.of("", "{\"network\": \"testnet\"}")) {
+      Path file = Files.writeString(directory.resolve("other.json"), content);
+      compare(file).isRefused(3, file.toString());
+    }
+  }
+
+  @Test
   void aHomeThatIsBehindIsNoFork() throws IOException {
     Path ahead = home("ahead", history(ONE_SIDE, 14, height -> 0), 4);
     Path behind = home("behind", history(ONE_SIDE, 7, height -> 1), 1);

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.Records;
 import org.alphadelta.cli.Cli;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,6 +60,10 @@ class ApprovalCommandsTest {
     assertThat(cli.type("signer log --home %s -o json", home).json().findValuesAsText("event"))
         .contains("refused")
         .endsWith("approved", "withdrawn");
+
+    // The node has asked again, so the same command now refuses that request.
+    assertThat(cli.type("signer withdraw %s --home %s", id, home).out()).startsWith("dismissed");
+    assertThat(new Approvals(signer.home).dismissed(Hash.ofHex(id))).isPresent();
   }
 
   @Test
