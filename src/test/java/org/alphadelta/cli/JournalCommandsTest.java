@@ -100,7 +100,6 @@ class JournalCommandsTest {
     "3, show --stream nothing, 'evidence-alpha, genesis'",
     "3, event governor 99, governor 99",
     "2, event governor, event id",
-    "2, event --at-byte nothing:1, nothing:1",
     "3, explain upgrade ID, upgrade 0000",
     "2, explain height, height",
     "2, explain weather, weather",
@@ -154,19 +153,13 @@ class JournalCommandsTest {
         .contains("1970-01-01T00:00:01.000Z to 1970-01-01T00:00:01.013Z");
   }
 
-  /** Every byte of the log belongs to an event, or to a damaged range between two events. */
   @Test
-  void findsTheEventAtAByteOffsetEvenInADamagedFile() throws IOException {
+  void namesTheDamagedByteAndTheLostEvent() throws IOException {
     List<JournalRecord> records = Histories.records();
     Path home = JournalHome.of(directory.resolve("damaged"), records);
     Path log = JournalHome.damage(home, 4_000);
-    String place = log.getFileName() + ":";
-    assertThat(journal(NO, "event", "--at-byte", place + "100", "--home", home).out())
-        .contains("belongs to genesis 1");
-    Path printed = Path.of("").toAbsolutePath().relativize(log);
-    Cli.Outcome damaged = journal(NO, "event", "--at-byte", printed + ":4000", "--home", home);
-    assertThat(damaged.out()).contains("damaged from byte ", "before it: ", "after it: ");
-    assertThat(damaged.out()).doesNotContain("no event");
+    assertThat(journal(NO, "verify", "--home", home).out())
+        .contains("at byte 4000", "found sequence number 2, expected 1");
     Cli.Outcome shown = journal(NO, "show", "--home", home);
     assertThat(shown.err()).contains("damaged " + log.getFileName() + " at byte ");
     assertThat(shown.out()).contains("governor 1 cannot be read");

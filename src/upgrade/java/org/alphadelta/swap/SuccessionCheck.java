@@ -1,6 +1,7 @@
 package org.alphadelta.swap;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -172,58 +173,30 @@ public final class SuccessionCheck implements SemanticCheck {
   }
 
   private static boolean mayBegin(ChainSwapEvent event) {
-    return switch (event) {
-      case Preflighted e -> true;
-      case Activated e -> true;
-      case Blocked e -> true;
-      case Resumed e -> false;
-      case Dropped e -> false;
-      case AlphaGenesisVerified e -> false;
-      case AlphaStarted e -> false;
-      case AlphaStable e -> false;
-      case DeltaGenesisVerified e -> false;
-      case DeltaStarted e -> false;
-      case Completed e -> false;
-      case SourceClosed e -> false;
-      case HandedOver e -> false;
-    };
+    return event instanceof Preflighted || event instanceof Activated || event instanceof Blocked;
   }
 
   /** Returns the steps that an upgrade may be in immediately before this event. */
   static Set<UpgradeStep> before(ChainSwapEvent event) {
     return switch (event) {
-      case Preflighted e -> Set.of(UpgradeStep.ANNOUNCED, UpgradeStep.PREFLIGHTED);
-      case Activated e -> Set.of(UpgradeStep.ANNOUNCED, UpgradeStep.PREFLIGHTED);
+      case Preflighted e -> upTo(UpgradeStep.PREFLIGHTED);
+      case Activated e -> upTo(UpgradeStep.PREFLIGHTED);
       case AlphaGenesisVerified e -> Set.of(UpgradeStep.ACTIVATED);
       case AlphaStarted e -> Set.of(UpgradeStep.ALPHA_GENESIS_VERIFIED);
       case AlphaStable e -> Set.of(UpgradeStep.ALPHA_STARTED);
       case DeltaGenesisVerified e -> Set.of(UpgradeStep.ALPHA_STABLE);
       case DeltaStarted e -> Set.of(UpgradeStep.DELTA_GENESIS_VERIFIED);
       case Completed e -> Set.of(UpgradeStep.DELTA_STARTED);
-      case SourceClosed e ->
-          Set.of(
-              UpgradeStep.ACTIVATED,
-              UpgradeStep.ALPHA_GENESIS_VERIFIED,
-              UpgradeStep.ALPHA_STARTED,
-              UpgradeStep.ALPHA_STABLE,
-              UpgradeStep.DELTA_GENESIS_VERIFIED,
-              UpgradeStep.DELTA_STARTED,
-              UpgradeStep.COMPLETED);
-      case Blocked e ->
-          Set.of(
-              UpgradeStep.ANNOUNCED,
-              UpgradeStep.PREFLIGHTED,
-              UpgradeStep.ACTIVATED,
-              UpgradeStep.ALPHA_GENESIS_VERIFIED);
-      case Resumed e ->
-          Set.of(
-              UpgradeStep.ANNOUNCED,
-              UpgradeStep.PREFLIGHTED,
-              UpgradeStep.ACTIVATED,
-              UpgradeStep.ALPHA_GENESIS_VERIFIED);
-      case Dropped e -> Set.of(UpgradeStep.ANNOUNCED, UpgradeStep.PREFLIGHTED);
+      case SourceClosed e -> EnumSet.range(UpgradeStep.ACTIVATED, UpgradeStep.COMPLETED);
+      case Blocked e -> upTo(UpgradeStep.ALPHA_GENESIS_VERIFIED);
+      case Resumed e -> upTo(UpgradeStep.ALPHA_GENESIS_VERIFIED);
+      case Dropped e -> upTo(UpgradeStep.PREFLIGHTED);
       case HandedOver e -> Set.of(UpgradeStep.ALPHA_GENESIS_VERIFIED);
     };
+  }
+
+  private static Set<UpgradeStep> upTo(UpgradeStep last) {
+    return EnumSet.range(UpgradeStep.ANNOUNCED, last);
   }
 
   private static UpgradeStep next(ChainSwapEvent event, Optional<UpgradeStep> before) {

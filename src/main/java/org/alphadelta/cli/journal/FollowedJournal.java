@@ -48,7 +48,9 @@ final class FollowedJournal {
   private static Optional<Journal> renewed(Journal known) {
     try {
       return Optional.of(
-          known.source() instanceof RemoteRecords remote ? known.through(remote.renewed()) : known);
+          known.source() instanceof RemoteRecords remote
+              ? known.through(RemoteRecords.of(remote.node(), remote.isAdminPort()))
+              : known);
     } catch (OperatorError gone) {
       return Optional.empty();
     }

@@ -120,7 +120,8 @@ public record Journal(
 
   /** Opens the journal of a running node through its public port. */
   public static Journal ofNode(NodeHttpClient node) {
-    return new Journal(RemoteRecords.ofPublicPort(node), List.of(), Optional.empty(), true);
+    return new Journal(
+        RemoteRecords.of(node, /* isAdminPort= */ false), List.of(), Optional.empty(), true);
   }
 
   /** Opens a file written by {@code adn journal export}. */
@@ -159,7 +160,7 @@ public record Journal(
    */
   private static Journal ofRunning(Home home, HomeLayout layout) throws IOException {
     AnchorFindings.Comparison anchor = AnchorFindings.begin(layout);
-    RecordSource source = RemoteRecords.ofAdminPort(AdminFile.node(home));
+    RecordSource source = RemoteRecords.of(AdminFile.node(home), /* isAdminPort= */ true);
     return new Journal(source, anchor.with(source), Optional.of(home), true);
   }
 

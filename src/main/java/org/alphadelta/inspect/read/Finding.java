@@ -2,6 +2,7 @@ package org.alphadelta.inspect.read;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import org.alphadelta.core.Labeled;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.leveldb.LevelFiles;
@@ -17,46 +18,41 @@ public record Finding(
    * The category of a problem found in a journal. Each category implies an overall result of the
    * verification: ok, unknown or wrong.
    */
-  public enum Kind {
+  public enum Kind implements Labeled {
     /** A journal record was altered, or its event cannot be true. */
-    WRONG("wrong", VerificationReport.Verdict.WRONG),
+    WRONG(VerificationReport.Verdict.WRONG),
 
     /** A file is missing, or its bytes differ from those that were written. */
-    DAMAGED("damaged", VerificationReport.Verdict.WRONG),
+    DAMAGED(VerificationReport.Verdict.WRONG),
 
     /**
      * The journal is missing or has lost records. It ends before a record that is known to have
      * existed, from {@code signing/journal.anchor} or from a checkpoint.
      */
-    ROLLED_BACK("rolled-back", VerificationReport.Verdict.WRONG),
+    ROLLED_BACK(VerificationReport.Verdict.WRONG),
 
     /**
      * The journal was altered. A record's hash differs from what was saved earlier, in {@code
      * signing/journal.anchor} or in a checkpoint.
      */
-    REWRITTEN("rewritten", VerificationReport.Verdict.WRONG),
+    REWRITTEN(VerificationReport.Verdict.WRONG),
 
     /** A crash interrupted the last write. The write was never acknowledged, so no data is lost. */
-    TORN("torn", VerificationReport.Verdict.OK),
+    TORN(VerificationReport.Verdict.OK),
 
     /**
      * A sound home cannot confirm the event, because the node never had the data or has deleted it
      * on purpose.
      */
-    UNCHECKED("unchecked", VerificationReport.Verdict.OK),
+    UNCHECKED(VerificationReport.Verdict.OK),
     /** The record hashes are valid, but this build cannot read the event or a check cannot run. */
-    UNKNOWN("unknown", VerificationReport.Verdict.UNKNOWN);
+    UNKNOWN(VerificationReport.Verdict.UNKNOWN);
 
-    private final String label;
     private final VerificationReport.Verdict verdict;
 
-    Kind(String label, VerificationReport.Verdict verdict) {
-      this.label = label;
-      this.verdict = verdict;
-    }
+    Kind(VerificationReport.Verdict verdict) {
 
-    public String label() {
-      return label;
+      this.verdict = verdict;
     }
 
     public VerificationReport.Verdict verdict() {

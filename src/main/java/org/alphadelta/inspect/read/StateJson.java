@@ -4,8 +4,6 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.util.TokenBuffer;
-import com.google.common.hash.Hashing;
-import com.google.common.hash.HashingOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -37,14 +35,13 @@ public final class StateJson {
    * adn computed them.
    */
   public static Hash hash(LinkChain position, Object state) {
-    var text = new HashingOutputStream(Hashing.sha256(), OutputStream.nullOutputStream());
+    HashedText text = new HashedText();
     try (JsonGenerator out = JSON.getFactory().createGenerator(text)) {
       write(state, out);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return Sha256.tagged(
-        "adn/journal-state", position.canonical(), Bytes.of(text.hash().asBytes()));
+    return Sha256.tagged("adn/journal-state", position.canonical(), text.hash.finish().bytes());
   }
 
   /**
@@ -119,6 +116,21 @@ public final class StateJson {
       return field.get(value);
     } catch (IllegalAccessException e) {
       throw new IllegalStateException("cannot read the field " + field, e);
+    }
+  }
+
+  /** Hashes bytes without keeping them. */
+  private static final class HashedText extends OutputStream {
+    private final Sha256.Running hash = new Sha256.Running();
+
+    @Override
+    public void write(int next) {
+      hash.add(Bytes.of((byte) next));
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) {
+      hash.add(Bytes.between(bytes, offset, offset + length));
     }
   }
 }

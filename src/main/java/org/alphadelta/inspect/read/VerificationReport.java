@@ -2,31 +2,26 @@ package org.alphadelta.inspect.read;
 
 import java.util.Comparator;
 import java.util.List;
+import org.alphadelta.core.Labeled;
 
 /** The result of verifying a journal: the numbers of streams and events, and the problems found. */
 public record VerificationReport(long streams, long events, List<Finding> findings) {
   /**
    * The overall result of verifying a journal. The constants are in ascending order of severity.
    */
-  public enum Verdict {
-    OK(0, "ok"),
-    UNKNOWN(4, "unknown"),
-    WRONG(3, "wrong");
+  public enum Verdict implements Labeled {
+    OK(0),
+    UNKNOWN(4),
+    WRONG(3);
 
     private final int exitCode;
-    private final String label;
 
-    Verdict(int exitCode, String label) {
+    Verdict(int exitCode) {
       this.exitCode = exitCode;
-      this.label = label;
     }
 
     public int exitCode() {
       return exitCode;
-    }
-
-    public String label() {
-      return label;
     }
   }
 

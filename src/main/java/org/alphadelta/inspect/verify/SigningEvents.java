@@ -33,11 +33,9 @@ final class SigningEvents {
    */
   private record Known(EventId at, long raised, Optional<Long> lastHeight) {}
 
-  private record Attested(EventId at, SignedAttestation attestation) {}
-
   private final HomeLayout home;
   private final Map<Path, Known> states = new TreeMap<>();
-  private final List<Attested> attestations = new ArrayList<>();
+  private final List<Told<SignedAttestation>> attestations = new ArrayList<>();
 
   /**
    * The journal event for the node's last stop, present only if the node has not started since. In
@@ -55,7 +53,7 @@ final class SigningEvents {
   void see(JournalRecord record, Canonical event) {
     EventId at = record.id();
     if (event instanceof GenesisAttested e) {
-      attestations.add(new Attested(at, e.attestation()));
+      attestations.add(new Told<>(at, e.attestation()));
     } else if (event instanceof NodeEvent seen) {
       see(at, seen);
     }
@@ -137,8 +135,8 @@ final class SigningEvents {
                             at,
                             "no event records the creation of the signing state "
                                 + entry.path().getFileName())));
-    for (Attested attested : attestations) {
-      if (entries.stream().noneMatch(entry -> holds(entry, attested.attestation()))) {
+    for (Told<SignedAttestation> attested : attestations) {
+      if (entries.stream().noneMatch(entry -> holds(entry, attested.event()))) {
         findings.wrong(attested.at(), "the recorded attestation is missing from signing/");
       }
     }
