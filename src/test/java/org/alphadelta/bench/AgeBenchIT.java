@@ -34,8 +34,7 @@ class AgeBenchIT {
             "/restart_cpu_seconds",
             "/catch_up_cpu_micros_per_block",
             "/proof_kb",
-            "/join_cpu_seconds",
-            "/pruned_join_cpu_seconds")) {
+            "/join_cpu_seconds")) {
       assertThat(report.at(figure).asDouble()).as(figure).isPositive();
     }
   }

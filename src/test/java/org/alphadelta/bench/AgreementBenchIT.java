@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Runs the benchmark briefly over REST and gossip, and checks that the report has every figure. */
+/** Runs the benchmark briefly, and checks that the report has every figure. */
 @NotInMainnetBuild
 @Isolated
 @Tag("full")
@@ -21,14 +21,8 @@ class AgreementBenchIT {
   @Test
   void measuresAValidatorBesideItsFloor() throws IOException {
 
-    String command =
-        "agreement -o json --validators 1 --window 5 --accounts 10 --warm-up 0 --seconds 3 --then"
-            + " 5,p2p,1024 --overload 3";
-    JsonNode figures = run(command);
-    assertMeasured(figures, 256);
-    assertMeasured(figures.path("then").path(0), 1024);
-    assertThat(figures.at("/overload/tx_per_second").asDouble()).isPositive();
-    assertThat(figures.at("/overload/answers/202").asLong()).isPositive();
+    assertMeasured(
+        run("agreement -o json --validators 1 --window 5 --accounts 10 --warm-up 0 --seconds 3"));
   }
 
   @Test
@@ -47,8 +41,7 @@ class AgreementBenchIT {
     return new JsonMapper().readTree(out.toString());
   }
 
-  private static void assertMeasured(JsonNode figures, int bytes) {
-    assertThat(figures.path("bytes_per_tx").asInt()).isEqualTo(bytes);
+  private static void assertMeasured(JsonNode figures) {
     for (String figure :
         List.of("tx_per_second", "blocks_per_second", "p50_ms", "p99_ms", "cpu_us_per_tx")) {
       assertThat(figures.path(figure).asDouble()).as(figure).isPositive();

@@ -2,10 +2,8 @@ package org.alphadelta.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.Json;
@@ -15,11 +13,9 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.ledger.SignedTransaction;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class AgreementBenchTest {
   @ParameterizedTest
@@ -28,14 +24,10 @@ class AgreementBenchTest {
       value = {
         "agreement --window 0 | --window: found 0, expected 1 to 50000",
         "agreement --window 50 --accounts 49 | --accounts: found 49, expected 50",
-        "agreement --bytes 96 | --bytes: found 96, expected 210 to 1024",
-        "agreement --then 5 | --then: found 5, expected a load like 1000,p2p,256",
         "agreement --stopped 2 | --stopped: found 2, expected 0 to 1",
-        "agreement --rate 5 --overload 2 | --rate allows no later load",
         "member --committee 1 | --committee: found 1, expected 2 to 100",
-        "floor --seconds 0 | --seconds: found 0, expected 1 to 3600",
-        "floor --validators 101 | --validators: found 101, expected 1 to 100",
-        "floor --bytes 96 | --bytes: found 96, expected 97 to 36864"
+        "agreement --seconds 0 | --seconds: found 0, expected 1 to 3600",
+        "agreement --validators 101 | --validators: found 101, expected 1 to 100",
       })
   void anInvalidOptionIsAOneLineUsageError(String command, String line) {
     StringWriter err = new StringWriter();
@@ -66,37 +58,30 @@ class AgreementBenchTest {
             70_000,
             PeerTraffic.parse(metrics + metrics));
     LoadResult result =
-        LoadResult.of(from, to, new LoadGenerator.Progress(100, 20_000, 1, 0, 5, 9, 2, 1), 1);
+        LoadResult.of(from, to, new LoadGenerator.Progress(100, 1, 0, 5, 9, 2, 1), 1);
     var measured =
         new LoadedNetwork.Measured(
             result,
-            PeerTraffic.between(from, to, 1, 100, 20_000),
+            PeerTraffic.between(from, to, 1, 100),
             List.of(3),
             List.of(2),
             List.of(1),
             0,
             1);
-    var floor = new AgreementBench.Baseline(new FloorResult(2, 50, 3, 4).report(1, 5, 200), 0, 1);
-    var report =
-        new AgreementBench.Report(
-            measured, 5, Via.P2P, List.of(), Optional.of(floor), Optional.empty());
-
+    var report = new AgreementBench.Report(measured, 5, Via.P2P, Optional.empty());
     assertThat(Json.write(report).utf8())
         .isEqualToIgnoringWhitespace(
             """
             {"tx_per_second":100.0,"blocks_per_second":2.0,"p50_ms":5.00,"p99_ms":9.00,
              "cpu_us_per_tx":0,"cores_per_validator":0.000,
              "syncs_per_block":2.00,"checks_per_tx":1.00,"written_bytes_per_tx":700,"others_busy":null,
-             "delta_blocks_per_second":2.0,"refused":1,"unsent":0,"bytes_per_tx":200,
+             "delta_blocks_per_second":2.0,"refused":1,"unsent":0,
              "blocks":2,"second_round_blocks":1,
              "traffic":{"received_bytes_per_tx":410.0,"proposal_bytes_per_tx":10.0,
-              "gossip_bytes_per_tx":400.0,"gossip_copies":2.00,"received_kbit":328,"sent_kbit":0,
+              "gossip_bytes_per_tx":400.0,"gossip_copies":1.56,"received_kbit":328,"sent_kbit":0,
               "frames_received_per_block":{},"frames_sent_per_block":{"vote":6.00}},
              "resident_mb":[3],"resident_mb_each_30_s":[2],"anonymous_mb_each_30_s":[1],
-             "warm_up_s":0,"measured_s":1,"window":5,"via":"p2p",
-             "floor":{"transactions_per_block":5,"bytes_per_tx":200,"tx_per_second":10.0,
-              "blocks_per_second":2.0,"p50_ms":4.00,"cpu_us_per_tx":10,"syncs_per_block":3.00,
-              "warm_up_s":0,"measured_s":1}}
+             "warm_up_s":0,"measured_s":1,"window":5,"via":"p2p"}
             """);
   }
 
@@ -120,30 +105,21 @@ class AgreementBenchTest {
         .isEqualTo((10 + 20 + 30 + 6 + 7 + 8) * 10_000_000L);
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {200, 256, 1024})
-  void anAccountSendsItsNextTransferWhenTheOneBeforeIsDone(int bytes) {
+  @Test
+  void anAccountSendsItsNextTransferWhenTheOneBeforeIsDone() {
     ChainId chain =
         new ChainId(NetworkId.DEVNET, 0, ChainKind.ALPHA, Sha256.plain(Bytes.utf8("genesis")));
     Senders senders = new Senders(chain, Senders.accounts(2), 2);
-    Senders.Transfer first = senders.next(bytes).orElseThrow();
-    Senders.Transfer second = senders.next(bytes).orElseThrow();
+    Senders.Transfer first = senders.next().orElseThrow();
+    Senders.Transfer second = senders.next().orElseThrow();
     assertThat(first.node()).isNotEqualTo(second.node());
-    assertThat(senders.next(bytes)).isEmpty();
+    assertThat(senders.next()).isEmpty();
     senders.takeBack(second);
-    assertThat(senders.next(bytes)).contains(second);
+    assertThat(senders.next()).contains(second);
     senders.done(first);
-    SignedTransaction next = senders.next(bytes).orElseThrow().signed();
+    SignedTransaction next = senders.next().orElseThrow().signed();
     assertThat(next.transaction().sender()).isEqualTo(first.signed().transaction().sender());
     assertThat(next.transaction().sequence()).isEqualTo(1);
-    assertThat(next.canonical().length()).isEqualTo(bytes);
-  }
-
-  @Test
-  @Tag("slow")
-  void measuresEveryBuildingBlockOfTheBaseline() throws IOException {
-    assertThat(Json.tree(new PartLimits(Duration.ofMillis(5)).measure()))
-        .hasSize(6)
-        .allSatisfy(limit -> assertThat(limit.asDouble()).isPositive());
+    assertThat(next.canonical().length()).isEqualTo(Senders.BYTES);
   }
 }

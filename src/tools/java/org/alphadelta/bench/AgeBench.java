@@ -49,16 +49,13 @@ final class AgeBench extends Benchmark {
   private static final int MAX_DAYS = 400;
   private static final int MAX_TRANSFERS = 5_000;
   private static final int ACCOUNTS = 1_000;
-  private static final String JOBS =
-      "restart, backup, second-backup, proof, catch-up, join, pruned-join";
+  private static final String JOBS = "restart, backup, second-backup, proof, catch-up, join";
 
   /**
    * The second backup comes after the last of so many parts of the age, and the proof is of the
    * last block of the first.
    */
   private static final int PARTS = 5;
-
-  private static final int KEPT_BLOCKS = 10_000;
 
   /** Catching up is measured on at most so many blocks of each chain. */
   private static final long CAUGHT_UP_BLOCKS = 4_500;
@@ -78,9 +75,7 @@ final class AgeBench extends Benchmark {
     SECOND_BACKUP,
     PROOF,
     CATCH_UP,
-    JOIN,
-    /** A joiner that prunes starts from a snapshot, whatever the age. */
-    PRUNED_JOIN
+    JOIN
   }
 
   @Option(
@@ -142,8 +137,7 @@ final class AgeBench extends Benchmark {
       Optional<BigDecimal> restartCpuSeconds,
       Optional<BigDecimal> catchUpCpuMicrosPerBlock,
       Optional<BigDecimal> proofKb,
-      Optional<BigDecimal> joinCpuSeconds,
-      Optional<BigDecimal> prunedJoinCpuSeconds) {}
+      Optional<BigDecimal> joinCpuSeconds) {}
 
   private interface Measurement<T> {
     T take() throws IOException;
@@ -154,7 +148,7 @@ final class AgeBench extends Benchmark {
     if (!(days <= MAX_DAYS) || blocks() < MIN_BLOCKS) {
       throw wrong("--days", days, "0.003 to " + MAX_DAYS);
     }
-    requireWithin("--validators", validators, MIN_VALIDATORS, LoadOptions.MAX_VALIDATORS);
+    requireWithin("--validators", validators, MIN_VALIDATORS, MAX_VALIDATORS);
     requireWithin("--transfers", transfers, 0, MAX_TRANSFERS);
     for (String job : only) {
       jobs.add(
@@ -231,7 +225,7 @@ final class AgeBench extends Benchmark {
     Directories.delete(new HomeLayout(aged.home()).state());
     double restart = start(network, aged, height, 0);
     Optional<BigDecimal> catchUp = run(Job.CATCH_UP, () -> catchUp(network));
-    if (jobs.contains(Job.JOIN) || jobs.contains(Job.PRUNED_JOIN)) {
+    if (jobs.contains(Job.JOIN)) {
       network.stop(List.of(aged));
       start(network, aged, height, height);
     }
@@ -251,8 +245,7 @@ final class AgeBench extends Benchmark {
         run(Job.RESTART, () -> Rounded.to(1, restart)),
         catchUp,
         run(Job.PROOF, () -> prove(network, proven, pins)),
-        run(Job.JOIN, () -> join(network, height, pins, 0)),
-        run(Job.PRUNED_JOIN, () -> join(network, height, pins, KEPT_BLOCKS)));
+        run(Job.JOIN, () -> join(network, height, pins)));
   }
 
   private <T> Optional<T> run(Job job, Measurement<T> measurement) throws IOException {
@@ -261,13 +254,6 @@ final class AgeBench extends Benchmark {
     }
     say("measuring: " + job.label());
     return Optional.of(measurement.take());
-  }
-
-  private static void configure(LiveMember node, String key, long value) throws IOException {
-    Files.writeString(
-        new HomeLayout(node.home()).config(),
-        key + " = " + value + "\n",
-        StandardOpenOption.APPEND);
   }
 
   /** Creates the home of an observer, in place of that of an earlier run. */
@@ -282,7 +268,10 @@ final class AgeBench extends Benchmark {
    */
   private static double start(
       LiveNetwork network, LiveMember node, long height, long snapshotHeights) throws IOException {
-    configure(node, "adn.state.snapshot-heights", snapshotHeights);
+    Files.writeString(
+        new HomeLayout(node.home()).config(),
+        "adn.state.snapshot-heights = " + snapshotHeights + "\n",
+        StandardOpenOption.APPEND);
     network.start(node, Main.class, OPTIMIZING);
     awaitHeight(network, node, height);
     double seconds = Consumption.of(network.pid(node)).cpuSeconds();
@@ -334,10 +323,9 @@ final class AgeBench extends Benchmark {
     return Rounded.to(1, Consumption.of(network.pid(aged)).since(before).writtenBytes() / 1e3);
   }
 
-  private BigDecimal join(LiveNetwork network, long height, Path pins, int keptBlocks)
-      throws IOException {
+  private BigDecimal join(LiveNetwork network, long height, Path pins) throws IOException {
     LiveMember joiner = observer(network, "joiner");
-    configure(joiner, "adn.ledger.keep-blocks", keptBlocks);
+
     Files.copy(pins, new HomeLayout(joiner.home()).pins(), StandardCopyOption.REPLACE_EXISTING);
     double seconds = start(network, joiner, height, 0);
     network.stop(List.of(joiner));

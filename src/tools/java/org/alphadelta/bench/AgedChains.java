@@ -67,7 +67,7 @@ record AgedChains(
         List<SignedTransaction> signed =
             LongStream.range(alpha.height() * transfers, alpha.nextHeight() * transfers)
                 .parallel()
-                .mapToObj(number -> senders.numbered(number, FloorBench.TRANSACTION_BYTES))
+                .mapToObj(number -> senders.numbered(number))
                 .toList();
         alpha = next(alpha, view, signed).storeIn(alphaStore);
         delta = next(delta, view, List.of()).storeIn(deltaStore);

@@ -3,11 +3,8 @@ package org.alphadelta.bench;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.alphadelta.core.OperatorError;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.harness.LiveNetwork;
 import picocli.CommandLine.Command;
@@ -22,26 +19,32 @@ import picocli.CommandLine.Option;
 @Command(
     name = "agreement",
     description =
-        "Measure the throughput and latency of real validators on this machine. A transfer counts "
-            + "once it is signed, verified and stored durably. A baseline (see 'adn bench floor') is "
-            + "measured first. Between machines, compare only the ratios to that baseline.",
+        "Measure the throughput and latency of real validators on this machine. A transfer counts once it is signed, verified and stored durably. "
+            + "A baseline is measured first: a bare Tendermint round without a ledger or mempool. Between machines, compare only the ratios to that baseline.",
     footer = {
       "  adn bench agreement --window 50",
       "  adn bench agreement --window 1000 --via p2p -o json",
       "  adn bench agreement --timing default --delay-ms 50 --uplink-kbit 2000 --rate 100"
     })
 final class AgreementBench extends Benchmark {
-  private static final int MAX_OVERLOAD = 10;
   private static final int MAX_RATE = 100_000;
-  private static final int LATER_WARM_UP = 8;
-  private static final int LATER_SECONDS = 15;
+  private static final int MAX_WINDOW = 50_000;
+
+  /** The transactions in a typical block of four validators under heavy load. */
+  private static final int MAX_FLOOR_TRANSACTIONS = 500;
+
   private static final int MAX_ACCOUNTS = 1_000_000;
 
   /** More keys would take long to derive, and a run of minutes would not reach them. */
   private static final int MAX_SENDERS = 200_000;
 
-  @Mixin private final LoadOptions load = new LoadOptions();
+  @Mixin private final RunOptions run = new RunOptions();
   @Mixin private final NetworkOptions shape = new NetworkOptions();
+
+  @Option(
+      names = "--validators",
+      description = "Number of validator processes (default: ${DEFAULT-VALUE}).")
+  private int validators = 4;
 
   @Option(
       names = "--window",
@@ -52,13 +55,6 @@ final class AgreementBench extends Benchmark {
       names = "--accounts",
       description = "Number of accounts; up to 200,000 of them send (default: ${DEFAULT-VALUE}).")
   private int accounts = 1_000;
-
-  @Option(
-      names = "--bytes",
-      description =
-          "Size of each signed transfer in bytes, padded with a memo (default: "
-              + "${DEFAULT-VALUE}).")
-  private int bytes = FloorBench.TRANSACTION_BYTES;
 
   @Option(
       names = "--via",
@@ -75,122 +71,50 @@ final class AgreementBench extends Benchmark {
   private int rate;
 
   @Option(
-      names = "--then",
-      paramLabel = "WINDOW,VIA,BYTES",
-      description =
-          "Afterwards, measure another load on the same network, for example "
-              + "1000,p2p,256. Each extra load gets up to 8 s of warm-up and 15 s of "
-              + "measurement. May be repeated.")
-  private List<String> then = new ArrayList<>();
-
-  @Option(
-      names = "--overload",
-      paramLabel = "TIMES",
-      description =
-          "After the other measurements, overload the validators: submit transfers over "
-              + "REST at this multiple of the last measured throughput, even if the validators "
-              + "refuse them.")
-  private int overload;
-
-  @Option(
       names = "--floor-seconds",
       description =
-          "Maximum seconds for each of the warm-up and the measurement of the baseline "
-              + "('adn bench floor'), which runs first; 0 skips the baseline (default: the same "
-              + "times as for the main benchmark).")
+          "Maximum seconds for the warm-up and for the measurement of the baseline; 0 skips it (default: as for the validators).")
   private int floorSeconds = RunOptions.MAX_SECONDS;
 
-  /**
-   * The benchmark's results for one load of transfers. One run can measure several loads, and the
-   * first load's report is the top-level report. Only that report contains the reports of the later
-   * loads ({@code then}) and the result of sending transfers at a fixed rate ({@code overload}).
-   */
-  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  @JsonInclude(JsonInclude.Include.NON_ABSENT)
   record Report(
       @JsonUnwrapped LoadedNetwork.Measured measured,
       int window,
       Via via,
-      List<Report> then,
-      Optional<Baseline> floor,
-      Optional<LoadedNetwork.Overload> overload) {}
+      Optional<Floor.Report> floor) {}
 
-  record Baseline(@JsonUnwrapped FloorResult.Report result, int warmUpS, int measuredS) {}
+  @Override
+  void checkOptions() {
+    run.checkOptions();
+    requireWithin("--validators", validators, 1, MAX_VALIDATORS);
+    shape.checkOptions(validators);
+    requireWithin("--window", window, 1, MAX_WINDOW);
+    requireWithin("--accounts", accounts, Math.max(2, window), MAX_ACCOUNTS);
+    requireWithin("--rate", rate, 0, MAX_RATE);
+    requireWithin("--floor-seconds", floorSeconds, 0, RunOptions.MAX_SECONDS);
+  }
 
   @Override
   Report measure() throws IOException {
     new Training(this::say).beforeBenchmark();
-    List<Baseline> floors = new ArrayList<>();
-    if (floorSeconds > 0) {
-      for (Load one : loads()) {
-        floors.add(floor(one));
-      }
-    }
+    Optional<Floor.Report> floor =
+        floorSeconds > 0 ? Optional.of(floor().measure(run.java())) : Optional.empty();
     List<KeyPair> keys = Senders.accounts(Math.min(accounts, MAX_SENDERS));
     try (TemporaryFolder folder = TemporaryFolder.create();
         LiveNetwork network =
-            shape.found(folder.path(), load.validators, Senders.padded(keys, accounts))) {
-      Report report = measure(shape.start(network, keys, load.java()), floors);
+            shape.found(folder.path(), validators, Senders.padded(keys, accounts))) {
+      LoadedNetwork.Measured measured =
+          shape.start(network, keys, run.java()).measure(new Load(window, via), rate, run);
       network.members().forEach(network::kill); // Their homes are not needed again.
-      return report;
+      return new Report(measured, window, via, floor);
     }
   }
 
-  private Report measure(LoadedNetwork network, List<Baseline> floors) throws IOException {
-    int warmUp = Math.min(load.warmUp, LATER_WARM_UP);
-    int seconds = Math.min(load.seconds, LATER_SECONDS);
-    List<Load> loads = loads();
-    LoadedNetwork.Measured first =
-        rate > 0
-            ? network.atRate(loads.getFirst(), rate, load.warmUp, load.seconds)
-            : network.closedLoop(loads.getFirst(), load.warmUp, load.seconds, hasLaterLoads());
-    LoadedNetwork.Measured last = first;
-    List<Report> later = new ArrayList<>();
-    for (int i = 1; i < loads.size(); i++) {
-      Load next = loads.get(i);
-      last = network.closedLoop(next, warmUp, seconds, true);
-      Optional<Baseline> floor = floors.stream().skip(i).findFirst();
-      later.add(new Report(last, next.window(), next.via(), List.of(), floor, Optional.empty()));
-    }
-    double offered = overload * last.result().txPerSecond().doubleValue();
-    Optional<LoadedNetwork.Overload> overloaded =
-        overload > 0
-            ? Optional.of(network.openLoop(offered, loads.getLast().bytes(), warmUp, seconds))
-            : Optional.empty();
-    return new Report(first, window, via, later, floors.stream().findFirst(), overloaded);
-  }
-
-  private boolean hasLaterLoads() {
-    return overload > 0 || !then.isEmpty();
-  }
-
-  private Baseline floor(Load one) throws IOException {
-    int transactions = Math.min(one.window(), FloorBench.TRANSACTIONS);
-    LoadOptions times = load.atMost(floorSeconds);
-    FloorResult result = Floor.measure(times, transactions, one.bytes());
-    return new Baseline(
-        result.report(load.validators, transactions, one.bytes()), times.warmUp, times.seconds);
-  }
-
-  private List<Load> loads() {
-    return Stream.concat(Stream.of(new Load(window, via, bytes)), then.stream().map(Load::parse))
-        .toList();
-  }
-
-  @Override
-  void checkOptions() {
-    load.checkOptions();
-    loads().forEach(Load::checkOptions);
-    shape.checkOptions(load.validators);
-    requireWithin("--rate", rate, 0, MAX_RATE);
-    if (rate > 0 && hasLaterLoads()) {
-      throw OperatorError.usage("--rate allows no later load. Leave out --then and --overload.");
-    }
-    requireWithin("--overload", overload, 0, MAX_OVERLOAD);
-    requireWithin("--floor-seconds", floorSeconds, 0, RunOptions.MAX_SECONDS);
-    int least = loads().stream().mapToInt(Load::window).reduce(2, Math::max);
-    if (accounts < least || accounts > MAX_ACCOUNTS) {
-      String range = least + " (one account per transfer in --window) to " + MAX_ACCOUNTS;
-      throw wrong("--accounts", accounts, range);
-    }
+  private Floor floor() {
+    return new Floor(
+        validators,
+        Math.min(window, MAX_FLOOR_TRANSACTIONS),
+        Math.min(run.warmUp, floorSeconds),
+        Math.min(run.seconds, floorSeconds));
   }
 }

@@ -8,7 +8,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
@@ -17,15 +16,11 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
-import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.GovernanceState;
-import org.alphadelta.governance.Proposal;
-import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.ledger.Account;
-import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.BlockBuilder;
 import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.BuiltBlock;
@@ -62,27 +57,15 @@ final class BenchChain {
     return new PublicKey(Sha256.plain(Bytes.utf8("account " + number)).bytes());
   }
 
+  /** Returns an Alpha genesis with so many funded accounts. */
   static ChainOrigin origin(int accounts) {
-    return origin(accounts, 0);
-  }
-
-  /**
-   * Returns an Alpha genesis whose state holds the given numbers of funded accounts and of rejected
-   * upgrade proposals.
-   */
-  static ChainOrigin origin(int accounts, int proposals) {
     SortedMap<PublicKey, Account> all = new TreeMap<>();
     for (int i = 0; i < accounts; i++) {
       all.put(key(i), new Account(BALANCE, 0));
     }
     Committee committee = Committee.of(List.of(new Member(key(0), Role.GOVERNOR)));
-    GovernanceState governance = GovernanceState.EMPTY;
-    for (int i = 0; i < proposals; i++) {
-      Proposal proposal = new RecordedProposal(i).proposal();
-      governance =
-          governance.closed(proposal, ProposalStatus.REJECTED, proposal.votingEndsHeight() + 1);
-    }
-    ChainState state = ChainState.empty(NetworkId.DEVNET, ChainKind.ALPHA).with(all, governance);
+    ChainState state =
+        ChainState.empty(NetworkId.DEVNET, ChainKind.ALPHA).with(all, GovernanceState.EMPTY);
     GenesisHeader header =
         new GenesisHeader(
             NetworkId.DEVNET,
@@ -131,29 +114,5 @@ final class BenchChain {
     return Ledger.applied(
             head, new CertifiedBlock(fresh.block(), certificate), fresh.selection().executed())
         .storeIn(store);
-  }
-
-  /**
-   * Returns a block with these transfers, for measuring encoding. Its Merkle roots are not correct.
-   */
-  static Block block(ChainHead head, List<SignedTransaction> transfers) {
-    Hash committee = head.committee().hash();
-    Header header =
-        new Header(
-            head.chain(),
-            head.nextHeight(),
-            1,
-            head.hash(),
-            head.hash(),
-            head.state().root(),
-            committee,
-            committee,
-            head.committee().keys().getFirst(),
-            Optional.empty(),
-            Optional.empty(),
-            head.nextInherited(),
-            head.nextEpoch(),
-            head.tree().root());
-    return new Block(header, transfers);
   }
 }

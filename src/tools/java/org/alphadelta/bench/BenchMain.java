@@ -19,13 +19,9 @@ import picocli.CommandLine.Command;
     subcommands = {
       AgreementBench.class,
       MemberBench.class,
-      FloorBench.class,
       UpgradeBench.class,
       AgeBench.class,
-      SeatBench.class,
-      SignerBench.class,
       StateBench.class,
-      MicroBench.class,
       TrainCommand.class
     })
 public final class BenchMain extends CommandGroup {

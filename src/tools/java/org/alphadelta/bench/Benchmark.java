@@ -13,6 +13,8 @@ import org.alphadelta.harness.ToolCommand;
  * report.
  */
 abstract class Benchmark extends ToolCommand {
+  static final int MAX_VALIDATORS = 100;
+
   /** Throws a usage error for the first invalid option, if there is one. */
   void checkOptions() {}
 

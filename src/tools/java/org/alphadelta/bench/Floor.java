@@ -3,61 +3,72 @@ package org.alphadelta.bench;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.harness.Ports;
 
 /**
- * Runs the baseline benchmark, which measures a minimal consensus protocol ({@link FloorRound}) on
- * this machine for comparison with real validators. Each validator runs in its own process.
+ * The baseline of {@link AgreementBench}: a minimal consensus protocol ({@link FloorRound}), with a
+ * process for each validator.
+ *
+ * @param transactions the number of transactions in each block
  */
-final class Floor {
-  private Floor() {}
+record Floor(int validators, int transactions, int warmUpSeconds, int seconds) {
+  /** The means of all validators, in the terms of {@link LoadResult}. */
+  record Report(
+      int transactionsPerBlock,
+      BigDecimal txPerSecond,
+      BigDecimal blocksPerSecond,
+      BigDecimal p50Ms,
+      BigDecimal cpuUsPerTx,
+      BigDecimal syncsPerBlock) {}
 
-  /**
-   * Runs the baseline benchmark (a minimal consensus protocol) and returns the mean of all
-   * validators' measurements.
-   *
-   * @param transactions the number of transactions in each block
-   * @param transactionBytes the size of each transaction, including key and signature
-   */
-  static FloorResult measure(LoadOptions load, int transactions, int transactionBytes)
-      throws IOException {
+  Report measure(List<String> javaOptions) throws IOException {
     String ports =
-        Ports.free(load.validators, (int) ProcessHandle.current().pid()).stream()
+        Ports.free(validators, (int) ProcessHandle.current().pid()).stream()
             .map(String::valueOf)
             .collect(Collectors.joining(","));
     List<Process> processes = new CopyOnWriteArrayList<>();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> end(processes), "stop-floor"));
     try (TemporaryFolder folder = TemporaryFolder.create()) {
       try {
-        for (int i = 0; i < load.validators; i++) {
+        for (int i = 0; i < validators; i++) {
           List<Object> arguments =
-              List.of(
-                  i,
-                  ports,
-                  transactions,
-                  transactionBytes,
-                  load.warmUp,
-                  load.seconds,
-                  folder.path());
-          processes.add(start(load.java(), arguments));
+              List.of(i, ports, transactions, warmUpSeconds, seconds, folder.path());
+          processes.add(start(javaOptions, arguments));
         }
-        List<FloorResult> results = new ArrayList<>();
+        List<FloorValidator.Result> results = new ArrayList<>();
         for (Process process : processes) {
           results.add(result(process));
         }
-        return FloorResult.mean(results);
+        return report(results);
       } finally {
         end(processes);
       }
     }
+  }
+
+  private Report report(List<FloorValidator.Result> results) {
+    double blocks = mean(results, FloorValidator.Result::blocksPerSecond);
+    return new Report(
+        transactions,
+        Rounded.to(1, blocks * transactions),
+        Rounded.to(1, blocks),
+        Rounded.to(2, mean(results, FloorValidator.Result::p50Millis)),
+        Rounded.to(0, mean(results, FloorValidator.Result::cpuMicros) * validators / transactions),
+        Rounded.to(2, mean(results, FloorValidator.Result::syncs)));
+  }
+
+  private static <T> double mean(List<T> all, ToDoubleFunction<T> figure) {
+    return all.stream().mapToDouble(figure).average().orElseThrow();
   }
 
   private static void end(List<Process> processes) {
@@ -76,11 +87,11 @@ final class Floor {
     return new ProcessBuilder(command).redirectError(Redirect.INHERIT).start();
   }
 
-  private static FloorResult result(Process process) throws IOException {
+  private static FloorValidator.Result result(Process process) throws IOException {
     try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
       // Java Flight Recorder may also write to standard output.
       Optional<String> line = out.lines().filter(l -> l.startsWith("{")).findFirst();
-      return line.map(json -> Json.read(json, FloorResult.class))
+      return line.map(json -> Json.read(json, FloorValidator.Result.class))
           .orElseThrow(
               () ->
                   new IOException(

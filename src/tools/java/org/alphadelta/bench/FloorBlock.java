@@ -14,18 +14,18 @@ import org.alphadelta.crypto.KeyPair;
  */
 final class FloorBlock {
   /** The size of a transaction's key and signature. */
-  static final int SIGNED_BYTES = PublicKey.LENGTH + Signature.LENGTH;
+  private static final int SIGNED_BYTES = PublicKey.LENGTH + Signature.LENGTH;
 
   private FloorBlock() {}
 
-  /** Returns a block of transactions of {@code size} bytes each, signed by different keys. */
-  static Bytes of(int transactions, int size, long seed) {
+  /** Returns a block of transactions of {@link Senders#BYTES} each, signed by different keys. */
+  static Bytes of(int transactions, long seed) {
     Random random = new Random(seed);
-    ByteArrayOutputStream out = new ByteArrayOutputStream(transactions * size);
+    ByteArrayOutputStream out = new ByteArrayOutputStream(transactions * Senders.BYTES);
     for (int i = 0; i < transactions; i++) {
       byte[] secret = new byte[KeyPair.SEED_LENGTH];
       random.nextBytes(secret);
-      byte[] message = new byte[size - SIGNED_BYTES];
+      byte[] message = new byte[Senders.BYTES - SIGNED_BYTES];
       random.nextBytes(message);
       KeyPair sender = KeyPair.ofSeed(Bytes.of(secret));
       out.writeBytes(sender.publicKey().bytes().toArray());
@@ -36,13 +36,13 @@ final class FloorBlock {
   }
 
   /** Returns whether every transaction has a valid signature. */
-  static boolean isSigned(Bytes block, int size, SignatureVerifier verifier) {
-    for (int at = 0; at < block.length(); at += size) {
+  static boolean isSigned(Bytes block, SignatureVerifier verifier) {
+    for (int at = 0; at < block.length(); at += Senders.BYTES) {
       int signature = at + PublicKey.LENGTH;
       int message = at + SIGNED_BYTES;
       if (!verifier.verify(
           new PublicKey(block.slice(at, signature)),
-          block.slice(message, at + size),
+          block.slice(message, at + Senders.BYTES),
           new Signature(block.slice(signature, message)))) {
         return false;
       }

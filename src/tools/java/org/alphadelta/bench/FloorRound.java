@@ -38,7 +38,7 @@ final class FloorRound {
   private final List<KeyPair> validators;
   private final Signer signer;
   private final Bytes block;
-  private final int transactionBytes;
+
   private final DiskFile votes;
   private final DiskFile blocks;
   private final Consumer<FloorMessage> broadcast;
@@ -54,13 +54,11 @@ final class FloorRound {
   private long stored;
   private long syncs;
 
-  /** The block that this validator proposes, and the size of each transaction in it. */
-  record Load(Bytes block, int transactionBytes) {}
-
   /**
    * Creates the protocol state of one validator.
    *
    * @param self this validator's index in {@code validators}
+   * @param block the block that it proposes
    * @param directory holds the files to which votes and blocks are synced
    * @param broadcast sends a message to all other validators, and also delivers proposals to this
    *     one
@@ -68,14 +66,14 @@ final class FloorRound {
   FloorRound(
       int self,
       List<KeyPair> validators,
-      Load load,
+      Bytes block,
       Path directory,
       Consumer<FloorMessage> broadcast) {
     this.self = self;
     this.validators = List.copyOf(validators);
     this.signer = validators.get(self).javaSigner();
-    this.block = load.block();
-    this.transactionBytes = load.transactionBytes();
+    this.block = block;
+
     this.votes = new FileDisk().create(directory.resolve("votes" + self));
     this.blocks = new FileDisk().create(directory.resolve("blocks" + self));
     this.broadcast = broadcast;
@@ -129,7 +127,7 @@ final class FloorRound {
 
   private void take(FloorMessage message) {
     if (message.step() == Step.PROPOSE) {
-      if (!FloorBlock.isSigned(message.block(), transactionBytes, verifier)) {
+      if (!FloorBlock.isSigned(message.block(), verifier)) {
         throw new IllegalStateException("invalid transaction signature in a block");
       }
       proposal = Optional.of(message);

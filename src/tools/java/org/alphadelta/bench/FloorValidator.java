@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
@@ -16,45 +15,44 @@ import org.alphadelta.crypto.KeyPair;
 
 /**
  * The process of one validator in the baseline benchmark ({@link Floor}). The process prints its
- * {@link FloorResult} when its measurement is over. It keeps running until it is killed, because
- * the other validators may still need its votes.
+ * {@link Result} when its measurement is over. It keeps running until it is killed, because the
+ * other validators may still need its votes.
  */
 record FloorValidator(FloorRound round, BlockingQueue<FloorMessage> inbox) {
   private static final long POLL_MILLIS = 100;
   private static final long TIMEOUT_SECONDS = 120;
 
   /**
-   * Runs a validator. The arguments are its index, all ports, transactions per block, bytes per
-   * transaction, warm-up seconds, measured seconds and a directory.
+   * CPU time and disk syncs are per block. The median runs from the start of a height until its
+   * block is durable.
+   */
+  record Result(double blocksPerSecond, double cpuMicros, double syncs, double p50Millis) {}
+
+  /**
+   * Runs a validator. The arguments are its index, all ports, transactions per block, warm-up
+   * seconds, measured seconds and a directory.
    */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     int self = Digits.toInt(arguments[0]);
     List<Integer> ports = Arrays.stream(arguments[1].split(",")).map(Digits::toInt).toList();
-    List<KeyPair> keys = IntStream.range(0, ports.size()).mapToObj(FloorValidator::key).toList();
-    int transactionBytes = Digits.toInt(arguments[3]);
-    Bytes block = FloorBlock.of(Digits.toInt(arguments[2]), transactionBytes, self);
+    List<KeyPair> keys = Senders.accounts(ports.size());
+
+    Bytes block = FloorBlock.of(Digits.toInt(arguments[2]), self);
     BlockingQueue<FloorMessage> inbox = new LinkedBlockingQueue<>();
     FloorLinks links = FloorLinks.connect(self, ports, keys.get(self), inbox);
     FloorRound round =
         new FloorRound(
             self,
             keys,
-            new FloorRound.Load(block, transactionBytes),
-            Path.of(arguments[6]),
+            block,
+            Path.of(arguments[5]),
             message -> {
               links.broadcast(message);
               if (message.step() == FloorMessage.Step.PROPOSE) {
                 inbox.add(message);
               }
             });
-    new FloorValidator(round, inbox).run(Digits.toInt(arguments[4]), Digits.toInt(arguments[5]));
-  }
-
-  /** Returns a predictable key, which is only used in this benchmark. */
-  private static KeyPair key(int number) {
-    byte[] seed = new byte[KeyPair.SEED_LENGTH];
-    seed[0] = (byte) number;
-    return KeyPair.ofSeed(Bytes.of(seed));
+    new FloorValidator(round, inbox).run(Digits.toInt(arguments[3]), Digits.toInt(arguments[4]));
   }
 
   private void run(int warmUp, int seconds) throws IOException, InterruptedException {
@@ -66,8 +64,8 @@ record FloorValidator(FloorRound round, BlockingQueue<FloorMessage> inbox) {
     ProcessorTime before = now();
     runConsensus(seconds);
     ProcessorTime after = now();
-    FloorResult result =
-        new FloorResult(
+    Result result =
+        new Result(
             (round.height() - blocks) / after.seconds(before),
             after.micros(before) / (round.height() - blocks),
             (double) (round.syncs() - syncs) / (round.height() - blocks),

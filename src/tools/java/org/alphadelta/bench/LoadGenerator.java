@@ -41,7 +41,7 @@ final class LoadGenerator implements AutoCloseable {
   }
 
   private final Senders senders;
-  private final int bytes;
+
   private final List<BlockingQueue<SignedTransaction>> queues = new ArrayList<>();
   private final List<Thread> threads = new ArrayList<>();
   private final Map<Signature, Outstanding> outstanding = new HashMap<>();
@@ -58,7 +58,6 @@ final class LoadGenerator implements AutoCloseable {
 
   private double owed;
   private long done;
-  private long doneBytes;
   private long refused;
   private long unsent;
   private int blocks;
@@ -75,7 +74,6 @@ final class LoadGenerator implements AutoCloseable {
    */
   record Progress(
       long done,
-      long doneBytes,
       long refused,
       long unsent,
       double p50Millis,
@@ -83,15 +81,10 @@ final class LoadGenerator implements AutoCloseable {
       int blocks,
       int secondRoundBlocks) {}
 
-  /**
-   * Creates the load generator.
-   *
-   * @param bytes the size of each transfer
-   * @param entries the channels to each node; every channel gets its own sending thread
-   */
-  LoadGenerator(Senders senders, int bytes, List<List<SubmitChannel>> entries) {
+  /** Starts a sending thread for each channel. {@code entries} has the channels to each node. */
+  LoadGenerator(Senders senders, List<List<SubmitChannel>> entries) {
     this.senders = senders;
-    this.bytes = bytes;
+
     for (List<SubmitChannel> node : entries) {
       BlockingQueue<SignedTransaction> queue = new LinkedBlockingQueue<>();
       queues.add(queue);
@@ -135,7 +128,7 @@ final class LoadGenerator implements AutoCloseable {
 
   private void begin() {
     long begun = clock.nanos();
-    Optional<Senders.Transfer> next = senders.next(bytes);
+    Optional<Senders.Transfer> next = senders.next();
     if (next.isEmpty()
         || (loop == Loop.OPEN && queues.get(next.get().node()).size() >= MAX_QUEUED)) {
       unsent++;
@@ -209,7 +202,7 @@ final class LoadGenerator implements AutoCloseable {
       Outstanding one = outstanding.remove(signed.signature());
       if (one != null) {
         done++;
-        doneBytes += signed.canonical().length();
+
         latencies.add(now - one.begun());
         senders.done(one.transfer());
         if (loop == Loop.CLOSED) {
@@ -228,7 +221,6 @@ final class LoadGenerator implements AutoCloseable {
     Progress progress =
         new Progress(
             done,
-            doneBytes,
             refused,
             unsent,
             latencies.percentile(50),
@@ -238,7 +230,7 @@ final class LoadGenerator implements AutoCloseable {
     blocks = 0;
     secondRoundBlocks = 0;
     done = 0;
-    doneBytes = 0;
+
     refused = 0;
     unsent = 0;
     latencies.clear();

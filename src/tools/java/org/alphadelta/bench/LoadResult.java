@@ -27,7 +27,6 @@ record LoadResult(
     BigDecimal deltaBlocksPerSecond,
     @Numeric long refused,
     @Numeric long unsent,
-    BigDecimal bytesPerTx,
     int blocks,
     int secondRoundBlocks) {
   static LoadResult of(
@@ -49,7 +48,6 @@ record LoadResult(
         Rounded.to(1, (to.delta() - from.delta()) / seconds),
         progress.refused(),
         progress.unsent(),
-        Rounded.ratio(0, (double) progress.doneBytes(), done),
         progress.blocks(),
         progress.secondRoundBlocks());
   }

@@ -3,17 +3,12 @@ package org.alphadelta.bench;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.IntConsumer;
 import java.util.function.LongFunction;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.chain.ChainKind;
@@ -26,8 +21,7 @@ import org.alphadelta.harness.WireClient;
 import org.alphadelta.ledger.CertifiedBlock;
 
 /**
- * A running network of validators. The benchmark applies one transfer load after another to it and
- * measures each load.
+ * A running network of validators, and the accounts that load it with transfers.
  *
  * @param validators the running validators, which are measured
  * @param entryNodes the nodes to which clients submit
@@ -40,12 +34,6 @@ record LoadedNetwork(
   static final long BLOCK_INTERVAL_MILLIS = 100;
   private static final int MAX_CONNECTIONS = 16;
   private static final int MAX_DIALS = 10;
-
-  /**
-   * The number of HTTP connections that the overload test opens to each node. It is just below a
-   * node's connection limit for one client address.
-   */
-  private static final int OVERLOAD_CONNECTIONS = 60;
 
   private static final int SAMPLE_SECONDS = 30;
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -66,15 +54,6 @@ record LoadedNetwork(
       @JsonProperty("anonymous_mb_each_30_s") List<Integer> anonymousSamples,
       int warmUpS,
       int measuredS) {}
-
-  /**
-   * The result of sending at a fixed rate (open loop). {@code answers} counts the responses by HTTP
-   * status.
-   */
-  record Overload(
-      @JsonUnwrapped Measured measured,
-      Map<Integer, Integer> answers,
-      BigDecimal offeredPerSecond) {}
 
   /** Starts the nodes with their meters, and waits until both chains have blocks. */
   static void start(LiveNetwork network, List<LiveMember> nodes, List<String> java)
@@ -108,85 +87,42 @@ record LoadedNetwork(
     return member.height(ChainKind.DELTA) >= 1 && member.height(ChainKind.ALPHA) >= 1;
   }
 
-  /**
-   * Measures the network with a fixed number of transfers in flight.
-   *
-   * @param drained whether to wait until all of them are in blocks, as a further load requires
-   */
-  Measured closedLoop(Load load, int warmUp, int seconds, boolean drained) throws IOException {
-    try (BlockWatch watch = watch();
+  /** Measures the network with a fixed number of transfers in flight, or at a positive rate. */
+  Measured measure(Load load, int perSecond, RunOptions run) throws IOException {
+    try (BlockWatch watch = watch(height -> Optional.empty());
         LoadGenerator clients = clients(load)) {
-      clients.keep(load.window());
-      Measured measured = measure(watch, clients, warmUp, seconds);
-      if (drained) {
-        drain(watch, clients);
+      if (perSecond > 0) {
+        clients.offer(perSecond);
+      } else {
+        clients.keep(load.window());
       }
-      return measured;
+      return measure(watch, clients, run);
     }
   }
 
-  /** Measures the network at a fixed rate of transfers. No other load may follow. */
-  Measured atRate(Load load, int perSecond, int warmUp, int seconds) throws IOException {
-    try (BlockWatch watch = watch();
-        LoadGenerator clients = clients(load)) {
-      return atRate(watch, clients, perSecond, warmUp, seconds);
-    }
-  }
-
-  Measured atRate(
-      BlockWatch watch, LoadGenerator clients, double perSecond, int warmUp, int seconds)
-      throws IOException {
-    clients.offer(perSecond);
-    return measure(watch, clients, warmUp, seconds);
-  }
-
-  /** Applies a load like {@link #closedLoop}, but measures nothing. */
+  /** Applies a load, and then waits until all its transfers are in blocks. */
   void exercise(Load load, int seconds) throws IOException {
-    try (BlockWatch watch = watch();
+    try (BlockWatch watch = watch(height -> Optional.empty());
         LoadGenerator clients = clients(load)) {
       clients.keep(load.window());
       follow(watch, clients, seconds);
-      drain(watch, clients);
-    }
-  }
-
-  private LoadGenerator clients(Load load) throws IOException {
-    int connections = Math.min(Math.ceilDiv(load.window(), entryNodes.size()), MAX_CONNECTIONS);
-    return new LoadGenerator(senders, load.bytes(), entries(load.via(), connections, status -> {}));
-  }
-
-  private void drain(BlockWatch watch, LoadGenerator clients) throws IOException {
-    for (long waited = 0; !clients.drain(); waited++) {
-      if (waited > TIMEOUT.toSeconds()) {
-        throw new IOException("some transfers were never included in a block");
+      for (long waited = 0; !clients.drain(); waited++) {
+        if (waited > TIMEOUT.toSeconds()) {
+          throw new IOException("some transfers were never included in a block");
+        }
+        follow(watch, clients, 1);
       }
-      follow(watch, clients, 1);
     }
   }
 
-  /**
-   * Measures the network while sending transfers over REST at a fixed rate. Transfers may still be
-   * pending afterwards, so no other measurement may follow on the same network.
-   */
-  Overload openLoop(double perSecond, int bytes, int warmUp, int seconds) throws IOException {
-    Map<Integer, Integer> statuses = new ConcurrentHashMap<>();
-    IntConsumer count = status -> statuses.merge(status, 1, Integer::sum);
-    try (BlockWatch watch = watch();
-        LoadGenerator clients =
-            new LoadGenerator(senders, bytes, entries(Via.REST, OVERLOAD_CONNECTIONS, count))) {
-      Measured measured = atRate(watch, clients, perSecond, warmUp, seconds);
-      return new Overload(measured, new TreeMap<>(statuses), Rounded.to(1, perSecond));
-    }
-  }
-
-  private Measured measure(BlockWatch watch, LoadGenerator clients, int warmUp, int seconds)
-      throws IOException {
-    follow(watch, clients, warmUp);
+  /** Measures the network under clients that have been started. */
+  Measured measure(BlockWatch watch, LoadGenerator clients, RunOptions run) throws IOException {
+    follow(watch, clients, run.warmUp);
     clients.take();
     NetworkSample from = NetworkSample.of(network, validators);
     List<Integer> largest = new ArrayList<>();
     List<Integer> anonymous = new ArrayList<>();
-    for (int left = seconds; left > 0; left -= SAMPLE_SECONDS) {
+    for (int left = run.seconds; left > 0; left -= SAMPLE_SECONDS) {
       follow(watch, clients, Math.min(left, SAMPLE_SECONDS));
       largest.add(Collections.max(resident()));
       anonymous.add((int) mostAnonymous());
@@ -195,12 +131,12 @@ record LoadedNetwork(
     NetworkSample to = NetworkSample.of(network, validators);
     return new Measured(
         LoadResult.of(from, to, progress, validators.size()),
-        PeerTraffic.between(from, to, validators.size(), progress.done(), progress.doneBytes()),
+        PeerTraffic.between(from, to, validators.size(), progress.done()),
         resident(),
         largest,
         anonymous,
-        warmUp,
-        seconds);
+        run.warmUp,
+        run.seconds);
   }
 
   private long mostAnonymous() throws IOException {
@@ -219,10 +155,6 @@ record LoadedNetwork(
     return all;
   }
 
-  private BlockWatch watch() throws IOException {
-    return watch(height -> Optional.empty());
-  }
-
   /**
    * Follows the first validator. It need not spend CPU time on serving the {@code known} blocks.
    */
@@ -231,23 +163,23 @@ record LoadedNetwork(
     return new BlockWatch(dial(first), first, senders.chain(), known);
   }
 
-  private List<List<SubmitChannel>> entries(Via via, int connections, IntConsumer statuses)
-      throws IOException {
+  private LoadGenerator clients(Load load) throws IOException {
+    int connections = Math.min(Math.ceilDiv(load.window(), entryNodes.size()), MAX_CONNECTIONS);
     List<List<SubmitChannel>> all = new ArrayList<>();
     for (LiveMember member : entryNodes) {
       List<SubmitChannel> own = new ArrayList<>();
-      switch (via) {
+      switch (load.via()) {
         case P2P -> own.add(new PeerSubmitChannel(dial(member)));
         case BATCH -> own.add(new BatchSubmitChannel(new RestConnection(member.restPort())));
         case REST -> {
           while (own.size() < connections) {
-            own.add(new RestSubmitChannel(new RestConnection(member.restPort()), statuses));
+            own.add(new RestSubmitChannel(new RestConnection(member.restPort())));
           }
         }
       }
       all.add(own);
     }
-    return all;
+    return new LoadGenerator(senders, all);
   }
 
   /**

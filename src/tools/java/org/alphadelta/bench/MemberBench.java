@@ -61,7 +61,7 @@ final class MemberBench extends Benchmark {
   @Override
   void checkOptions() {
     run.checkOptions();
-    requireWithin("--committee", committee, 2, LoadOptions.MAX_VALIDATORS);
+    requireWithin("--committee", committee, 2, MAX_VALIDATORS);
     requireWithin("--rate", rate, 0, MAX_RATE);
   }
 
@@ -98,18 +98,16 @@ final class MemberBench extends Benchmark {
         new ArrayList<>(Collections.nCopies(committee - 1, List.of(played.entry())));
     List<SubmitChannel> rest = new ArrayList<>();
     while (rest.size() < REST_CONNECTIONS) {
-      rest.add(
-          new RestSubmitChannel(
-              new RestConnection(network.members().getFirst().restPort()), status -> {}));
+      rest.add(new RestSubmitChannel(new RestConnection(network.members().getFirst().restPort())));
     }
     entries.add(rest);
     List<StoreSize> before = rate == 0 ? StoreSize.ofBothChains(network) : List.of();
     LoadedNetwork loaded =
         new LoadedNetwork(network, network.members(), network.members(), senders);
     try (BlockWatch watch = loaded.watch(played::decided);
-        LoadGenerator clients = new LoadGenerator(senders, FloorBench.TRANSACTION_BYTES, entries)) {
-      LoadedNetwork.Measured measured =
-          loaded.atRate(watch, clients, rate, run.warmUp, run.seconds);
+        LoadGenerator clients = new LoadGenerator(senders, entries)) {
+      clients.offer(rate);
+      LoadedNetwork.Measured measured = loaded.measure(watch, clients, run);
       return new Report(
           committee,
           rate,

@@ -71,8 +71,7 @@ record PeerTraffic(Map<String, Double> counters) {
   }
 
   /** Returns the traffic of one of {@code nodes} validators between two samples. */
-  static Report between(
-      NetworkSample from, NetworkSample to, int nodes, long transfers, long transferBytes) {
+  static Report between(NetworkSample from, NetworkSample to, int nodes, long transfers) {
     Map<String, Double> each = new HashMap<>(to.traffic().counters());
     each.replaceAll(
         (name, now) -> (now - from.traffic().counters().getOrDefault(name, 0.0)) / nodes);
@@ -84,7 +83,7 @@ record PeerTraffic(Map<String, Double> counters) {
         Rounded.ratio(1, mean.sum(BYTES_IN, all), (double) transfers),
         Rounded.ratio(1, mean.sum(BYTES_IN, PROPOSALS), (double) transfers),
         Rounded.ratio(1, gossip, (double) transfers),
-        Rounded.ratio(2, gossip, (double) transferBytes),
+        Rounded.ratio(2, gossip, (double) transfers * Senders.BYTES),
         Rounded.ratio(0, Byte.SIZE * mean.sum(BYTES_IN, all), millis),
         Rounded.ratio(0, Byte.SIZE * mean.sum(BYTES_OUT, all), millis),
         mean.byKind(FRAMES_IN, to.blocks(from)),

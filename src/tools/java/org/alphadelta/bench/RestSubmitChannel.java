@@ -2,14 +2,10 @@ package org.alphadelta.bench;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.function.IntConsumer;
 import org.alphadelta.ledger.SignedTransaction;
 
-/**
- * Submits one transaction per HTTP request. {@code statuses} receives the status code of each
- * response.
- */
-record RestSubmitChannel(RestConnection connection, IntConsumer statuses) implements SubmitChannel {
+/** Submits one transaction per HTTP request. */
+record RestSubmitChannel(RestConnection connection) implements SubmitChannel {
   private static final String PATH = "/network/transaction/broadcast";
   private static final int ACCEPTED = 202;
 
@@ -21,7 +17,7 @@ record RestSubmitChannel(RestConnection connection, IntConsumer statuses) implem
   @Override
   public List<SignedTransaction> send(List<SignedTransaction> transactions) throws IOException {
     int status = connection.post(PATH, transactions.getFirst().canonical()).status();
-    statuses.accept(status);
+
     return status == ACCEPTED ? List.of() : transactions;
   }
 

@@ -5,7 +5,7 @@ import java.util.List;
 import picocli.CommandLine.Option;
 
 /** The command-line options that say how long a benchmark runs its validators, and on what JVM. */
-class RunOptions {
+final class RunOptions {
   static final int MAX_SECONDS = 3_600;
 
   @Option(

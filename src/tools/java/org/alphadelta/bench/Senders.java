@@ -25,13 +25,8 @@ import org.alphadelta.store.leveldb.NativeLibrary;
  * Thread-safe.
  */
 final class Senders {
-  /**
-   * The smallest transfer size in bytes. It leaves space for any sequence number and the header of
-   * a memo field.
-   */
-  static final int MIN_BYTES = 210;
-
-  static final int MAX_BYTES = 1_024;
+  /** The size of each signed transfer, which a memo pads. */
+  static final int BYTES = 256;
 
   private final ChainId chain;
   private final List<KeyPair> accounts;
@@ -84,10 +79,10 @@ final class Senders {
   }
 
   /**
-   * Returns a signed transfer of this size. Successive transfers go to the nodes in round-robin
-   * order. Returns empty if every account already has a transfer in flight.
+   * Returns a signed transfer. Successive transfers go to the nodes in round-robin order. Returns
+   * empty if every account already has a transfer in flight.
    */
-  synchronized Optional<Transfer> next(int bytes) {
+  synchronized Optional<Transfer> next() {
     for (int tried = 0; tried < idle.size(); tried++) {
       cursor = (cursor + 1) % idle.size();
       Integer account = idle.get(cursor).poll();
@@ -95,7 +90,7 @@ final class Senders {
         SignedTransaction again = refused.remove(account);
         return Optional.of(
             new Transfer(
-                account, cursor, again == null ? sign(account, sequences[account], bytes) : again));
+                account, cursor, again == null ? sign(account, sequences[account]) : again));
       }
     }
     return Optional.empty();
@@ -105,17 +100,13 @@ final class Senders {
    * Returns transfer {@code number}, counted from 0, of an endless series in which the accounts
    * send in round-robin order. The series is independent of {@link #next}.
    */
-  SignedTransaction numbered(long number, int bytes) {
-    return sign((int) (number % accounts.size()), number / accounts.size(), bytes);
+  SignedTransaction numbered(long number) {
+    return sign((int) (number % accounts.size()), number / accounts.size());
   }
 
-  /**
-   * Signs a transfer whose memo pads it to {@code bytes} bytes. A few sizes come out one byte
-   * short, because a protobuf length prefix takes an extra byte from length 128 on.
-   */
-  private SignedTransaction sign(int account, long sequence, int bytes) {
-    int memo = bytes - size(transfer(account, sequence, 0));
-    while (size(transfer(account, sequence, memo)) > bytes) {
+  private SignedTransaction sign(int account, long sequence) {
+    int memo = BYTES - size(transfer(account, sequence, 0));
+    while (size(transfer(account, sequence, memo)) > BYTES) {
       memo--;
     }
     return SignedTransaction.sign(transfer(account, sequence, memo), accounts.get(account));

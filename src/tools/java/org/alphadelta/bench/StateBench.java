@@ -37,7 +37,6 @@ import picocli.CommandLine.Option;
 final class StateBench extends Benchmark {
   private static final List<Integer> TRANSFERS = List.of(1, 100, 1_000);
   private static final int MAX_ACCOUNTS = 5_000_000;
-  private static final int MAX_PROPOSALS = 10_000;
   private static final int WARM_UP = 5;
   private static final int BLOCKS = 20;
   private static final int PROOFS = 1_000;
@@ -49,19 +48,12 @@ final class StateBench extends Benchmark {
       description = "Account counts to measure, separated by commas (default: 1000,100000).")
   private List<Integer> accounts = List.of(1_000, 100_000);
 
-  @Option(
-      names = "--proposals",
-      description =
-          "Number of rejected upgrade proposals in the state (default: ${DEFAULT-VALUE}).")
-  private int proposals;
-
   private final MonotonicClock clock = MonotonicClock.system();
   private final Random random = new Random(1);
 
   @Override
   void checkOptions() {
     accounts.forEach(count -> requireWithin("--accounts", count, 1, MAX_ACCOUNTS));
-    requireWithin("--proposals", proposals, 0, MAX_PROPOSALS);
   }
 
   /**
@@ -70,7 +62,6 @@ final class StateBench extends Benchmark {
    */
   record Report(
       int accounts,
-      int proposals,
       Map<Integer, BigDecimal> blockMs,
       BigDecimal proofUs,
       BigDecimal startMs,
@@ -89,7 +80,7 @@ final class StateBench extends Benchmark {
 
   private Report measure(int count, Path home) {
     Map<Integer, BigDecimal> blocks = new TreeMap<>();
-    ChainOrigin origin = BenchChain.origin(count, proposals);
+    ChainOrigin origin = BenchChain.origin(count);
     try (LevelBlockStore store = LevelBlockStore.open(home)) {
       origin = store.initialize(origin);
       ChainHead head = ChainHead.genesis(origin);
@@ -112,8 +103,7 @@ final class StateBench extends Benchmark {
       BigDecimal proof = Rounded.to(1, proof(head.state(), count));
       System.gc();
       long heap = Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
-      return new Report(
-          count, proposals, blocks, proof, Rounded.to(1, start), Rounded.to(1, heap / 1e6));
+      return new Report(count, blocks, proof, Rounded.to(1, start), Rounded.to(1, heap / 1e6));
     }
   }
 

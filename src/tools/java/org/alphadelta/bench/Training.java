@@ -38,10 +38,10 @@ final class Training {
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
   private static final List<Load> LOADS =
       List.of(
-          new Load(50, Via.REST, FloorBench.TRANSACTION_BYTES),
-          new Load(50, Via.BATCH, FloorBench.TRANSACTION_BYTES),
-          new Load(SENDERS, Via.P2P, FloorBench.TRANSACTION_BYTES),
-          new Load(1, Via.REST, FloorBench.TRANSACTION_BYTES));
+          new Load(50, Via.REST),
+          new Load(50, Via.BATCH),
+          new Load(SENDERS, Via.P2P),
+          new Load(1, Via.REST));
 
   /**
    * The cache notes which methods were queued for the optimizing compiler. These options queue a
