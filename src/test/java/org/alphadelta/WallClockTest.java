@@ -46,7 +46,7 @@ class WallClockTest {
               "org.alphadelta.actor.peer.mesh.SavedEndpoints",
               "whether an address is dated in the future"),
           Map.entry("org.alphadelta.bench.AgeBench", "the time of a block"),
-          Map.entry("org.alphadelta.bench.PlayedChain", "the time of a block"),
+          Map.entry("org.alphadelta.harness.played.PlayedChain", "the time of a block"),
           Map.entry("org.alphadelta.cli.backup.BackupCreate", "when a backup was made"),
           Map.entry("org.alphadelta.cli.backup.BackupRestore", "whether a move is too old"),
           Map.entry("org.alphadelta.cli.node.CertifiedHeights", "whether a block is new"),
@@ -76,7 +76,6 @@ class WallClockTest {
           Map.entry("org.alphadelta.chaos.real.node.InjectedFaults", "makes a node's clock jump"),
           Map.entry("org.alphadelta.app.NodeWiring", "hands the machine's clock to those above"),
           Map.entry("org.alphadelta.app.NodeProcess", "whether a certificate has expired"),
-          Map.entry("org.alphadelta.chaos.flood.SimulatedChain", "the time of a block"),
           Map.entry(
               "org.alphadelta.swap.cli.NodeChecks",
               "this machine's clock against other validators'"),

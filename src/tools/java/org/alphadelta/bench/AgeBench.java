@@ -24,6 +24,7 @@ import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.Waiting;
+import org.alphadelta.harness.played.PlayedCommittee;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -189,8 +190,11 @@ final class AgeBench extends Benchmark {
         LiveNetwork network =
             isWritten()
                 ? LiveNetwork.open(keep.orElseThrow().toAbsolutePath())
-                : MemberBench.found(
-                    keep.orElse(scratch.path()).toAbsolutePath(), accounts, others)) {
+                : PlayedCommittee.found(
+                    keep.orElse(scratch.path()).toAbsolutePath(),
+                    accounts,
+                    others,
+                    NetworkOptions.DEFAULT_TIMING)) {
       Senders senders = new Senders(network.pair().chain(ChainKind.ALPHA), accounts, 1);
       long age = AgedChains.INTERVAL.multipliedBy(blocks()).toMillis();
       long first = System.currentTimeMillis() - age;

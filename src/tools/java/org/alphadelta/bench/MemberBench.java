@@ -4,18 +4,17 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.played.PlayedCommittee;
+import org.alphadelta.ledger.SignedTransaction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -61,7 +60,7 @@ final class MemberBench extends Benchmark {
   @Override
   void checkOptions() {
     run.checkOptions();
-    requireWithin("--committee", committee, 2, MAX_VALIDATORS);
+    requireWithin("--committee", committee, 2, PlayedCommittee.MAX_MEMBERS);
     requireWithin("--rate", rate, 0, MAX_RATE);
   }
 
@@ -73,7 +72,8 @@ final class MemberBench extends Benchmark {
     List<KeyPair> others =
         Stream.generate(() -> KeyPair.generate(random)).limit(committee - 1L).toList();
     try (TemporaryFolder folder = TemporaryFolder.create();
-        LiveNetwork network = found(folder.path(), accounts, others)) {
+        LiveNetwork network =
+            PlayedCommittee.found(folder.path(), accounts, others, NetworkOptions.DEFAULT_TIMING)) {
       Senders senders = new Senders(network.pair().chain(ChainKind.ALPHA), accounts, committee);
       try (PlayedCommittee played = new PlayedCommittee(network, others, accounts)) {
         return run(network, senders, played);
@@ -95,7 +95,7 @@ final class MemberBench extends Benchmark {
   private Report load(LiveNetwork network, Senders senders, PlayedCommittee played)
       throws IOException {
     List<List<SubmitChannel>> entries =
-        new ArrayList<>(Collections.nCopies(committee - 1, List.of(played.entry())));
+        new ArrayList<>(Collections.nCopies(committee - 1, List.of(new PlayedEntry(played))));
     List<SubmitChannel> rest = new ArrayList<>();
     while (rest.size() < REST_CONNECTIONS) {
       rest.add(new RestSubmitChannel(new RestConnection(network.members().getFirst().restPort())));
@@ -116,18 +116,20 @@ final class MemberBench extends Benchmark {
     }
   }
 
-  /**
-   * Creates a network with default timing, and the home of its only governor. The others are public
-   * validators.
-   */
-  static LiveNetwork found(Path folder, List<KeyPair> accounts, List<KeyPair> others)
-      throws IOException {
-    List<String> options = new ArrayList<>(NetworkOptions.DEFAULT_TIMING);
-    for (KeyPair key : others) {
-      options.addAll(
-          List.of("--public", new Address(NetworkId.DEVNET, key.publicKey()).toString()));
+  /** Submits to the played members. All sending threads share it. */
+  private record PlayedEntry(PlayedCommittee played) implements SubmitChannel {
+    @Override
+    public int most() {
+      return 1;
     }
-    return LiveNetwork.found(
-        folder, 1, accounts.stream().map(KeyPair::publicKey).toList(), options);
+
+    @Override
+    public List<SignedTransaction> send(List<SignedTransaction> transfers) {
+      transfers.forEach(played::enter);
+      return List.of();
+    }
+
+    @Override
+    public void close() {}
   }
 }

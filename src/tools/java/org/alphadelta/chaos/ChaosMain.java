@@ -8,9 +8,7 @@ import org.alphadelta.chaos.cli.ListCommand;
 import org.alphadelta.chaos.cli.ReplayCommand;
 import org.alphadelta.chaos.cli.ShowCommand;
 import org.alphadelta.chaos.cli.ShrinkCommand;
-import org.alphadelta.chaos.cluster.ClusterFaultsCommand;
 import org.alphadelta.chaos.flood.FloodCommand;
-import org.alphadelta.chaos.twins.TwinsCommand;
 import org.alphadelta.cli.CommandGroup;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -37,8 +35,6 @@ import picocli.CommandLine.Command;
       ShrinkCommand.class,
       ExploreCommand.class,
       ChaosJoinCommand.class,
-      TwinsCommand.class,
-      ClusterFaultsCommand.class,
       FloodCommand.class
     })
 public final class ChaosMain extends CommandGroup {

@@ -61,22 +61,10 @@ class FloodVerdictTest {
   }
 
   @Test
-  void aSecondMeasurementMakesUpForAMissedPaceButNotForAnExitedNode() {
-    FloodVerdict slow = verdict(1);
-    FloodVerdict exited = verdict(1, "a node exited");
-
-    assertThat(slow.missedOnlyThePace()).isTrue();
-    assertThat(exited.missedOnlyThePace()).isFalse();
-    assertThat(passed(true, slow, verdict(8))).isTrue();
-    assertThat(passed(true, exited, verdict(8))).isFalse();
-  }
-
-  @Test
   void onlyThePaceIsOptional() {
-    assertThat(passed(true, verdict(1))).isFalse();
-    assertThat(passed(false, verdict(1))).isTrue();
-    assertThat(passed(false, verdict(8, "a node exited"))).isFalse();
-    assertThat(passed(false)).isFalse();
+    assertThat(verdict(1).ok(true)).isFalse();
+    assertThat(verdict(1).ok(false)).isTrue();
+    assertThat(verdict(8, "a node exited").ok(false)).isFalse();
   }
 
   @Test
@@ -87,10 +75,6 @@ class FloodVerdictTest {
                 + HANDLED
                 + ",\"before\":8.0,\"during\":7.12,\"after\":8.0,\"resident_mb\":300,"
                 + "\"joiner_seconds\":2.5,\"status_ms\":12,\"pace_ok\":true}]}");
-  }
-
-  private static boolean passed(boolean paceRequired, FloodVerdict... verdicts) {
-    return FloodVerdict.passed(List.of(KIND), List.of(verdicts), paceRequired);
   }
 
   private static FloodVerdict verdict(double during, String... problems) {

@@ -74,7 +74,7 @@ class UnreadBlocksIT {
     set(sentry, "guarded-peers", hidden.nodeKeys().publicKey().hex());
     List<LiveMember> victims = List.of(exposed, hidden, sentry);
     victims.forEach(network::startWithDefaultHeap);
-    FullBlocks blocks = new FullBlocks(network.genesis().alpha(), liar, Optional.empty());
+    FullBlocks blocks = new FullBlocks(network.genesis().alpha(), liar);
     await()
         .atMost(PATIENCE)
         .ignoreExceptions()

@@ -13,11 +13,7 @@ class TwinsTest {
 
   @Test
   void fourValidatorsOneDoubledNeverDisagreeAndDecideAfterHealing() {
-    TwinsCampaign.Result result = new TwinsCampaign(0, TwinSchedule.ALL, STEP, Engines.REAL).run();
-    assertThat(result.bad()).isEmpty();
-    assertThat(result.violations()).isZero();
-    assertThat(result.undecided()).isZero();
-    assertThat(result.schedules()).isEqualTo((TwinSchedule.ALL + STEP - 1) / STEP);
+    assertThat(Trial.twins(STEP, Engines.REAL)).isEmpty();
   }
 
   @Test

@@ -36,8 +36,7 @@ final class FloodAttacks {
    * @param parameters a large file that every victim has
    * @param proposer an honest validator that submits the proposal on which the attacker votes
    */
-  record Prepared(
-      List<KeyPair> accounts, Cid parameters, Signer proposer, SimulatedValidators simulated) {}
+  record Prepared(List<KeyPair> accounts, Cid parameters, Signer proposer) {}
 
   private final FloodTarget target;
   private final Optional<Prepared> prepared;
@@ -64,9 +63,7 @@ final class FloodAttacks {
         prepared.map(Prepared::parameters).orElseGet(() -> new Cid(alpha.header().parameters()));
     this.transactions = new FloodTransactions(target, accounts, prepared.isPresent());
     this.statements = new FloodStatements(target.pair(), accounts, target.seed());
-    this.fullBlocks =
-        Suppliers.memoize(
-            () -> new FullBlocks(alpha, target.key(), prepared.map(Prepared::simulated)));
+    this.fullBlocks = Suppliers.memoize(() -> new FullBlocks(alpha, target.key()));
   }
 
   /**

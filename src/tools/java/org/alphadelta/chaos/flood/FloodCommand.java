@@ -1,15 +1,20 @@
 package org.alphadelta.chaos.flood;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.chain.Committee;
 import org.alphadelta.harness.HomesOption;
 import org.alphadelta.harness.ToolCommand;
+import org.alphadelta.harness.played.PlayedCommittee;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
@@ -28,6 +33,9 @@ import picocli.CommandLine.TypeConversionException;
             + "memory budget, serve clients and keep deciding blocks.",
     footer = {"  adn chaos flood --kind each --seconds 2 --pace report"})
 public final class FloodCommand extends ToolCommand {
+  /** The value of {@code --kind} that selects every kind. */
+  private static final String EACH = "each";
+
   /** The flood kinds selected with {@code --kind}. */
   record Choice(List<FloodKind> kinds) {}
 
@@ -47,13 +55,14 @@ public final class FloodCommand extends ToolCommand {
       }
       return new Choice(
           Arrays.stream(FloodKind.values())
-              .filter(k -> asked.contains(FloodPlan.EACH) || asked.contains(k.toString()))
+              .filter(k -> asked.contains(EACH) || asked.contains(k.toString()))
+              .sorted(Comparator.comparing(FloodKind::network))
               .toList());
     }
 
     private static Stream<String> labels() {
       return Stream.concat(
-          Arrays.stream(FloodKind.values()).map(FloodKind::toString), Stream.of(FloodPlan.EACH));
+          Arrays.stream(FloodKind.values()).map(FloodKind::toString), Stream.of(EACH));
     }
   }
 
@@ -90,14 +99,6 @@ public final class FloodCommand extends ToolCommand {
   private PaceMode pace = PaceMode.require;
 
   @Option(
-      names = "--measurements",
-      description =
-          "Maximum number of attempts per flood: 1 or 2. With 2, if a low block rate was "
-              + "the only failure, the flood is repeated on a new network and both results are "
-              + "reported. Other failures are never retried (default ${DEFAULT-VALUE}).")
-  private int measurements = 1;
-
-  @Option(
       names = "--block-interval-ms",
       description =
           "Milliseconds that a proposer waits before it proposes an empty block "
@@ -107,9 +108,8 @@ public final class FloodCommand extends ToolCommand {
   @Option(
       names = "--committee",
       description =
-          "Number of validators, from 4 to 200. Four are real nodes. This command simulates the others, "
-              + "which propose blocks and sign real votes (default ${DEFAULT-VALUE}).")
-  private int committee = FloodPlan.PROCESSES;
+          "Number of validators. Above 4, one real node is flooded, and this command plays the other members (default ${DEFAULT-VALUE}).")
+  private int committee = FloodNetwork.REAL_COMMITTEE;
 
   @Option(
       names = "--seed",
@@ -120,28 +120,62 @@ public final class FloodCommand extends ToolCommand {
 
   @Override
   public Integer call() throws IOException {
-    if (seconds < 1 || blockInterval < 1 || measurements < 1 || measurements > 2) {
-      throw OperatorError.usage(
-          "--seconds and --block-interval-ms must be at least 1, and --measurements "
-              + "must be 1 or 2.");
+    if (seconds < 1 || blockInterval < 1) {
+      throw OperatorError.usage("--seconds and --block-interval-ms must be at least 1.");
     }
-    if (committee < FloodPlan.PROCESSES || committee > Committee.MAX_MEMBERS) {
+    if (committee < FloodNetwork.REAL_COMMITTEE || committee > PlayedCommittee.MAX_MEMBERS) {
       throw OperatorError.usage(
-          "--committee must be from " + FloodPlan.PROCESSES + " to " + Committee.MAX_MEMBERS + ".");
+          "--committee must be from "
+              + FloodNetwork.REAL_COMMITTEE
+              + " to "
+              + PlayedCommittee.MAX_MEMBERS
+              + ".");
     }
-    FloodPlan plan =
-        new FloodPlan(
-            kind.kinds(), seconds, seed, blockInterval, committee, homes.directory("adn-flood"));
-    say("homes and logs: " + plan.directory());
+    List<FloodKind> kinds = new ArrayList<>(kind.kinds());
+    if (committee > FloodNetwork.REAL_COMMITTEE && kinds.remove(FloodKind.FULL_BLOCKS)) {
+      String reason = "full-blocks needs --committee 4, where the attacker proposes often enough.";
+      if (kinds.isEmpty()) {
+        throw OperatorError.usage(reason);
+      }
+      say("skipped: " + reason);
+    }
+    List<FloodVerdict> verdicts = flood(kinds);
     boolean paceRequired = pace == PaceMode.require;
-    List<FloodVerdict> verdicts =
-        new FloodRun(plan, paceRequired && measurements == 2, this::say).run();
-    say("repeat: " + plan.repeat() + " --pace " + pace);
     if (wantsJson()) {
       print(FloodVerdict.json(verdicts, paceRequired));
-    } else {
-      verdicts.forEach(verdict -> print(verdict.text()));
     }
-    return FloodVerdict.passed(plan.kinds(), verdicts, paceRequired) ? ExitCode.DONE : ExitCode.NO;
+    return verdicts.stream().allMatch(one -> one.ok(paceRequired)) ? ExitCode.DONE : ExitCode.NO;
+  }
+
+  /**
+   * Floods share a network, unless they need another setup or the last one has done lasting harm.
+   */
+  private List<FloodVerdict> flood(List<FloodKind> kinds) throws IOException {
+    Path directory = homes.directory("adn-flood");
+    say("homes and logs: " + directory);
+    List<FloodVerdict> verdicts = new ArrayList<>();
+    Deque<FloodKind> left = new ArrayDeque<>(kinds);
+    for (int number = 1; !left.isEmpty(); number++) {
+      FloodKind.Network setup = left.getFirst().network();
+      try (var network =
+          new FloodNetwork(directory.resolve("network" + number), committee, blockInterval, seed)) {
+        FloodTrial trial = new FloodTrial(network, setup);
+        while (!left.isEmpty() && left.getFirst().network() == setup && trial.isHealthy()) {
+          verdicts.add(trial.flood(left.removeFirst(), seconds));
+          report(verdicts.getLast());
+        }
+      }
+    }
+    return verdicts;
+  }
+
+  private void report(FloodVerdict verdict) {
+    if (wantsJson()) {
+      say(verdict.text());
+    } else {
+      print(verdict.text());
+    }
+    Stream.concat(verdict.problems().stream(), verdict.pace().misses().stream())
+        .forEach(problem -> say(verdict.kind() + ": " + problem));
   }
 }

@@ -31,7 +31,7 @@ final class FloodEffort {
   }
 
   /** Returns the average number of cores that the attackers used while attacking. */
-  double share() {
+  private double share() {
     return burstNanos == 0 ? 0 : (double) burstCpuNanos / burstNanos;
   }
 

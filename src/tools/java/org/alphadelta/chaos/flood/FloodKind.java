@@ -7,9 +7,8 @@ import java.util.Locale;
  * defines how many messages per second the attacked nodes must handle, as proof that the flood
  * reached them.
  *
- * <p>The test network has four real validators, and any number of {@link SimulatedValidators}. An
- * attacker is either an untrusted peer with a fresh key, or a Byzantine committee member that uses
- * the fourth validator's key.
+ * <p>An attacker is either an untrusted peer with a fresh key, or a Byzantine committee member (see
+ * {@link FloodNetwork}).
  */
 public enum FloodKind {
   /**

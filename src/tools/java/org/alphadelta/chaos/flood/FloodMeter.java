@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -34,19 +33,14 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
   private static final Duration CATCH_UP = Duration.ofSeconds(20);
   private static final long FRESH_NANOS = Duration.ofMillis(100).toNanos();
 
-  private final FloodResources resources;
+  private final FloodNetwork network;
   private final LiveMember observer;
   private Optional<StatusJson> seen = Optional.empty();
   private long seenNanos;
 
-  /**
-   * Creates a meter.
-   *
-   * @param observer the node whose heights are read: the fourth validator if it runs, otherwise the
-   *     first attacked node
-   */
-  FloodMeter(FloodResources resources, LiveMember observer) {
-    this.resources = resources;
+  /** Creates a meter that reads the heights of {@code observer}. */
+  FloodMeter(FloodNetwork network, LiveMember observer) {
+    this.network = network;
     this.observer = observer;
   }
 
@@ -102,14 +96,14 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
     Predicate<LiveMember> advanced =
         v -> v.height(ChainKind.ALPHA) > alpha && v.height(ChainKind.DELTA) > delta;
     return Math.min(alpha, delta) >= 0
-        && Waiting.until(CATCH_UP, () -> resources.victims().stream().allMatch(advanced));
+        && Waiting.until(CATCH_UP, () -> network.victims().stream().allMatch(advanced));
   }
 
   /** Returns the highest resident memory of any attacked node since {@link #resetPeaks}, in MiB. */
   long resident() throws IOException {
     long most = 0;
-    for (LiveMember victim : resources.victims()) {
-      most = Math.max(most, Memory.of(resources.network().pid(victim)).mostMib());
+    for (LiveMember victim : network.victims()) {
+      most = Math.max(most, Memory.of(network.nodes().pid(victim)).mostMib());
     }
     return most;
   }
@@ -119,8 +113,8 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
    * proc(5)).
    */
   void resetPeaks() throws IOException {
-    for (LiveMember victim : resources.victims()) {
-      Path file = Path.of("/proc", String.valueOf(resources.network().pid(victim)), "clear_refs");
+    for (LiveMember victim : network.victims()) {
+      Path file = Path.of("/proc", String.valueOf(network.nodes().pid(victim)), "clear_refs");
       if (Files.isWritable(file)) {
         Files.writeString(file, "5");
       }
@@ -129,20 +123,10 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
 
   /** Returns the largest number of evidence items that any attacked node holds. */
   long evidence() {
-    return resources.victims().stream()
+    return network.victims().stream()
         .mapToLong(v -> v.status().map(StatusJson::evidence).orElse(0))
         .max()
         .orElse(0);
-  }
-
-  /** Returns the name and exit code of each node that has exited. */
-  List<String> exited() {
-    List<String> exited = new ArrayList<>();
-    for (LiveMember member : resources.network().members()) {
-      Optional<Integer> exitCode = resources.network().exitCode(member);
-      exitCode.ifPresent(code -> exited.add(member.name() + " with exit code " + code));
-    }
-    return exited;
   }
 
   /**
@@ -151,7 +135,7 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
    */
   long status(List<String> problems) {
     long slowest = 0;
-    for (LiveMember victim : resources.victims()) {
+    for (LiveMember victim : network.victims()) {
       long begin = System.nanoTime();
       if (!isReady(victim.restPort())) {
         problems.add("/readyz of " + victim.name() + " did not respond with status 200");
@@ -182,13 +166,13 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
    * verified the genesis.
    */
   double joiner(String name) throws IOException {
-    LiveMember joiner = resources.network().newcomer(name);
+    LiveMember joiner = network.nodes().newcomer(name);
     long begin = System.nanoTime();
-    resources.network().start(joiner);
+    network.nodes().start(joiner);
     Waiting.until(
         TIMEOUT, () -> joiner.status().filter(status -> status.genesis().verified()).isPresent());
     double seconds = (System.nanoTime() - begin) / 1e9;
-    resources.network().kill(joiner);
+    network.nodes().kill(joiner);
     return seconds;
   }
 }

@@ -4,18 +4,18 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.function.Consumer;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.Waiting;
 
 /**
- * A running network of four real validators, against which one kind of flood after another is run.
+ * Runs one kind of flood after another against a network.
  *
  * <p>Each flood attacks in short bursts. During the first burst, a new node joins and clients query
  * the attacked nodes. After that, bursts alternate with quiet periods of the same length. Unrelated
  * load on the machine thus affects the block rates with and without the flood equally.
  */
-final class FloodTrial implements AutoCloseable {
+final class FloodTrial {
   /**
    * The minimum length of one attack period. A shorter period contains too few blocks and
    * overstates the cost of the attackers' initial handshakes.
@@ -35,53 +35,30 @@ final class FloodTrial implements AutoCloseable {
    */
   private static final long MAX_EVIDENCE = 32;
 
-  private final FloodResources resources;
+  private final FloodNetwork network;
   private final FloodMeter meter;
-  private final Consumer<String> log;
-  private double reference;
+
+  private final double reference;
   private boolean healthy = true;
 
-  private FloodTrial(FloodResources resources, boolean whole, Consumer<String> log) {
-
-    this.resources = resources;
-    this.meter =
-        new FloodMeter(resources, whole ? resources.fourth() : resources.victims().getFirst());
-    this.log = log;
-  }
-
-  /**
-   * Creates and starts a network, and waits for its first blocks. {@code number} makes its
-   * directory name unique.
-   */
-  static FloodTrial start(FloodPlan plan, FloodKind.Network kind, int number, Consumer<String> log)
-      throws IOException {
-    FloodResources resources =
-        new FloodResources(plan, plan.directory().resolve("network" + number));
-    boolean whole = kind == FloodKind.Network.WHOLE;
-    FloodTrial trial = new FloodTrial(resources, whole, log);
-    resources.network().archiveClasses();
-    resources.victims().forEach(resources::start);
-    if (whole) {
-      resources.start(resources.fourth());
-    }
-    FloodMeter meter = trial.meter;
+  /** Starts the network, and waits for its first blocks. */
+  FloodTrial(FloodNetwork network, FloodKind.Network kind) {
+    this.network = network;
+    this.meter = new FloodMeter(network, network.start(kind));
     boolean begun =
         Waiting.until(
             TIMEOUT,
             () ->
                 (meter.blocks() >= FIRST_BLOCKS && meter.bothChainsAdvance())
-                    || !meter.exited().isEmpty());
-    List<String> exited = meter.exited();
+                    || !network.exited().isEmpty());
+    List<String> exited = network.exited();
     if (!begun || !exited.isEmpty()) {
-      trial.close();
-      throw new IllegalStateException(
-          begun
-              ? "nodes exited before the flood started: " + String.join(", ", exited)
-              : "the network did not decide its first blocks within " + TIMEOUT.toSeconds() + " s");
+      throw new OperatorError(
+          ExitCode.FAILURE,
+          "The network has not decided its first blocks. See the logs. "
+              + String.join("; ", exited));
     }
-    resources.simulated().introduced();
-    trial.reference = meter.pace(RECOVERY_STEP);
-    return trial;
+    this.reference = meter.pace(RECOVERY_STEP);
   }
 
   /**
@@ -104,7 +81,7 @@ final class FloodTrial implements AutoCloseable {
     long handled;
     double joiner;
     long status;
-    try (FloodBurst flood = resources.burst(kind, resources.attack(kind, meter));
+    try (FloodBurst flood = network.burst(kind, network.attack(kind, meter));
         FloodEffort.Measured measured = effort.burst()) {
       joiner = meter.joiner("joiner-" + kind);
       status = meter.status(problems);
@@ -115,15 +92,13 @@ final class FloodTrial implements AutoCloseable {
     }
     Paces paces = new Paces(0, 0, 0);
     double flooded = (System.nanoTime() - begin) / 1e9;
-    if (meter.exited().isEmpty()) {
+    if (network.exited().isEmpty()) {
       paces = paces(kind, seconds, effort);
       handled += paces.handled();
       flooded += seconds;
     }
     double after = after(paces.before());
     inspect(kind, after, problems);
-    log.accept(
-        String.format(Locale.ROOT, "%s: the attackers used %.2f cores", kind, effort.share()));
     return new FloodVerdict(
         kind,
         flooded,
@@ -144,11 +119,11 @@ final class FloodTrial implements AutoCloseable {
     double during = 0;
     long handled = 0;
     for (int i = 0; i < bursts; i++) {
-      FloodAttack attack = resources.attack(kind, meter);
+      FloodAttack attack = network.attack(kind, meter);
       try (FloodEffort.Measured idle = effort.idle()) {
         before += meter.pace(burst) / bursts;
       }
-      try (FloodBurst flood = resources.burst(kind, attack);
+      try (FloodBurst flood = network.burst(kind, attack);
           FloodEffort.Measured measured = effort.burst()) {
         during += meter.pace(burst) / bursts;
         handled += flood.handled();
@@ -176,8 +151,8 @@ final class FloodTrial implements AutoCloseable {
    * holds too many items of double-signing evidence. Adds each failure to {@code problems}.
    */
   private void inspect(FloodKind kind, double after, List<String> problems) {
-    List<String> exited = meter.exited();
-    exited.forEach(node -> problems.add("a node exited: " + node));
+    List<String> exited = network.exited();
+    problems.addAll(exited);
 
     boolean together = exited.isEmpty() && meter.bothChainsAdvance();
     if (!together) {
@@ -191,11 +166,5 @@ final class FloodTrial implements AutoCloseable {
       problems.add("evidence: found " + evidence + ", expected at most " + MAX_EVIDENCE);
     }
     healthy = together && after >= FloodVerdict.MIN_DURING * reference;
-  }
-
-  @Override
-  public void close() {
-    resources.simulated().close();
-    resources.network().close();
   }
 }

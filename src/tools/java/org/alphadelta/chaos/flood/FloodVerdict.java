@@ -78,23 +78,8 @@ public record FloodVerdict(
     }
   }
 
-  /**
-   * Returns whether the whole flood test passed. Every measurement must have passed the safety
-   * checks. If {@code paceRequired} is set, each flood kind also needs a high enough block rate in
-   * at least one measurement. A kind without any measurement fails.
-   */
-  static boolean passed(List<FloodKind> kinds, List<FloodVerdict> verdicts, boolean paceRequired) {
-    return verdicts.stream().allMatch(v -> v.problems.isEmpty())
-        && kinds.stream()
-            .allMatch(k -> verdicts.stream().anyMatch(v -> v.kind == k && v.ok(paceRequired)));
-  }
-
   boolean ok(boolean paceRequired) {
     return problems.isEmpty() && (!paceRequired || pace.misses().isEmpty());
-  }
-
-  boolean missedOnlyThePace() {
-    return ok(false) && !ok(true);
   }
 
   String text() {
@@ -113,7 +98,7 @@ public record FloodVerdict(
         statusMillis);
   }
 
-  /** Returns the JSON report, with one entry per measurement. */
+  /** Returns the JSON report, with one entry per flood. */
   static String json(List<FloodVerdict> verdicts, boolean paceRequired) {
     return Json.write(Map.of("kinds", Json.list(verdicts, v -> v.report(paceRequired)))).utf8();
   }

@@ -8,6 +8,7 @@ import org.alphadelta.chaos.sim.SimStore;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.round.Proposers;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainKind;
@@ -49,7 +50,7 @@ final class FullBlocks {
   static final int TRANSFERS = BlockLimits.MAX_TRANSACTIONS;
 
   private final Signer author;
-  private final Optional<SimulatedValidators> simulated;
+
   private final SimStore store = new SimStore();
   private final AlphaView alpha;
   private ChainHead head;
@@ -57,10 +58,10 @@ final class FullBlocks {
   private Optional<PeerMessage> proposal = Optional.empty();
   private volatile List<PeerMessage> requests = List.of();
 
-  FullBlocks(Genesis genesis, Signer author, Optional<SimulatedValidators> simulated) {
+  FullBlocks(Genesis genesis, Signer author) {
     ChainOrigin origin = GenesisGenerator.origin(genesis);
     this.author = author;
-    this.simulated = simulated;
+
     this.head = ChainHead.genesis(origin);
     this.alpha = new StoredAlphaView(origin, store);
     store.initialize(origin);
@@ -92,30 +93,16 @@ final class FullBlocks {
    * is not the proposer of round 0.
    */
   synchronized Optional<PeerMessage> proposal() {
-    Optional<Signer> proposer = proposal.isEmpty() ? proposer() : Optional.empty();
-    if (proposer.isPresent()) {
+    PublicKey proposer = Proposers.ROTATING.proposer(head.nextHeight(), 0, head.committee());
+    if (proposal.isEmpty() && proposer.equals(author.publicKey())) {
       transfers = areStale() ? sign() : transfers;
       proposal =
           BlockBuilder.build(head, alpha, author.publicKey(), 0, transfers, TRUSTING)
                   instanceof BuiltBlock.Built built
-              ? Optional.of(message(built.block(), proposer.get()))
+              ? Optional.of(message(built.block()))
               : Optional.empty();
     }
     return proposal;
-  }
-
-  /**
-   * Returns the key with which the attacker proposes the next block. In a large committee it
-   * borrows the turns of simulated validators, so that it still proposes every fourth block.
-   */
-  private Optional<Signer> proposer() {
-    long height = head.nextHeight();
-    if (Proposers.ROTATING.proposer(height, 0, head.committee()).equals(author.publicKey())) {
-      return Optional.of(author);
-    }
-    return height % FloodPlan.PROCESSES == 0
-        ? simulated.flatMap(others -> others.lend(height))
-        : Optional.empty();
   }
 
   /** Returns the requests for the newest proposed block, and for all of its transactions. */
@@ -123,7 +110,7 @@ final class FullBlocks {
     return requests;
   }
 
-  private PeerMessage message(Block block, Signer proposer) {
+  private PeerMessage message(Block block) {
     BitSet all = new BitSet();
     all.set(0, TRANSFERS);
     requests =
@@ -133,10 +120,9 @@ final class FullBlocks {
             new CompactMessage.MissingRequest(
                 ChainKind.ALPHA, block.hash(), Bytes.of(all.toByteArray())),
             new PeerMessage.BlocksRequest(ChainKind.ALPHA, block.height(), 1));
-    simulated.ifPresent(
-        others -> others.proposed(ChainKind.ALPHA, block.hash(), block.canonical()));
+
     return FloodStatements.proposal(
-        head.chain(), proposer, block.height(), 0, block.hash(), block.canonical());
+        head.chain(), author, block.height(), 0, block.hash(), block.canonical());
   }
 
   private boolean areStale() {

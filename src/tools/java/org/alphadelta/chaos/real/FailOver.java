@@ -30,9 +30,7 @@ import org.alphadelta.harness.Waiting;
  * Strikes a clustered validator with one {@link ClusterFault}, waits until it signs again, and
  * repairs the damage.
  */
-public final class FailOver {
-  /** The id of the {@link Event.Inspected} after which another machine can take over. */
-  public static final String STRUCK = "cluster.struck";
+final class FailOver {
 
   private static final long BLOCKS = 3;
 
@@ -61,7 +59,7 @@ public final class FailOver {
   }
 
   /** Returns what this computer lacks for a fault, if anything. */
-  public static Optional<String> lacks(ClusterFault fault) {
+  static Optional<String> lacks(ClusterFault fault) {
     return switch (fault) {
       case POOLER ->
           Optional.of("the Debian package pgbouncer")
@@ -113,7 +111,6 @@ public final class FailOver {
 
   /** Injects a fault during which another machine must sign. */
   private void displace(Runnable fault, Runnable repair) {
-    struck(holder);
     fault.run();
     crew.await(
         "another machine of " + node + " to take the seat",
@@ -125,15 +122,7 @@ public final class FailOver {
   /** Injects a fault after which any machine may sign. */
   private void survive(Runnable fault) {
     fault.run();
-    struck(holder);
     awaitSignatures();
-  }
-
-  /** Marks the start of a takeover. Only a history with messages shows its end. */
-  private void struck(NodeHome machine) {
-    if (run.scenario().deployment().relays()) {
-      crew.record(new Event.Inspected(machine.name(), STRUCK, true, "had the seat at the fault"));
-    }
   }
 
   private void pause(Duration least) {
@@ -260,7 +249,6 @@ public final class FailOver {
     SmallDisk disk = cluster.mount(machine);
     startSeated(machine);
     crew.tell(machine, one -> one.expectExit(ExitCode.NO_ROOM));
-    struck(machine);
     crew.end(machine, any -> run.loop().inBackground("full disk", disk::fill));
     awaitSignatures();
     cluster.unmount();

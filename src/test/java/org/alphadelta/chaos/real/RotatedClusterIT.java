@@ -1,4 +1,4 @@
-package org.alphadelta.chaos.cluster;
+package org.alphadelta.chaos.real;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 

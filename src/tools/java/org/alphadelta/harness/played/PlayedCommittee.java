@@ -1,4 +1,4 @@
-package org.alphadelta.bench;
+package org.alphadelta.harness.played;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,8 +19,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisGenerator;
@@ -45,7 +49,10 @@ import org.alphadelta.wire.PeerMessage;
  * that node, and returns every status and query that it gets, so it is as talkative as a node. All
  * state belongs to one thread.
  */
-final class PlayedCommittee implements AutoCloseable {
+public final class PlayedCommittee implements AutoCloseable {
+  /** The largest committee that has been tried. */
+  public static final int MAX_MEMBERS = 100;
+
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
   /** Runs a task on the committee's thread. */
@@ -68,7 +75,28 @@ final class PlayedCommittee implements AutoCloseable {
           Thread.ofPlatform().daemon().name("played-committee").factory(),
           new ThreadPoolExecutor.DiscardPolicy());
 
-  PlayedCommittee(LiveNetwork network, List<KeyPair> keys, List<KeyPair> accounts)
+  /**
+   * Creates a network, and the home of its only governor. The {@code others} are public validators.
+   *
+   * @param timing options of {@code adn genesis create}
+   */
+  public static LiveNetwork found(
+      Path folder, List<KeyPair> accounts, List<KeyPair> others, List<String> timing)
+      throws IOException {
+    List<String> options = new ArrayList<>(timing);
+    for (KeyPair key : others) {
+      options.addAll(
+          List.of("--public", new Address(NetworkId.DEVNET, key.publicKey()).toString()));
+    }
+    return LiveNetwork.found(
+        folder, 1, accounts.stream().map(KeyPair::publicKey).toList(), options);
+  }
+
+  /**
+   * Plays the members with these keys, in a network that {@link #found} has made with these
+   * accounts.
+   */
+  public PlayedCommittee(LiveNetwork network, List<KeyPair> keys, List<KeyPair> accounts)
       throws IOException {
     GenesisPair genesis = network.genesis();
     Path folder = network.directory();
@@ -102,7 +130,7 @@ final class PlayedCommittee implements AutoCloseable {
   }
 
   /** Connects in the background, as soon as the real node is ready. Nobody acts before all have. */
-  void start() {
+  public void start() {
     after(
         Duration.ZERO,
         () -> {
@@ -112,28 +140,13 @@ final class PlayedCommittee implements AutoCloseable {
   }
 
   /** Returns the Alpha block of this height if it is the newest. Any thread may call this. */
-  Optional<CertifiedBlock> decided(long height) {
+  public Optional<CertifiedBlock> decided(long height) {
     return alpha.decided().filter(newest -> newest.block().height() == height);
   }
 
-  /** Returns a channel that hands each transfer to a random played member. It may be shared. */
-  SubmitChannel entry() {
-    return new SubmitChannel() {
-      @Override
-      public int most() {
-        return 1;
-      }
-
-      @Override
-      public List<SignedTransaction> send(List<SignedTransaction> one) {
-        after(
-            Duration.ZERO, () -> members.get(random.nextInt(members.size())).enter(one.getFirst()));
-        return List.of();
-      }
-
-      @Override
-      public void close() {}
-    };
+  /** Hands a client's transfer to a random played member. Any thread may call this. */
+  public void enter(SignedTransaction transfer) {
+    after(Duration.ZERO, () -> members.get(random.nextInt(members.size())).enter(transfer));
   }
 
   private void connect(KeyPair key) {
@@ -260,18 +273,18 @@ final class PlayedCommittee implements AutoCloseable {
     thread.schedule(guarded, delay.toNanos(), TimeUnit.NANOSECONDS);
   }
 
-  /** Kills the node, so that the benchmark ends at once and gives no figures. */
+  /** Kills the node, so that the measurement ends at once. */
   private void fail(Exception cause) {
     if (!thread.isShutdown() && failure.compareAndSet(null, cause)) {
       network.kill(real);
     }
   }
 
-  /** Throws if a member has lost its connection or could not play its part. */
-  void requireSound() throws IOException {
+  /** Fails with exit code 1 if a member has lost its connection or could not play its part. */
+  public void requireSound() {
     Exception cause = failure.get();
     if (cause != null) {
-      throw new IOException("a played member failed: " + cause, cause);
+      throw new OperatorError(ExitCode.FAILURE, "A played member has failed: " + cause);
     }
   }
 

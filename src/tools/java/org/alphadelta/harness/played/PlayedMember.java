@@ -1,4 +1,4 @@
-package org.alphadelta.bench;
+package org.alphadelta.harness.played;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,4 +1,4 @@
-package org.alphadelta.bench;
+package org.alphadelta.harness.played;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +19,7 @@ import org.alphadelta.consensus.round.Proposers;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
+import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.ledger.AlphaView;
@@ -44,6 +45,9 @@ import org.alphadelta.store.chain.LevelBlockStore;
  * turns, and all vote as the real validator does, so its precommit decides a block.
  */
 final class PlayedChain implements AutoCloseable {
+  /** The real validator verifies every signature. */
+  private static final SignatureVerifier TRUSTING = (key, message, signature) -> true;
+
   private final LevelBlockStore store;
   private final AlphaView alpha;
   private final List<PlayedMember> members;
@@ -53,6 +57,9 @@ final class PlayedChain implements AutoCloseable {
 
   /** The rounds of this height in which a played member has proposed. */
   private final Set<Integer> turns = new HashSet<>();
+
+  /** The real validator's votes for a block that has not arrived yet. */
+  private final List<Vote> unanswered = new ArrayList<>();
 
   private ChainHead head;
   private boolean begun;
@@ -88,15 +95,13 @@ final class PlayedChain implements AutoCloseable {
 
   void proposed(Block block) {
     proposed.put(block.hash(), block);
+    List<Vote> waiting = List.copyOf(unanswered);
+    unanswered.clear();
+    waiting.forEach(this::voted);
   }
 
-  /** Rebuilds a block of the real validator, or else asks for all of it. */
   void proposed(CompactBlock compact) {
-    var request =
-        new ConsensusMessage.ValueRequest(compact.header().height(), compact.header().hash());
-    PartialBlock.of(compact, pool.values())
-        .block()
-        .ifPresentOrElse(this::proposed, () -> members.getFirst().send(head.kind(), request));
+    PartialBlock.of(compact, pool.values()).block().ifPresent(this::proposed);
   }
 
   Duration gossipInterval() {
@@ -111,7 +116,16 @@ final class PlayedChain implements AutoCloseable {
     return decided;
   }
 
+  /** Repeats a vote of the real validator, once the members have its block. */
   void voted(Vote real) {
+    Optional<Hash> missing = real.value().filter(value -> !proposed.containsKey(value));
+    if (real.height() == head.nextHeight() && missing.isPresent()) {
+      unanswered.add(real);
+      members
+          .getFirst()
+          .send(head.kind(), new ConsensusMessage.ValueRequest(real.height(), missing.get()));
+      return;
+    }
     List<VoteSignature> votes =
         members.stream().map(member -> member.second(head.chain(), real)).toList();
     if (real.type() == VoteType.PRECOMMIT && real.height() == head.nextHeight()) {
@@ -127,8 +141,7 @@ final class PlayedChain implements AutoCloseable {
     CertifiedBlock certified = new CertifiedBlock(block, certificate);
     decided = Optional.of(certified);
     awaitTurn(block.height() + 1);
-    if (!(BlockRules.check(head, block, alpha, BenchChain.TRUSTING)
-        instanceof BlockVerdict.Valid valid)) {
+    if (!(BlockRules.check(head, block, alpha, TRUSTING) instanceof BlockVerdict.Valid valid)) {
       throw new IllegalStateException("cannot execute block " + block.height());
     }
     head = Ledger.applied(head, certified, valid.executed()).storeIn(store);
@@ -163,7 +176,7 @@ final class PlayedChain implements AutoCloseable {
       candidates.addAll(member.gather());
     }
     if (BlockBuilder.build(
-            head, alpha, member.key(), System.currentTimeMillis(), candidates, BenchChain.TRUSTING)
+            head, alpha, member.key(), System.currentTimeMillis(), candidates, TRUSTING)
         instanceof BuiltBlock.Built built) {
       proposed(built.block());
       member.propose(built.block(), round, head.committee().size());
