@@ -170,8 +170,8 @@ class LocalNetworkIT {
     assertThat(balance(home())).contains("1,000,000,007");
     assertThat(adn("testnet up --reset --yes --dir %s", copy).path("genesis"))
         .isNotEqualTo(first.path("genesis"));
-    adn("testnet join --dir %s", copy);
-    assertThat(balance(copy.resolve("local/v7"))).doesNotContain("1,000,000,008");
+
+    assertThat(balance(copy.resolve("local/v1"))).doesNotContain("1,000,000,008");
   }
 
   @Test

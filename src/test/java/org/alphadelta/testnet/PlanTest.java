@@ -2,10 +2,10 @@ package org.alphadelta.testnet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.ScenarioSource;
+import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
@@ -20,7 +20,7 @@ class PlanTest {
   @ParameterizedTest
   @CsvSource({"--to testnet, mission", "--change-validators, changing-validators"})
   void theDefaultsChangeNothing(String options, String name) {
-    assertThat(scenario(options, Optional.empty()))
+    assertThat(scenario(options))
         .isEqualTo(ChaosCatalog.builtIn().read(ScenarioSource.shipped(name), Set.of()));
   }
 
@@ -29,7 +29,7 @@ class PlanTest {
   void theStayersAreAsManyAsAskedForAndOneYesTooFewDoesNotApprove(
       int members, int staying, int governors) {
     String options = "--validators " + members + " --stay " + staying;
-    Scenario approved = scenario(options, Optional.empty());
+    Scenario approved = scenario(options);
     Stage after = approved.stageAfter(3);
 
     assertThat(approved.network().governors()).hasSize(governors);
@@ -37,37 +37,31 @@ class PlanTest {
     assertThat(after.stayers()).hasSize(staying);
     assertThat(Quorum.agreement(after.signing().size(), after.committee().members().size()))
         .isTrue();
-    assertThat(scenario(options + " --one-short", Optional.empty()).stageAfter(3).rejected())
-        .isTrue();
+    assertThat(approved.stageAfter(0).approves(Defaults.names(0, members - staying - 2))).isFalse();
   }
 
   @ParameterizedTest
   @CsvSource(
       textBlock =
 """
---remote-signer,           AGREEMENT, wait
---remote-signer,           VOTES,     transfer transfer wait propose
---listed-accounts,         SWAP,      transfer propose activate
---one-short,               ,          transfer propose activate
---cluster --from devnet,   ,          transfer propose activate join stop start
---late --to mainnet,       ,          transfer propose backup wait stop activate start restore join
---late --set a.b=c,        ,          transfer propose backup wait stop stop activate start restore start join
+--remote-signer --to mainnet,       transfer propose activate join
+--cluster --from devnet,            transfer propose activate join
 --change-validators --from mainnet, , add add add rotate remove stop stop start join
 """)
-  void eachFormHasItsOperationsAndCanBeReplayed(String options, ScenarioStep until, String life) {
-    Scenario scenario = scenario(options, Optional.ofNullable(until));
+  void eachFormHasItsOperationsAndCanBeReplayed(String options, String life) {
+    Scenario scenario = scenario(options);
     ScenarioSource written = new ScenarioSource(scenario.name(), ScenarioWriter.write(scenario));
 
     assertThat(scenario.life()).map(one -> one.kind().label()).containsExactly(life.split(" ", -1));
     assertThat(ChaosCatalog.builtIn().read(written, Set.of())).isEqualTo(scenario);
   }
 
-  private static Scenario scenario(String options, Optional<ScenarioStep> until) {
-    MissionFlags flags = new MissionFlags();
-    new CommandLine(flags)
+  private static Scenario scenario(String options) {
+    Plan plan = new Plan();
+    new CommandLine(plan)
         .setCaseInsensitiveEnumValuesAllowed(true)
         .parseArgs(options.split(" ", -1));
-    Plan plan = new Plan(flags, new ChainParameterFlags(), until);
+
     assertThat(plan.impossible()).isEmpty();
     return plan.scenario();
   }

@@ -31,27 +31,14 @@ class TestnetCommandTest {
       delimiter = '|',
       textBlock =
           """
-          --until lunch                  | lunch
           --from mainnet                 | no successor
           --to devnet                    | --to: found devnet, expected testnet or a network that follows it
-          --stay 5                       | --stay: found 5 of 7, expected 0 to 4
           --stay=-1                      | --stay must not be negative
-          --stay 4 --one-short           | --stay: found 4 of 7, expected 0 to 3
-          --validators 4 --stay 2        | --stay: found 2 of 4, expected 0 to 1
-          --late --one-short             | --late needs
-          --late --to mainnet --stay 1   | at least 4 validators and --stay 0
-          --late --validators 6          | --late needs
+          --validators 4 --stay 2        | --stay: at least 3 of the 4 validators
+          --cluster --to mainnet         | cannot be combined
+          --change-validators --stay 0   | only with --from
           --validators 3                 | --validators: found 3, expected 4 to 16
           --validators 17                | --validators: found 17, expected 4 to 16
-          --validators 11 --notice 15blocks    | --notice: found 15, expected a number from 16
-          --notice 9blocks                     | --notice: found 9, expected a number from 10 to 10000
-          --freeze 0                     | --freeze: found 0, expected a number from 1
-          --voting-period 1s             | --voting-period: found 1, expected a number from 10
-          --block-interval-ms 1          | --block-interval-ms: found 1, expected a number from 50
-          --horizon 40blocks                   | --horizon: found 40, expected at least 162
-          --delta-min-alpha-blocks=-1    | is not a number of blocks
-          --max-resident-mb 10           | --max-resident-mb: found 10, expected at least 64
-          --max-seconds=-5               | --max-seconds must not be negative
           --seed x                       | seed
           --dir file                     | --dir: found a file at
           """)
@@ -80,10 +67,10 @@ class TestnetCommandTest {
         terminal.type(
             "testnet",
             "run",
-            "--freeze",
-            "0",
-            "--voting-period",
-            "1block",
+            "--validators",
+            "3",
+            "--to",
+            "devnet",
             "--dir",
             directory.resolve("runs"));
 
@@ -115,7 +102,6 @@ class TestnetCommandTest {
     Path letter = Files.writeString(Files.createDirectory(local.root()).resolve("letter"), "dear");
 
     assertThatThrownBy(() -> LocalDirectory.claim(local)).isInstanceOf(OperatorError.class);
-    assertThat(terminal.type("testnet", "clean", "--yes", "--dir", directory).exitCode()).isZero();
     assertThat(letter).exists();
   }
 
@@ -185,7 +171,7 @@ class TestnetCommandTest {
       Files.copy(original.processes(), MissionDirectory.create(copy, now).processes());
 
       assertThat(terminal.type("testnet", "stop", "--dir", copy).exitCode()).isZero();
-      assertThat(terminal.type("testnet", "clean", "--yes", "--dir", copy).exitCode()).isZero();
+
       assertThat(node.toHandle().isAlive()).isTrue();
 
       Path renamed = Files.move(directory.resolve("original"), directory.resolve("renamed"));
@@ -207,30 +193,5 @@ class TestnetCommandTest {
 
     assertThat(outcome.exitCode()).isEqualTo(2);
     assertThat(outcome.err()).contains("(v1)", "adn testnet stop");
-    assertThat(terminal.type("testnet", "clean", "--yes", "--dir", directory).exitCode())
-        .isEqualTo(2);
-    assertThat(run.root()).exists();
-  }
-
-  @Test
-  void cleanDeletesRunsAndNothingElseAndAsks() throws Exception {
-    MissionDirectory run =
-        MissionDirectory.create(directory, java.time.LocalDateTime.of(2026, 1, 2, 3, 4, 5));
-    Path letter = Files.writeString(directory.resolve("letter"), "dear");
-
-    assertThat(terminal.type("testnet", "clean", "--dir", directory).exitCode()).isEqualTo(6);
-    assertThat(run.root()).exists();
-    assertThat(terminal.type("testnet", "clean", "--yes", "--dir", directory).exitCode()).isZero();
-    assertThat(run.root()).doesNotExist();
-    assertThat(directory.resolve("latest")).doesNotExist();
-    assertThat(letter).exists();
-  }
-
-  @Test
-  void joinWithoutARunIsAMistake() throws Exception {
-    ScriptTerminal.Outcome outcome = terminal.type("testnet", "join", "--dir", directory);
-
-    assertThat(outcome.exitCode()).isEqualTo(2);
-    assertThat(outcome.err()).contains("no run");
   }
 }

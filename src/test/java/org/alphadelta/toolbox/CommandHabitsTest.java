@@ -203,7 +203,7 @@ class CommandHabitsTest {
             "adn journal anchor",
             "adn signer recover",
             "adn cluster leave",
-            "adn testnet clean");
+            "adn testnet up");
   }
 
   @ParameterizedTest

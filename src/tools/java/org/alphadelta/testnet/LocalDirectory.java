@@ -49,7 +49,7 @@ record LocalDirectory(MissionDirectory run, HomeLock lock) implements AutoClosea
     }
   }
 
-  static boolean isMarked(MissionDirectory run) {
+  private static boolean isMarked(MissionDirectory run) {
     return Files.exists(run.root().resolve(MARKER));
   }
 

@@ -93,11 +93,11 @@ record LocalNetwork(
       notes = copy(from.get(), directory, network, standIns, funded);
     } else {
       StandIns.write(
-          directory.genesis(0),
+          directory.genesis(),
           Optional.empty(),
           kind -> standIns.first(network, kind, CHAIN, funded));
     }
-    LiveNetwork.install(directory.genesis(0), nodes, HomeSetup.QUIET);
+    LiveNetwork.install(directory.genesis(), nodes, HomeSetup.QUIET);
     LocalNetwork created = new LocalNetwork(validators, from.map(Path::toString), notes, holders);
     new AtomicFile(new FileDisk(), directory.root().toAbsolutePath().resolve(FILE))
         .replace(Json.write(created));
@@ -129,10 +129,10 @@ record LocalNetwork(
     try (HomeState state = HomeState.read(home, room)) {
       room.requireNodes(standIns.committee().size(), state.estimatedAccounts());
       StandIns.write(
-          directory.genesis(0),
+          directory.genesis(),
           Optional.empty(),
           kind -> {
-            BalanceCopy copy = state.copy(kind, funded, directory.genesis(0));
+            BalanceCopy copy = state.copy(kind, funded, directory.genesis());
             notes.add(
                 "%s of %s at height %s%s"
                     .formatted(

@@ -1,12 +1,12 @@
 package org.alphadelta.testnet;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.util.ArrayList;
+import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.chaos.check.Checker;
 import org.alphadelta.chaos.history.Result;
@@ -14,45 +14,53 @@ import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.real.Narrator;
 import org.alphadelta.chaos.real.Scene;
 import org.alphadelta.chaos.run.ChaosCatalog;
+import org.alphadelta.chaos.run.RunDirectory;
 import org.alphadelta.chaos.run.ScenarioRunner;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.LiveMember;
-import org.alphadelta.harness.MissionFailed;
+import org.alphadelta.harness.Memory;
 import org.alphadelta.store.disk.StoreDamage;
 
-/** Runs the scenario of a {@link Plan}, and narrates it. A failed check does not end the run. */
+/**
+ * Runs the scenario of a {@link Plan}, and narrates it. The checker of {@code adn chaos} judges all
+ * blocks and signatures. This class adds what an operator would look at. A failed check does not
+ * end the run.
+ */
 final class Mission implements Narrator {
-  /** What the user allows. A {@code seconds} of 0 is no limit. */
-  record Allowance(boolean keep, long residentMib, long seconds) {}
+  private static final long MAX_RESIDENT_MIB = 400;
 
-  private final Plan plan;
   private final Scenario scenario;
-  private final Allowance allowed;
+  private final boolean keep;
   private final MissionDirectory directory;
   private final RunLog log;
   private final Map<LiveMember, Optional<StatusJson>> lastSeen = new LinkedHashMap<>();
   private Optional<Checker> checker = Optional.empty();
-  private Optional<MissionStory> story = Optional.empty();
+  private Optional<UpgradeChecks> upgrade = Optional.empty();
   private int operations;
   private boolean finished;
 
-  Mission(Plan plan, long seed, Allowance allowed, MissionDirectory directory, Shell shell) {
-    this.plan = plan;
-    this.scenario = plan.scenario().withSeed(seed);
-    this.allowed = allowed;
+  /** With {@code keep}, the network outlives the run. */
+  Mission(Scenario scenario, boolean keep, MissionDirectory directory, Shell shell) {
+    this.scenario = scenario;
+    this.keep = keep;
     this.directory = directory;
     this.log = new RunLog(shell);
   }
 
   Summary run() throws IOException {
     log.step("seed", scenario.seed() + "; homes, logs and results are in " + directory);
-    log.step("keys", "Each node gets a home directory and its keys");
-    var files = new org.alphadelta.chaos.run.RunDirectory(directory.root());
+    log.step(
+        "genesis",
+        "Create the keys, and the genesis of %s g0 with governors %s and public validators %s"
+            .formatted(
+                scenario.deployment().startsAs(),
+                scenario.network().governors(),
+                scenario.network().validators()));
+    RunDirectory files = new RunDirectory(directory.root());
     try {
       Result result =
           new ScenarioRunner(ChaosCatalog.builtIn(), log::follow, () -> false, line -> {})
@@ -60,31 +68,29 @@ final class Mission implements Narrator {
               .result();
       log.check(
           "properties",
-          finished && passes(result.verdict(), allowed.keep()),
+          finished && passes(result.verdict(), keep),
           result.summary() + " See " + files.report());
     } catch (OperatorError failure) {
       log.check("processes", false, String.join("; ", failure.lines()));
     }
-    Optional<List<String>> no = plan.upgrade().map(one -> one.arguments().list("no"));
-    List<SummaryRow> rows = new ArrayList<>();
-    lastSeen.forEach(
-        (node, status) -> {
-          String vote =
-              no.filter(any -> scenario.network().members().contains(node.name()))
-                  .map(voters -> voters.contains(node.name()) ? "no" : "yes")
-                  .orElse("none");
-          String journal =
-              Optional.ofNullable(log.journals().get(node.name()))
-                  .map(ok -> ok ? "verified" : "WRONG")
-                  .orElse("-");
-          rows.add(SummaryRow.of(node, vote, status, journal));
-        });
-    return new Summary(plan.until(), log.seconds(), scenario.seed(), log.checks(), rows);
+    List<Summary.Node> nodes =
+        lastSeen.entrySet().stream()
+            .map(
+                seen -> Summary.Node.of(seen.getKey(), vote(seen.getKey().name()), seen.getValue()))
+            .toList();
+    return new Summary(log.seconds(), scenario.seed(), log.checks(), nodes);
   }
 
   /** The disks of a kept network are not read, so its history may lack some blocks. */
   static boolean passes(Verdict verdict, boolean kept) {
     return verdict == Verdict.VALID || (kept && verdict == Verdict.UNKNOWN);
+  }
+
+  private String vote(String node) {
+    return upgrade
+        .filter(any -> scenario.network().members().contains(node))
+        .map(one -> one.yes().contains(node) ? "yes" : "no")
+        .orElse("none");
   }
 
   private Narrator reading(Checker ofRun) {
@@ -98,7 +104,7 @@ final class Mission implements Narrator {
 
   @Override
   public Extent extent() {
-    return allowed.keep() ? Extent.KEPT : Extent.WHOLE;
+    return keep ? Extent.KEPT : Extent.WHOLE;
   }
 
   @Override
@@ -108,49 +114,87 @@ final class Mission implements Narrator {
 
   @Override
   public void typed(String command) {
-    if (command.startsWith("adn genesis create") && !Files.exists(directory.genesis(0))) {
-      log.step(
-          "genesis",
-          "Create the genesis of %s g0 with governors %s and public validators %s"
-              .formatted(
-                  plan.flags().from,
-                  scenario.network().governors(),
-                  scenario.network().validators()));
-    }
     log.command(command);
   }
 
   @Override
   public void prepared(Scene scene) {
-    story =
-        Optional.of(
-            plan.flags().changeValidators
-                ? new ChangeNarration(inspector(scene), scene)
-                : new UpgradeStory(inspector(scene), plan, directory));
     log.step("agreement", "Start " + scenario.network().members() + ", each in its own process");
   }
 
   @Override
   public void before(Operation operation, Scene scene) {
-    story.orElseThrow().before(operation);
+    if (operations == 0) {
+      inspector(scene).agreed("agreement");
+    }
+    String node = operation.node();
+    List<String> members = scene.stage().committee().members();
+    log.step(
+        operation.kind().label(),
+        switch (operation.kind()) {
+          case TRANSFER -> node + " sends credits to a new account";
+          case PROPOSE -> "Derive the new genesis from the running network";
+          case ACTIVATE ->
+              "Wait for the activation height "
+                  + upgrade.orElseThrow().activation()
+                  + ", and for blocks after it";
+          case JOIN -> node + " joins with an empty home and the " + operation.pins() + " pin file";
+          case ADD -> node + " applies, and the governors " + members + " admit it";
+          case ROTATE -> node + " rotates its key while it keeps running";
+          case REMOVE -> "The others remove " + node + ", which does not vote";
+          case UPGRADE -> members + " upgrade without any founder";
+          default -> operation.describe();
+        });
   }
 
   @Override
-  public void submitted(Operation upgrade, Hash proposal, long activation, Scene scene) {
-    story.orElseThrow().submitted(upgrade, proposal, activation);
+  public void submitted(Operation operation, Hash proposal, long activation, Scene scene) {
+    if (operation.kind() == Operation.Kind.PROPOSE) {
+      upgrade =
+          Optional.of(
+              new UpgradeChecks(
+                  inspector(scene),
+                  scene,
+                  scene.stage().proposing(operation),
+                  proposal,
+                  activation));
+      upgrade.get().submitted();
+    }
   }
 
   @Override
   public void after(Operation operation, Scene scene) {
+    Inspector check = inspector(scene);
     try {
-      story.orElseThrow().after(operation);
+      switch (operation.kind()) {
+        case PROPOSE -> upgrade.orElseThrow().counted();
+        case ACTIVATE -> upgrade.orElseThrow().activated(directory.root().resolve("genesis1"));
+        case JOIN -> check.agreed("join");
+        default -> {}
+      }
       if (++operations == scenario.life().size()) {
-        story.orElseThrow().audit();
-        new FinalChecks(inspector(scene), scene).memory(allowed.residentMib());
+        log.step("audit", "Compare the accounts on all nodes with the replayed chains");
+        check.balances();
+        memory(scene);
       }
     } catch (OperatorError | StoreDamage failure) {
       scene.inspected("answer", false, String.valueOf(failure.getMessage()));
     }
+  }
+
+  private static void memory(Scene scene) {
+    Map<String, Long> mib = new TreeMap<>();
+    for (String node : scene.stage().running()) {
+      try {
+        mib.put(node, Memory.of(scene.pid(scene.node(node).name()).orElse(0L)).nowMib());
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    scene.inspected(
+        "audit.memory",
+        mib.values().stream().allMatch(one -> 0 < one && one < MAX_RESIDENT_MIB),
+        mib + " MiB, with a limit of " + MAX_RESIDENT_MIB);
   }
 
   @Override
@@ -158,34 +202,26 @@ final class Mission implements Narrator {
     scene.stage().places().keySet().stream()
         .map(node -> scene.machines(node).getFirst())
         .forEach(node -> lastSeen.put(node, node.status()));
-    if (!allowed.keep()) {
-      log.step("stop", "Stop all nodes, read their disks and verify their journals");
-    } else if (scene.stage().network() != NetworkId.MAINNET) {
-      log.step(
-          "observer",
-          "To create one: adn init --network %s --observer --pins %s --peer 127.0.0.1:%s"
-              .formatted(
-                  plan.flags().from,
-                  directory.pins(0),
-                  scene.node(scene.stage().signing().getFirst()).p2pPort()));
-    }
+    log.step(
+        "end",
+        keep
+            ? "Verify the journals of all nodes"
+            : "Stop all nodes, read their disks and verify their journals");
   }
 
   @Override
   public void finished(Scene scene) {
     finished = true;
-    FinalChecks last = new FinalChecks(inspector(scene), scene);
-    if (!allowed.keep()) {
-      inspector(scene).stopped("stop", scene.stage().running());
+    Inspector check = inspector(scene);
+    List<String> nodes = scene.stage().running();
+    if (!keep) {
+      check.all("stop", nodes, log::hasStoppedGracefully, "shut down gracefully");
     }
-    if (!plan.flags().changeValidators && plan.includes(ScenarioStep.SPLIT)) {
-      try {
-        last.decisions(scenario.network().members());
-      } catch (MissionFailed failure) {
-        scene.inspected("journals", false, String.valueOf(failure.getMessage()));
-      }
-    }
-    last.journals();
-    last.time(allowed.seconds());
+    upgrade.ifPresent(UpgradeChecks::explained);
+    check.all(
+        RunLog.JOURNALS,
+        List.copyOf(log.journals().keySet()),
+        node -> log.journals().getOrDefault(node, false),
+        "have a verified journal");
   }
 }

@@ -1,8 +1,6 @@
 package org.alphadelta.testnet;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -11,7 +9,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.alphadelta.api.json.Json;
 import org.alphadelta.harness.StartedProcess;
 
 /**
@@ -68,35 +65,20 @@ record MissionDirectory(Path root) {
     return new MissionDirectory(base.resolve(LOCAL));
   }
 
-  boolean isLocal() {
-    return root.endsWith(LOCAL);
-  }
-
   void becomeLatest(Path base) throws IOException {
     Path link = base.resolve(LATEST);
     Files.deleteIfExists(link);
     Files.createSymbolicLink(link, base.relativize(root));
   }
 
+  /** Returns the home of a node of the local network. */
   Path home(String name) {
-    return (isLocal() ? root : root.resolve("homes")).resolve(name);
+    return root.resolve(name);
   }
 
-  Path log(String name) {
-    return (isLocal() ? root : root.resolve("logs")).resolve(name + ".log");
-  }
-
-  /**
-   * Returns the output directory of {@code adn genesis create}.
-   *
-   * @param pair 0 for the chains before the upgrade, 1 for the new chains
-   */
-  Path genesis(int pair) {
-    return root.resolve(isLocal() ? "genesis" : "genesis" + pair);
-  }
-
-  Path pins(int pair) {
-    return genesis(pair).resolve("pins.json");
+  /** Returns the folder with the genesis of the local network. */
+  Path genesis() {
+    return root.resolve("genesis");
   }
 
   /** Returns the processes of this run that are still alive. */
@@ -106,21 +88,8 @@ record MissionDirectory(Path root) {
         .toList();
   }
 
-  /** Reads a JSON file. A missing file reads as an empty object. */
-  static JsonNode json(Path file) {
-    try {
-      return Json.parse(Files.exists(file) ? Files.readString(file) : "{}");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
   Path summary() {
     return root.resolve("summary.json");
-  }
-
-  Path commands() {
-    return root.resolve("commands.sh");
   }
 
   /** Returns the file that lists the run's processes for {@code adn testnet stop}. */

@@ -2,9 +2,8 @@ package org.alphadelta.testnet;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.core.ExitCode;
@@ -21,35 +20,18 @@ import picocli.CommandLine.Option;
     description = "Start a local network, take it through an upgrade, and check every step.",
     footer = {
       "  adn testnet run",
-      "  adn testnet run --until votes --keep",
-      "  adn testnet run --from devnet",
+      "  adn testnet run --validators 7 --stay 2 --keep",
       "  adn testnet run --to mainnet",
-      "  adn testnet run --stay 2",
-      "  adn testnet run --validators 11 --stay 4 --one-short",
-      "  adn testnet run --late",
       "  adn testnet run --cluster",
       "  adn testnet run --remote-signer",
       "  adn testnet run --change-validators",
-      "  adn testnet run --change-validators --from mainnet",
       "  adn testnet run --seed 7 -o json"
     })
 final class RunCommand extends AdnCommand {
-  /** A node cannot run in less memory, so a lower limit must be a mistake. */
-  private static final long MIN_RESIDENT_MIB = 64;
 
   private final CliContext context;
 
-  @Option(
-      names = "--until",
-      paramLabel = "STEP",
-      description =
-          "Stop after this step: agreement (the validators finalize blocks), transfer, "
-              + "votes (on the upgrade), split (the Yes voters leave the old chains), swap "
-              + "(they start the new chains) or joiner (a new node joins) (default: run all "
-              + "steps).")
-  private Optional<ScenarioStep> until = Optional.empty();
-
-  @Mixin private final MissionFlags flags = new MissionFlags();
+  @Mixin private final Plan plan = new Plan();
 
   @Option(
       names = "--keep",
@@ -64,22 +46,6 @@ final class RunCommand extends AdnCommand {
 
   @Mixin private final RunsOption where = new RunsOption();
 
-  @Option(
-      names = "--max-resident-mb",
-      paramLabel = "MB",
-      description = "Resident memory limit for each validator (default: ${DEFAULT-VALUE}).")
-  private long maxResidentMib = 400;
-
-  @Option(
-      names = "--max-seconds",
-      paramLabel = "SECONDS",
-      description =
-          "Fail if the run takes longer than this; 0 means no limit (default: "
-              + "${DEFAULT-VALUE}).")
-  private long maxSeconds;
-
-  @Mixin private final ChainParameterFlags numbers = new ChainParameterFlags();
-
   RunCommand(CliContext context) {
     super(context.shell());
     this.context = context;
@@ -88,12 +54,10 @@ final class RunCommand extends AdnCommand {
   @Override
   protected int run() throws IOException {
     long chosen = seed.orElseGet(() -> context.shell().random().nextLong() >>> 1);
-    Plan plan = new Plan(flags, numbers, until);
-    MissionDirectory directory = where.create(plan, mistakes(), context);
-    Mission.Allowance allowed = new Mission.Allowance(keep, maxResidentMib, maxSeconds);
-    Summary summary = new Mission(plan, chosen, allowed, directory, shell()).run();
-    Files.writeString(directory.summary(), summary.json().toPrettyString() + "\n");
-    print(summary.text().lines().toList(), summary.json());
+    MissionDirectory directory = where.create(plan, context);
+    Summary summary = new Mission(plan.scenario().withSeed(chosen), keep, directory, shell()).run();
+    Files.writeString(directory.summary(), Json.tree(summary).toPrettyString() + "\n");
+    print(summary.lines(), summary);
     if (keep && !directory.alive().isEmpty()) {
       summary.console().ifPresent(address -> shell().say("Web console: " + address));
       shell()
@@ -104,17 +68,5 @@ final class RunCommand extends AdnCommand {
                   + where.typed());
     }
     return summary.passed() ? ExitCode.DONE : ExitCode.NO;
-  }
-
-  private List<String> mistakes() {
-    List<String> lines = new ArrayList<>();
-    if (maxResidentMib < MIN_RESIDENT_MIB) {
-      lines.add(
-          "--max-resident-mb: found " + maxResidentMib + ", expected at least " + MIN_RESIDENT_MIB);
-    }
-    if (keep && flags.endsInMainnet() && until.equals(Optional.of(ScenarioStep.VOTES))) {
-      lines.add("Nothing restarts a kept node at its handover to mainnet. Use --until swap.");
-    }
-    return lines;
   }
 }

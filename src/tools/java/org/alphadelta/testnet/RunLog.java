@@ -3,8 +3,6 @@ package org.alphadelta.testnet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.alphadelta.chaos.history.Entry;
@@ -17,12 +15,12 @@ final class RunLog {
 
   private final Shell shell;
   private final long startNanos = System.nanoTime();
-  private final List<Check> checks = new CopyOnWriteArrayList<>();
+  private final List<Summary.Check> checks = new CopyOnWriteArrayList<>();
   private final List<Event.NodeStopped> exits = new CopyOnWriteArrayList<>();
   private final Map<String, Boolean> journals = new ConcurrentSkipListMap<>();
-  private final Set<String> approved = ConcurrentHashMap.newKeySet();
+  private final List<String> approved = new CopyOnWriteArrayList<>();
   private volatile String lastCommand = "";
-  private volatile String step = "keys";
+  private volatile String step = "seed";
 
   RunLog(Shell shell) {
     this.shell = shell;
@@ -50,11 +48,11 @@ final class RunLog {
     }
   }
 
-  /**
-   * Returns the commands after which a signer's operator had to approve. The caller may clear it.
-   */
-  Set<String> approved() {
-    return approved;
+  /** Returns the commands that a signer's operator has had to approve since the last call. */
+  List<String> takeApproved() {
+    List<String> taken = List.copyOf(approved);
+    approved.clear();
+    return taken;
   }
 
   void note(String line) {
@@ -62,7 +60,7 @@ final class RunLog {
   }
 
   void check(String name, boolean ok, String detail) {
-    checks.add(new Check(name, ok, detail));
+    checks.add(new Summary.Check(name, ok, detail));
     note((ok ? "ok   " : "FAIL ") + name + ": " + detail);
   }
 
@@ -83,12 +81,17 @@ final class RunLog {
     }
   }
 
-  List<Check> checks() {
+  List<Summary.Check> checks() {
     return List.copyOf(checks);
   }
 
   List<Event.NodeStopped> exits(String node) {
     return exits.stream().filter(exit -> exit.node().equals(node)).toList();
+  }
+
+  boolean hasStoppedGracefully(String node) {
+    Event.NodeStopped last = exits(node).getLast();
+    return last.cause() == Event.StopCause.PLANNED && last.detail().matches("exit code (0|143)");
   }
 
   /** Returns for each machine whether the runner could verify its journal. */

@@ -46,12 +46,12 @@ final class RunsOption {
    * @throws OperatorError with exit code 2 and all reasons if the run is impossible, or with exit
    *     code 11 if this build does not support its networks
    */
-  MissionDirectory create(Plan plan, List<String> mistakes, CliContext context) throws IOException {
+  MissionDirectory create(Plan plan, CliContext context) throws IOException {
     List<String> lines = new ArrayList<>(plan.impossible());
-    lines.addAll(mistakes);
+
     lines.addAll(obstacles(Optional.empty()));
     refuse(lines);
-    for (NetworkId network : List.of(plan.flags().from, plan.flags().to)) {
+    for (NetworkId network : plan.networks()) {
       if (network != NetworkId.MAINNET && !context.runs(network)) {
         throw new OperatorError(
             ExitCode.WRONG_BUILD,

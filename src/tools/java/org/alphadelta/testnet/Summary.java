@@ -1,115 +1,95 @@
 package org.alphadelta.testnet;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.ArrayList;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.alphadelta.api.json.Json;
-import org.alphadelta.core.Labeled;
+import org.alphadelta.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.cli.Table;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.Generation;
+import org.alphadelta.harness.LiveMember;
 
 /** The result of a run, as a table for users and as JSON for scripts. */
-record Summary(
-    Optional<ScenarioStep> until,
-    double seconds,
-    long seed,
-    List<Check> checks,
-    List<SummaryRow> nodes) {
+record Summary(double seconds, long seed, List<Check> checks, List<Node> nodes) {
+  /** The result of one check: its stable name, whether it passed, and the values behind it. */
+  record Check(String name, boolean ok, String detail) {}
 
-  enum Result implements Labeled {
-    /** All steps ran and all checks passed. */
-    COMPLETE,
-    /** The run stopped early because of {@code --until}, and all checks passed. */
-    PARTIAL,
-    FAILED
+  /** A node at the end of the run. {@code chains} is empty if it did not respond. */
+  record Node(String name, String vote, Optional<Chains> chains, String rest, String home) {
+    static Node of(LiveMember node, String vote, Optional<StatusJson> status) {
+      return new Node(
+          node.name(),
+          vote,
+          status.map(Chains::of),
+          node.node().toString(),
+          node.home().toString());
+    }
   }
 
-  private static final String FORM = "%-4s %-5s %-11s %7s %7s  %-9.8s %-9.8s %-9s %s";
+  /** The chains that a node runs, with their heights. */
+  record Chains(NetworkId network, int generation, long alpha, long delta) {
+    static Chains of(StatusJson status) {
+      return new Chains(
+          status.network(),
+          status.generation(),
+          height(status, ChainKind.ALPHA),
+          height(status, ChainKind.DELTA));
+    }
 
-  Summary {
-    checks = List.copyOf(checks);
-    nodes = List.copyOf(nodes);
+    private static long height(StatusJson status, ChainKind kind) {
+      return status.chains().stream()
+          .filter(
+              one ->
+                  one.chain() == kind
+                      && one.network() == status.network()
+                      && one.generation() == status.generation())
+          .mapToLong(ChainStatusJson::height)
+          .findFirst()
+          .orElse(0);
+    }
   }
 
+  @JsonProperty
   boolean passed() {
     return !checks.isEmpty() && checks.stream().allMatch(Check::ok);
-  }
-
-  Result result() {
-    if (!passed()) {
-      return Result.FAILED;
-    }
-    return until.isEmpty() ? Result.COMPLETE : Result.PARTIAL;
   }
 
   /** Returns the address of the web console of the first node that has responded. */
   Optional<String> console() {
     return nodes.stream()
-        .filter(row -> row.generation() >= 0)
+        .filter(node -> node.chains().isPresent())
         .findFirst()
-        .map(row -> row.rest() + "/");
-  }
-
-  /** Returns the content of {@code summary.json}. */
-  JsonNode json() {
-    record Document(
-        String result,
-        double seconds,
-        long seed,
-        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> until,
-        List<Check> checks,
-        List<SummaryRow> nodes) {}
-    return Json.tree(
-        new Document(
-            result().label(),
-            Math.round(seconds * 10) / 10.0,
-            seed,
-            until.map(ScenarioStep::label),
-            checks,
-            nodes));
+        .map(node -> node.rest() + "/");
   }
 
   /** Returns the table of nodes, followed by the verdict. */
-  String text() {
-    List<String> lines = new ArrayList<>();
-    lines.add("node vote  network       alpha   delta  genesis a genesis d journal   REST");
-    for (SummaryRow row : nodes) {
-      lines.add(
-          String.format(
-              Locale.ROOT,
-              FORM,
-              row.name(),
-              row.vote(),
-              row.generation() < 0 ? "-" : row.network() + " g" + row.generation(),
-              shown(row.alpha().height()),
-              shown(row.delta().height()),
-              shown(row.alpha().genesisHash()),
-              shown(row.delta().genesisHash()),
-              row.journal(),
-              row.rest()));
+  List<String> lines() {
+    Table table = new Table().row("node", "vote", "network", "alpha", "delta", "REST");
+    for (Node node : nodes) {
+      node.chains()
+          .ifPresentOrElse(
+              chains ->
+                  table.row(
+                      node.name(),
+                      node.vote(),
+                      new Generation(chains.network(), chains.generation()),
+                      chains.alpha(),
+                      chains.delta(),
+                      node.rest()),
+              () -> table.row(node.name(), node.vote(), "-", "-", "-", node.rest()));
     }
-    lines.add("");
-    checks.stream()
-        .filter(c -> !c.ok())
-        .forEach(c -> lines.add("FAILED " + c.name() + ": " + c.detail()));
-    lines.add(verdict());
-    return String.join("\n", lines);
-  }
-
-  private String verdict() {
+    table.row("");
+    List<Check> failed = checks.stream().filter(check -> !check.ok()).toList();
+    failed.forEach(check -> table.row("FAILED " + check.name() + ": " + check.detail()));
     String measured =
         String.format(Locale.ROOT, "%d checks, %.1f s, seed %d", checks.size(), seconds, seed);
-    if (!passed()) {
-      long failed = checks.stream().filter(c -> !c.ok()).count();
-      return "MISSION FAILED: " + failed + " of " + measured;
-    }
-    return until
-        .map(step -> "Stopped after step '" + step + "' as requested. All passed: " + measured)
-        .orElse("MISSION COMPLETE. All passed: " + measured);
-  }
-
-  private static String shown(String text) {
-    return text.isEmpty() ? "-" : text;
+    table.row(
+        passed()
+            ? "MISSION COMPLETE. All passed: " + measured
+            : "MISSION FAILED: " + failed.size() + " of " + measured);
+    return table.lines();
   }
 }

@@ -21,8 +21,6 @@ public final class TestnetCommand extends CommandGroup {
     return new CommandLine(new TestnetCommand())
         .addSubcommand(new UpCommand(context))
         .addSubcommand(new RunCommand(context))
-        .addSubcommand(new JoinCommand(context))
-        .addSubcommand(new StopCommand(context.shell()))
-        .addSubcommand(new CleanCommand(context.shell()));
+        .addSubcommand(new StopCommand(context.shell()));
   }
 }

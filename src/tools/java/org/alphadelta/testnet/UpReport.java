@@ -41,7 +41,7 @@ record UpReport(
         genesis,
         local.notes(),
         nodes.getFirst().node() + "/",
-        run.pins(0).toString(),
+        run.genesis().resolve("pins.json").toString(),
         Json.list(
             nodes,
             node ->
@@ -93,6 +93,8 @@ record UpReport(
                     nodes.getFirst().url(),
                     SystemCommand.quoted(accounts.getFirst().keyFile()),
                     accounts.get(1).address()),
+            "observe  adn init --network %s --observer --pins %s --peer %s"
+                .formatted(genesis.network(), SystemCommand.quoted(pins), nodes.getFirst().peer()),
             "stop     adn testnet stop" + directoryOption));
     return lines;
   }

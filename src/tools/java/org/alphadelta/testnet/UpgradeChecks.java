@@ -2,298 +2,304 @@ package org.alphadelta.testnet;
 
 import static org.alphadelta.chaos.scenario.ChainName.ALPHA;
 import static org.alphadelta.chaos.scenario.ChainName.DELTA;
-import static org.alphadelta.chaos.scenario.ChainName.NEW_ALPHA;
 import static org.alphadelta.chaos.scenario.ChainName.NEW_DELTA;
 import static org.alphadelta.chaos.scenario.PairName.SOURCE;
 import static org.alphadelta.chaos.scenario.PairName.TARGET;
 
 import com.google.common.collect.Maps;
-import com.google.common.collect.TreeMultiset;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.alphadelta.api.json.ChainApi.BlockJson;
-import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
+import org.alphadelta.api.json.GovernanceApi.TallyJson;
+import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.chaos.real.Scene;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.Quorum;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.harness.ChainProbe;
+import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.Terminal;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 
-/** The checks of the old and the new chains after the mission's activation height. */
-record UpgradeChecks(
-    Inspector check, Scene scene, List<String> founders, Hash proposal, long activation) {
-  /** The blocks that the old chains must add after the activation height. */
+/**
+ * The checks of the mission's upgrade, in the order in which they run.
+ *
+ * @param voted the stage after the votes
+ */
+record UpgradeChecks(Inspector check, Scene scene, Stage voted, Hash proposal, long activation) {
+  /** The first validator proposes, and may have a cluster or a remote signer. */
+  private static final String FIRST = "v1";
+
+  /** The blocks that the old chains must add after the split. */
   private static final long FURTHER = 2;
 
-  private List<String> stayers() {
-    return List.copyOf(scene.stage().stayers());
+  List<String> yes() {
+    return voted.proposed().orElseThrow().yes();
+  }
+
+  private List<String> no() {
+    return voted.proposed().orElseThrow().operation().arguments().list("no");
   }
 
   private boolean isHandover() {
     return scene.stage().network() == NetworkId.MAINNET;
   }
 
-  private long split(ChainName chain) {
-    return check.fact("the last common block of " + chain.words(), facts -> facts.split(chain));
+  /** Runs before the first vote. */
+  void submitted() {
+    check
+        .log()
+        .step(
+            "votes",
+            "%s proposes to upgrade %s to %s at Alpha height %s"
+                .formatted(FIRST, check.generation(SOURCE), check.generation(TARGET), activation));
+    check.all(
+        "votes.rebuilt",
+        yes().subList(1, yes().size()),
+        this::rebuilds,
+        "fetched the parameter files from peers, and rebuilt the proposed genesis");
+    check.log().step("votes", yes() + " vote Yes; No votes: " + no());
   }
 
-  void unchanged() {
-    long after = activation + FURTHER;
-    long delta = scene.height(DELTA);
-    check.read(
-        "unchanged.activation", facts -> facts.activates(ALPHA, activation, Optional.empty()));
-    check.read("unchanged.committee", facts -> facts.committee(ALPHA, after, founders));
-    check.read("unchanged.alpha", facts -> facts.certified(ALPHA, after, founders));
-    check.read("unchanged.delta", facts -> facts.certified(DELTA, delta, founders));
-    check.read("unchanged.same.alpha", facts -> facts.agreed(ALPHA, after, founders));
-    founders.forEach(
-        node -> check.files("unchanged.files." + node, scene.node(node).home(), SOURCE));
-    check.balances("unchanged.balances", List.of(ALPHA, DELTA), List.of());
+  private boolean rebuilds(String voter) {
+    scene.await(
+        "the parameter files on " + voter,
+        () ->
+            Optional.of(scene.node(voter)).filter(node -> node.has("governor", "genesis-rebuilt")));
+    return check.succeeds("proposal verify %s --home %s", proposal.hex(), scene.node(voter).home());
   }
 
-  /** Checks the old chains while a No voter runs. {@code target} holds the proposal's files. */
-  void continued(String stayer, Path target) {
-    long closing = split(DELTA);
+  /** Runs when blocks hold all votes and readiness reports. */
+  void counted() {
+    String witness = voted.committee().members().getLast();
+    long height = scene.height(ALPHA);
+    check.fact("all votes on " + witness, facts -> facts.agreed(ALPHA, height, List.of(witness)));
+    TallyJson tally =
+        check.get(witness, "/v1/proposals/" + proposal.hex() + "/tally", TallyJson.class);
+    List<String> governors = voted.committee().governors();
+    long approving = yes().stream().filter(governors::contains).count();
+    String form =
+        "governors %s Yes and %s No, public validators %s Yes; %s needed, %s ready; unmet rules: %s";
+    String found =
+        form.formatted(
+            tally.governors().yes(),
+            tally.governors().no(),
+            tally.publics().yes(),
+            tally.needed(),
+            tally.committed().size(),
+            tally.rules().stream().filter(rule -> !rule.ok()).count());
+    String expected =
+        form.formatted(
+            approving,
+            governors.size() - approving,
+            yes().size() - approving,
+            Quorum.governanceNeeded(governors.size()),
+            yes().size(),
+            0);
+    check.expect("votes.tally", found, expected, found);
+    if (voted.isClustered(FIRST)) {
+      Path standby = scene.machines(FIRST).getLast().home();
+      scene.inspected(
+          "cluster.preflight",
+          check.succeeds("upgrade preflight %s --home %s", proposal.hex(), standby),
+          "a standby machine checks that it can upgrade");
+    }
+    if (voted.hasSigner(FIRST)) {
+      List<String> approved = check.log().takeApproved();
+      check.all(
+          "signer.approvals",
+          List.of("adn tx transfer", "adn proposal submit", "adn proposal vote"),
+          command -> approved.stream().anyMatch(typed -> typed.startsWith(command)),
+          "were refused until the signer's operator approved them");
+    }
+  }
+
+  /**
+   * Runs when all nodes work again after the activation height. {@code files} holds the proposal's
+   * files.
+   */
+  void activated(Path files) {
     check.read(
         "split.activation", facts -> facts.activates(ALPHA, activation, Optional.of(proposal)));
-    check.read("split.certificate", facts -> facts.certified(ALPHA, activation, founders));
-    check.read("split.alpha", facts -> facts.committee(ALPHA, activation + 1, stayers()));
+    if (!no().isEmpty()) {
+      continued(files);
+    }
+    check.log().step("swap", yes() + " have moved to " + check.generation(TARGET));
+    check.agreed("swap");
     check.read(
-        "split.alone.alpha", facts -> facts.certified(ALPHA, activation + FURTHER, stayers()));
-    check.read("split.closing", facts -> facts.activates(DELTA, closing, Optional.of(proposal)));
-    check.read("split.closing.certificate", facts -> facts.certified(DELTA, closing, founders));
-    check.read("split.delta", facts -> facts.certified(DELTA, closing + FURTHER, stayers()));
-    check.log().step("split", stayer + " proposes a second upgrade, which must be rejected");
+        "swap.gate",
+        facts -> facts.gated(NEW_DELTA, scene.stage().committee().deltaGate().orElseThrow()));
+    if (isHandover()) {
+      check.all(
+          "swap.handover",
+          yes(),
+          this::hasHandedOver,
+          "exited once, run the mainnet build, and have the old chains in an archive");
+    } else {
+      check.all(
+          "swap.files",
+          yes(),
+          this::hasSwapped,
+          "have completed the swap, and still store the old chains");
+    }
+    oldChainsAreServed();
+    if (voted.isClustered(FIRST)) {
+      Path home = scene.machines(FIRST).getFirst().home();
+      scene.await(
+          "exit code 0 of 'adn cluster status'",
+          () -> Optional.of(home).filter(any -> check.succeeds("cluster status --home %s", home)));
+      scene.inspected(
+          "cluster.complete", true, "all machines of " + FIRST + " are back in their cluster");
+    }
+    if (voted.hasSigner(FIRST)) {
+      check.expect(
+          "signer.upgraded",
+          check.log().takeApproved(),
+          List.of(),
+          FIRST + " signs on the new chains without another approval");
+    }
+  }
+
+  private void continued(Path files) {
+    for (ChainName chain : List.of(ALPHA, DELTA)) {
+      long later =
+          check.fact("the split of " + chain.words(), facts -> facts.split(chain)) + FURTHER;
+      check.fact(
+          "more blocks of the old " + chain.words(), facts -> facts.agreed(chain, later, no()));
+    }
+    check.all(
+        "split.minority",
+        no(),
+        node -> stores(home(node), SOURCE),
+        "continued both chains of " + check.generation(SOURCE) + ", and have no others");
     Terminal.Outcome second =
         scene
             .terminal()
             .type(
-                "proposal submit %s --yes --params %s --home %s",
-                target.resolve("upgrade.terms"), target, scene.node(stayer).home());
+                "proposal submit %s/upgrade.terms --yes --params %s --home %s",
+                files, files, home(no().getFirst()).home());
     scene.inspected(
         "split.once",
         second.exitCode() == ExitCode.NO && second.err().contains("upgrade-approved"),
-        "exit code "
+        "a second upgrade gets exit code "
             + second.exitCode()
             + ": "
             + second.err().strip().lines().reduce("", (one, later) -> later));
   }
 
-  void swapped() {
-    List<String> leavers = check.on(TARGET);
-    long gate = scene.stage().committee().deltaGate().orElseThrow();
-    check.log().step("swap", leavers + " run " + check.generation(TARGET));
-    Map<ChainName, Long> before = Maps.toMap(List.of(ALPHA, DELTA), scene::height);
-    for (String node : leavers) {
-      check.genesis("swap.genesis." + node, node);
-      moved("swap.files.", node);
-    }
-    check.agreed("swap", TARGET, gate + 1, 2);
-    references(check.get(leavers.getLast(), "/network/genesis", GenesisPairJson.class), gate);
-    check.read("swap.gate", facts -> facts.gated(NEW_DELTA, gate));
-    check.read(
-        "swap.certificate",
-        facts -> facts.certified(NEW_DELTA, 1, scene.stage().committee().members()));
-    List<String> staying = check.on(SOURCE);
-    if (!staying.isEmpty()) {
-      staying.forEach(node -> check.files("swap.files." + node, scene.node(node).home(), SOURCE));
-      before.forEach(
-          (chain, height) ->
-              check.fact(
-                  "more blocks of the old " + chain.words(),
-                  facts -> facts.agreed(chain, height + 1, staying)));
-      scene.inspected(
-          "swap.minority",
-          true,
-          "%s continued alone beyond Alpha %s and Delta %s of %s"
-              .formatted(staying, before.get(ALPHA), before.get(DELTA), check.generation(SOURCE)));
-    }
-    if (isHandover()) {
-      archived();
-    }
-    if (stayers().isEmpty()) {
-      leavers.forEach(
-          node ->
-              concluded(
-                  scene.await("the archive of " + node, () -> keeper(node)),
-                  node + (isHandover() ? "-archive" : "")));
-    }
+  private boolean hasSwapped(String node) {
+    scene.await(
+        "the end of the upgrade on " + node,
+        () -> Optional.of(scene.node(node).upgradeStep()).filter("completed"::equals));
+    return stores(home(node), TARGET, SOURCE);
   }
 
-  private void references(GenesisPairJson genesis, long gate) {
-    Optional<Hash> predecessor = Optional.of(scene.pair(SOURCE).alpha());
-    var alpha = genesis.alpha().header();
-    var delta = genesis.delta().header();
-    check.expect(
-        "swap.references",
-        List.of(
-            delta.anchor(),
-            alpha.predecessor(),
-            delta.predecessor(),
-            alpha.deltaMinAlphaBlocks(),
-            delta.deltaMinAlphaBlocks()),
-        List.of(
-            Optional.of(new Anchor(0, scene.pair(TARGET).alpha())),
-            predecessor,
-            predecessor,
-            gate,
-            gate),
-        "the Delta genesis is anchored at Alpha block 0, and its predecessor is "
-            + predecessor.get().brief());
-  }
-
-  /** Checks the home of a Yes voter. {@code prefix} begins the id, except after a handover. */
-  void moved(String prefix, String node) {
-    Path home = scene.node(node).home();
-    if (!isHandover()) {
-      scene.await(
-          "the end of the upgrade on " + node,
-          () -> Optional.of(scene.node(node).upgradeStep()).filter("completed"::equals));
-      check.files(prefix + node, home, TARGET, SOURCE);
-      return;
-    }
+  private boolean hasHandedOver(String node) {
     long handovers =
         check.log().exits(node).stream()
             .filter(exit -> exit.detail().startsWith("exit code " + ExitCode.OTHER_BUILD))
             .count();
-    Hash target = scene.pair(TARGET).alpha();
-    check.expect(
-        "handover." + node,
-        List.of(
-            handovers,
-            check.status(node).build(),
-            MissionDirectory.json(new HomeLayout(home).upgradeInfo()).at("/target/alpha").asText()),
-        List.of(1L, "mainnet", target.hex()),
-        "1 handover to genesis " + target.brief() + "; the mainnet build is running");
-    check.files("handover.home." + node, home, TARGET);
-    check.files("handover.archive." + node, new HomeLayout(home).archive().home(), SOURCE);
+    return handovers == 1
+        && check.get(node, "/v1/node/status", StatusJson.class).build().equals("mainnet")
+        && stores(home(node), TARGET)
+        && stores(home(node).archive(), SOURCE);
   }
 
-  /** Checks a node that has started on the old chains after the upgrade. */
-  void stayed(String node) {
-    if (stayers().isEmpty()) {
-      concluded(scene.node(node), node);
-    } else {
-      long height = activation + FURTHER;
-      check.read(
-          "late.alone." + node,
-          facts ->
-              facts
-                  .agreed(ALPHA, height, List.of(node))
-                  .flatMap(any -> facts.certified(ALPHA, height, stayers())));
-    }
-    check.files("late.home." + node, scene.node(node).home(), SOURCE);
+  private HomeLayout home(String node) {
+    return new HomeLayout(scene.node(node).home());
   }
 
-  /** Returns the process that serves the old chains of a Yes voter. */
-  private Optional<LiveMember> keeper(String node) {
-    return isHandover()
-        ? Optional.ofNullable(scene.archives().get(node))
-        : Optional.of(scene.node(node));
-  }
-
-  private void archived() {
-    check
-        .log()
-        .step(
-            "handover", "Check that archive nodes without keys serve " + check.generation(SOURCE));
-    Hash hash = check.fact("the activation block", facts -> facts.hash(ALPHA, activation));
-    Set<Hash> served =
-        scene.archives().values().stream()
-            .map(archive -> served(archive, ALPHA, activation))
+  /** Returns whether a home stores exactly these pairs, and runs the first of them. */
+  private boolean stores(HomeLayout home, PairName... pairs) {
+    FileDisk disk = new FileDisk();
+    Set<GenesisPairId> stored =
+        ChainDirectory.all(disk, home).stream()
+            .map(GenesisPair::id)
+            .filter(
+                pair ->
+                    Stream.of(ChainKind.values())
+                        .allMatch(kind -> Files.isDirectory(home.blocks(pair, kind))))
             .collect(Collectors.toSet());
-    check.expect(
-        "handover.alpha",
-        served,
-        Set.of(hash),
-        "alpha block %s is %s on the archives of %s"
-            .formatted(activation, hash.brief(), scene.archives().keySet()));
+    return new ChainPointer(disk, home).read().equals(Optional.of(scene.pair(pairs[0])))
+        && stored.equals(Stream.of(pairs).map(scene::pair).collect(Collectors.toSet()));
   }
 
-  private Hash served(LiveMember keeper, ChainName chain, long height) {
-    String path =
-        "/%s/%s/block/%s?generation=0"
-            .formatted(scene.pair(SOURCE).network(), chain.kind(), height);
+  /** After a handover, archives without keys serve the old chains. Otherwise the Yes voters do. */
+  private void oldChainsAreServed() {
+    Map<String, LiveMember> keepers =
+        isHandover()
+            ? scene.await(
+                "an archive",
+                () -> Optional.of(scene.archives()).filter(archives -> !archives.isEmpty()))
+            : Maps.toMap(yes(), scene::node);
+    for (ChainName chain : no().isEmpty() ? List.of(ALPHA, DELTA) : List.of(ALPHA)) {
+      long last = check.fact("the split of " + chain.words(), facts -> facts.split(chain));
+      Hash hash = check.fact("the last common block", facts -> facts.hash(chain, last));
+      check.all(
+          "swap.old." + chain.kind(),
+          List.copyOf(keepers.keySet()),
+          node -> serves(Objects.requireNonNull(keepers.get(node)), chain, last, hash),
+          "serve block %s of the old chain%s"
+              .formatted(last, isHandover() ? " from an archive" : ""));
+    }
+  }
+
+  /** Without a No voter, the keeper must also report that the chain has ended there. */
+  private boolean serves(LiveMember keeper, ChainName chain, long height, Hash hash) {
+    GenesisPairId old = scene.pair(SOURCE);
+    if (no().isEmpty()) {
+      scene.await(
+          "the end of " + chain.words() + " on " + keeper.name(),
+          () ->
+              keeper.status().stream()
+                  .flatMap(status -> status.chains().stream())
+                  .filter(
+                      one ->
+                          one.genesisHash().equals(old.hash(chain.kind()))
+                              && one.concluded()
+                              && one.height() == height)
+                  .findFirst());
+    }
+    String path = "/%s/%s/block/%s?generation=0".formatted(old.network(), chain.kind(), height);
     return scene
         .await(path + " on " + keeper.name(), () -> keeper.ask(path, BlockJson.class))
-        .hash();
+        .hash()
+        .equals(hash);
   }
 
-  private void concluded(LiveMember keeper, String name) {
-    for (ChainName chain : List.of(ALPHA, DELTA)) {
-      String id = "concluded." + name + "." + chain.label();
-      long last = split(chain);
-      Hash genesis = scene.pair(SOURCE).hash(chain.kind());
-      long height =
-          scene
-              .await(
-                  "the end of " + chain.words() + " on " + name,
-                  () ->
-                      keeper.status().stream()
-                          .flatMap(status -> status.chains().stream())
-                          .filter(one -> one.genesisHash().equals(genesis) && one.concluded())
-                          .findFirst())
-              .height();
-      check.expect(
-          id,
-          served(keeper, chain, height),
-          check.fact(id, facts -> facts.hash(chain, last)),
-          chain.kind() + " ends with block " + last + " at Alpha height " + activation);
-      check.read(id + ".certificate", facts -> facts.certified(chain, last, founders));
-      check.read(id + ".successor", facts -> facts.committee(chain, last + 1, List.of()));
-    }
+  /** Runs at the end. */
+  void explained() {
+    List<String> founders = voted.committee().members();
+    check.all(
+        "journals.explained",
+        scene.stage().running(),
+        node ->
+            founders.contains(node)
+                ? check.succeeds("journal explain upgrade --home %s", journal(node))
+                    && check.succeeds("journal diff %s %s", journal(FIRST), journal(node))
+                : check.succeeds("journal explain join --home %s", journal(node)),
+        "explain the upgrade or their join, and agree on every fact");
   }
 
-  /** Checks all accounts. The {@code undisturbed} Yes voters must know their waiting transfers. */
-  void balances(Predicate<String> undisturbed) {
-    check.log().step("balances", "Compare the accounts on all nodes with the replayed chains");
-    List<String> wrong = new ArrayList<>();
-    List<String> fates = new ArrayList<>();
-    for (ChainName chain : List.of(ALPHA, DELTA)) {
-      wrong.addAll(check.wrongAccounts(chain));
-      for (String node : check.on(TARGET).stream().filter(undisturbed).toList()) {
-        keeper(node)
-            .ifPresent(
-                keeper ->
-                    scene
-                        .waiting(node, chain)
-                        .forEach(id -> fates.add(fate(check.reader(keeper, chain), id))));
-      }
-    }
-    fates.stream()
-        .filter(fate -> !fate.equals("chain-left") && !fate.equals("final"))
-        .forEach(fate -> wrong.add("a transfer that waited at the activation is " + fate));
-    check.log().note("Transfers that waited at the activation: " + TreeMultiset.create(fates));
-    check.balances("swap.balances", List.of(NEW_ALPHA, NEW_DELTA), wrong);
-  }
-
-  /** An archive may have followed the old chain to a block that holds the transfer. */
-  private String fate(ChainProbe chain, Hash id) {
-    return scene.await(
-        "the drop of " + id.brief(),
-        () ->
-            chain
-                .status(id)
-                .map(
-                    status ->
-                        status.height().isPresent()
-                            ? "final"
-                            : status
-                                .dropped()
-                                .map(drop -> drop.reason())
-                                .orElse(status.status().label()))
-                .or(() -> Optional.of("unknown"))
-                .filter(fate -> !fate.equals("pending")));
+  /** Returns the home that has a node's first journal, which a handover moves to the archive. */
+  private Path journal(String node) {
+    HomeLayout home = home(node);
+    return (Files.exists(home.upgradeInfo()) ? home.archive() : home).home();
   }
 }

@@ -195,12 +195,8 @@ class LifePropertiesTest {
     Readings facts = upgraded().readings();
     assertThat(facts.split(ALPHA)).hasValue(18L);
     assertThat(facts.agreed(ALPHA, 19, List.of("v1", "v4"))).isEmpty();
-    assertThat(facts.certified(ALPHA, 20, List.of("v4"))).isEmpty();
-    assertThat(facts.certified(ALPHA, 19, List.of("v4")).orElseThrow().ok()).isTrue();
-    assertThat(facts.certified(ALPHA, 18, List.of("v4")).orElseThrow().ok()).isFalse();
-    assertThat(facts.committee(ALPHA, 19, List.of("v3")).orElseThrow().ok()).isFalse();
+    assertThat(facts.agreed(ALPHA, 19, List.of("v4")).orElseThrow().ok()).isTrue();
     assertThat(facts.activates(ALPHA, 18, Optional.empty()).orElseThrow().ok()).isFalse();
-    assertThat(facts.credits(NEW_ALPHA, key("v4"))).hasValue(1_010L);
   }
 
   @Test

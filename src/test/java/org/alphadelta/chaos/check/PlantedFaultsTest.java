@@ -4,7 +4,6 @@ import static org.alphadelta.chaos.check.HandMadeRun.key;
 import static org.alphadelta.chaos.scenario.ChainName.ALPHA;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Verdict;
@@ -54,9 +53,6 @@ class PlantedFaultsTest {
     CertifiedBlock copy = run.certify(ALPHA, begin(relays).block(), 0, "v1", "v2");
     run.store(ALPHA, copy, "v2");
     assertThat(run.violated()).containsExactly("valid-blocks");
-    assertThat(
-            run.readings().certified(ALPHA, 1, List.of("v1", "v2", "v3", "v4")).orElseThrow().ok())
-        .isFalse();
   }
 
   @ParameterizedTest

@@ -1,7 +1,6 @@
 package org.alphadelta.chaos.check;
 
 import com.google.common.collect.Maps;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,10 +13,8 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Anchor;
-import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.ledger.Account;
-import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
@@ -78,35 +75,6 @@ public final class Readings {
                         .formatted(chain.kind(), height, hash.brief(), nodes.size())));
   }
 
-  /** Reads that a quorum of exactly these validators has signed a block. */
-  public Optional<Reading> certified(ChainName chain, long height, List<String> members) {
-    return run.chain(chain)
-        .block(height)
-        .flatMap(CommittedBlock::certificate)
-        .map(certificate -> certificate.signatures().size())
-        .map(
-            count ->
-                "block %s is signed by %s of %s".formatted(height, count, names(chain, height)))
-        .map(detail -> vouched("valid-blocks", isCommittee(chain, height, members), detail));
-  }
-
-  /** Reads that the committee of a height has exactly these validators, with their newest keys. */
-  public Optional<Reading> committee(ChainName chain, long height, List<String> members) {
-    return header(chain, height - 1)
-        .map(any -> "the committee at height " + height + " is " + names(chain, height))
-        .map(detail -> vouched("committee-rules", isCommittee(chain, height, members), detail));
-  }
-
-  private boolean isCommittee(ChainName chain, long height, List<String> members) {
-    Committee committee = run.chain(chain).committee(height);
-    return committee.size() == members.size()
-        && members.stream().allMatch(node -> committee.contains(run.node(node).keys().getLast()));
-  }
-
-  private List<String> names(ChainName chain, long height) {
-    return run.chain(chain).committee(height).keys().stream().map(run::nameOf).sorted().toList();
-  }
-
   /**
    * Reads that a block is at, or anchored at, the activation height, and names this upgrade or
    * none.
@@ -135,54 +103,6 @@ public final class Readings {
                     "delta-gated",
                     anchor(first) >= gate,
                     "Delta block 1 is anchored at Alpha block " + anchor(first)));
-  }
-
-  /** Returns the last height of each committee but the newest. */
-  public List<Long> changes(ChainName chain) {
-    return LongStream.rangeClosed(1, run.chain(chain).height())
-        .boxed()
-        .filter(
-            height ->
-                header(chain, height)
-                    .filter(one -> !one.committee().equals(one.nextCommittee()))
-                    .isPresent())
-        .toList();
-  }
-
-  /**
-   * Reads that the first Delta has changed its committee exactly where it refers to Alpha's
-   * changes.
-   */
-  public Optional<Reading> closingBlocks() {
-    List<Long> anchors =
-        changes(ChainName.DELTA).stream()
-            .map(height -> anchor(header(ChainName.DELTA, height).orElseThrow()))
-            .toList();
-    return Optional.of(
-        vouched(
-            "committee-rules",
-            anchors.equals(changes(ChainName.ALPHA)),
-            "Delta changed its committee in the blocks anchored at Alpha heights " + anchors));
-  }
-
-  /**
-   * Reads that each committee has certified its own blocks, once all of them have had transfers.
-   */
-  public Optional<Reading> committeesWorked(ChainName chain) {
-    long newest = run.chain(chain).height();
-    List<Long> counts = new ArrayList<>();
-    long after = 0;
-    for (long last : changes(chain)) {
-      counts.add(transfers(chain, after, last));
-      after = last;
-    }
-    if (split(chain).isEmpty()) {
-      counts.add(transfers(chain, after, newest));
-    }
-    String detail =
-        "each of %s blocks has a quorum of its own committee; transfers by committee: %s"
-            .formatted(newest, counts);
-    return Optional.of(vouched("valid-blocks", true, detail)).filter(any -> !counts.contains(0L));
   }
 
   private Stream<Transaction> transactions(ChainName chain, long after, long last) {
@@ -238,13 +158,5 @@ public final class Readings {
         .map(state -> Maps.toMap(owners, state::account))
         .map(all -> Maps.filterValues(all, account -> !account.equals(Account.EMPTY)))
         .map(accounts -> new Books(run.chain(chain).height(), owners, accounts));
-  }
-
-  /** Returns the newest balance of an account, once it has any credits. */
-  public Optional<Long> credits(ChainName chain, PublicKey owner) {
-    return run.chain(chain)
-        .state()
-        .map(state -> state.account(owner).balance())
-        .filter(credits -> credits > 0);
   }
 }

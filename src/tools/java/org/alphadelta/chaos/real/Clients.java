@@ -84,13 +84,6 @@ final class Clients implements AutoCloseable {
     alphaPaused = paused;
   }
 
-  List<Hash> waiting(String node, ChainName chain) {
-    return unanswered.keySet().stream()
-        .filter(one -> one.node().equals(node) && one.chain() == chain)
-        .map(Request::transaction)
-        .toList();
-  }
-
   /** Adds a transfer to each of the next ticks. Any thread may call this. */
   void surge() {
     run.loop().execute(() -> surgeLeft = SURGE_TRANSFERS);

@@ -167,7 +167,7 @@ final class GovernanceOperations {
   }
 
   private ChangeJson decision(Hash id) {
-    return new Scene(run, crew, clients).await("the decision on the change", () -> closed(id));
+    return new Scene(run, crew).await("the decision on the change", () -> closed(id));
   }
 
   private void awaitEffect(ChangeJson change) {
@@ -301,7 +301,7 @@ final class GovernanceOperations {
     ProposalTerms terms = ((Payload.SubmitProposal) sent.payload()).terms();
     String id = terms.id(sent.chain(), sent.sender(), sent.sequence()).hex();
     activation = terms.activationHeight();
-    narrator.submitted(upgrade, Hash.ofHex(id), activation, new Scene(run, crew, clients));
+    narrator.submitted(upgrade, Hash.ofHex(id), activation, new Scene(run, crew));
     if (upgrade.arguments().flag("preflight")) {
       yes.forEach(
           node ->

@@ -58,7 +58,7 @@ final class Life {
     this.run = run;
     this.crew = crew;
     this.governance = new GovernanceOperations(run, crew, clients, narrator);
-    this.scene = new Scene(run, crew, clients);
+    this.scene = new Scene(run, crew);
     this.clients = clients;
     this.trading = new Trading(run, crew);
     this.restart = new Restart(run, crew, clients);

@@ -14,14 +14,11 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.Defaults;
-import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
-import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.GenesisPair;
@@ -92,23 +89,12 @@ record ScenarioGenesisFiles(
             folder(PairName.SOURCE),
             new Generation(network, 0),
             Optional.empty(),
-            options(scenario.network(), network, false));
+            options(network));
     return read(PairName.SOURCE);
   }
 
-  /** Leaves out a newcomer that has no home, because the life ends before the upgrade. */
-  GenesisPairId listSuccessor(Path folder, Operation upgrade) {
-    Stage voted = scenario.stageAfter(0).proposing(upgrade);
-
-    NetworkId network = upgrade.target().orElse(voted.network());
-    List<String> options = options(voted.successors(), network, upgrade.inherits());
-    Generation generation = new Generation(network, network == voted.network() ? 1 : 0);
-    return terminal
-        .setup()
-        .genesis(folder, generation, Optional.of(read(PairName.SOURCE).id()), options);
-  }
-
-  private List<String> options(Scenario.Network committee, NetworkId network, boolean inherits) {
+  private List<String> options(NetworkId network) {
+    Scenario.Network committee = scenario.network();
     List<String> options = new ArrayList<>(parameters(committee.deltaGate().orElse(NEVER)));
     List<PublicKey> keys = new ArrayList<>();
     for (NodeHome node : nodes) {
@@ -118,7 +104,7 @@ record ScenarioGenesisFiles(
         options.add(HomeSetup.named(node.name(), new Address(network, node.node().key())));
       }
     }
-    options.addAll(inherits ? List.of("--inherit-accounts") : accounts(network, keys));
+    options.addAll(accounts(network, keys));
     return options;
   }
 

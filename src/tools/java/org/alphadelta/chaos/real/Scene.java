@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.real;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,10 +8,8 @@ import java.util.function.Supplier;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Stage;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.harness.LiveMember;
@@ -22,12 +19,10 @@ import org.alphadelta.harness.Terminal;
 public final class Scene {
   private final RunContext run;
   private final Crew crew;
-  private final Clients clients;
 
-  Scene(RunContext run, Crew crew, Clients clients) {
+  Scene(RunContext run, Crew crew) {
     this.run = run;
     this.crew = crew;
-    this.clients = clients;
   }
 
   /** Returns the account that a transfer of this node creates, unless it names a receiver. */
@@ -69,21 +64,6 @@ public final class Scene {
   /** Returns the newest block that an honest node has reported. */
   public long height(ChainName chain) {
     return crew.chains().height(chain);
-  }
-
-  /** Returns the newest block that a validator has proposed or certified, or 0. */
-  public long signed(ChainName chain, String node) {
-    return crew.chains().signed(chain, node);
-  }
-
-  /** Returns the transfers that a node has taken from the clients, and has not stored since. */
-  public List<Hash> waiting(String node, ChainName chain) {
-    return ask(() -> clients.waiting(node, chain));
-  }
-
-  /** Creates the genesis of a first upgrade from a full list of members and parameters. */
-  public GenesisPairId listSuccessor(Path folder, Operation upgrade) {
-    return run.homes().genesis().listSuccessor(folder, upgrade);
   }
 
   /** Answers a question on the history's thread, where the checker may be read. */

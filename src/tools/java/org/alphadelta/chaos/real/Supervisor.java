@@ -64,7 +64,7 @@ final class Supervisor implements AutoCloseable {
     this.clients = new Clients(run, nodes);
     this.crew = new Crew(run, nodes, services);
     this.narrator = narrator;
-    this.scene = new Scene(run, crew, clients);
+    this.scene = new Scene(run, crew);
     this.life = new Life(run, crew, clients, narrator);
 
     this.finishLine = new FinishLine(run, nodes);
