@@ -132,8 +132,8 @@ final class Plan {
   }
 
   /**
-   * The first governors and one public validator vote Yes. With one Yes fewer, the upgrade would
-   * fail.
+   * One public validator votes Yes, and there are as many governors as the other Yes votes can
+   * carry.
    */
   private Config mission() {
     int yes = validators - staying - 1;

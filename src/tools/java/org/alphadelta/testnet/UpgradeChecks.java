@@ -192,8 +192,8 @@ record UpgradeChecks(Inspector check, Scene scene, Stage voted, Hash proposal, l
         scene
             .terminal()
             .type(
-                "proposal submit %s/upgrade.terms --yes --params %s --home %s",
-                files, files, home(no().getFirst()).home());
+                "proposal submit %s --yes --params %s --home %s",
+                files.resolve("upgrade.terms"), files, home(no().getFirst()).home());
     scene.inspected(
         "split.once",
         second.exitCode() == ExitCode.NO && second.err().contains("upgrade-approved"),
