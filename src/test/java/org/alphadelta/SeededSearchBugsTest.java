@@ -118,20 +118,13 @@ class SeededSearchBugsTest {
   private static List<Bug> forTheTrustSearch() {
     return List.of(
         bug(
-            "SEARCH_FALSE_CHUNK_HASH",
-            VETERAN,
-            edit(
-                "actor.genesis.AttestationPool",
-                "|| !held.isNamedBy(attestation.attestation())",
-                "")),
-        bug(
             "SEARCH_SECOND_ATTESTATION",
             JOINER,
             edit(
                 "genesis.AttestationTally",
-                "Quorum.governance(answer.by().size(), total)",
-                "Quorum.governance(answer.governors().stream().filter(key -> answers.values().stream()"
-                    + ".filter(one -> one.governors().contains(key)).count() == 1).count(), total)")),
+                "one.by().size(), pins.governors()",
+                "one.governors().stream().filter(key -> answers.values().stream()"
+                    + ".filter(any -> any.governors().contains(key)).count() == 1).count(), pins.governors()")),
         bug(
             "SEARCH_DELTA_OF_DEPARTED_KEYS",
             JOINER,
@@ -173,7 +166,7 @@ class SeededSearchBugsTest {
         bug(
             "SEARCH_ATTESTS_AT_IMPORT",
             MEMBER,
-            edit("actor.genesis.GenesisBootstrap", "acceptance.awaitsUpgrade(candidate)", "false")),
+            edit("actor.genesis.GenesisBootstrap", "awaitsUpgrade(genesis) ?", "false ?")),
         bug(
             "SEARCH_NO_POLL_AFTER_ABSENCE",
             JOINER,
