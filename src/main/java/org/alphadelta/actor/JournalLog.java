@@ -13,7 +13,7 @@ import org.alphadelta.log.LogCode;
 import org.alphadelta.log.LogLine;
 
 /**
- * Logs each new journal record with the sentence that {@code adn journal events} shows for it. This
+ * Logs each new journal record with the sentence that {@code adn journal show} shows for it. This
  * gives every step of joining, of governance and of an upgrade one line, which a restart does not
  * repeat.
  *

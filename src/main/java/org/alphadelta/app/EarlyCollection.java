@@ -9,7 +9,7 @@ import org.alphadelta.core.MonotonicClock;
 /**
  * Collects the old generation before it is full, so that a node's memory follows its live data and
  * not {@code -Xmx}. The serial collector of Java 25 first fills the whole heap, and evicted cache
- * entries are enough to do that. Not thread-safe. Source: docs/adr/0138-less-disk-and-memory.md.
+ * entries are enough to do that. Not thread-safe.
  */
 final class EarlyCollection {
   /** The old generation may grow by this many bytes, or by half if that is more. */

@@ -1,6 +1,6 @@
 /**
  * Backups of a home, and moves of a validator. Read {@link org.alphadelta.backup.Backup} and {@link
- * org.alphadelta.backup.Restore} first. The design is in ADR 105.
+ * org.alphadelta.backup.Restore} first.
  */
 @NullMarked
 package org.alphadelta.backup;

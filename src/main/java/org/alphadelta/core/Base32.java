@@ -13,7 +13,6 @@ final class Base32 {
 
   private Base32() {}
 
-  /** Encodes the concatenation of the parts. */
   static String encode(Bytes... parts) {
     StringBuilder text = new StringBuilder().append(BASE);
     int held = 0;

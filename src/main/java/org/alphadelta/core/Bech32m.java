@@ -62,7 +62,6 @@ public final class Bech32m {
     return text.toString();
   }
 
-  /** Decodes a string, or returns empty if it is not valid bech32m. */
   public static Optional<Decoded> decode(String text) {
     boolean lower = false;
     boolean upper = false;

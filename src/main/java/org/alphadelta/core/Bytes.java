@@ -25,7 +25,6 @@ public final class Bytes implements Comparable<Bytes> {
     return content.length == 0 ? EMPTY : new Bytes(content);
   }
 
-  /** Returns the UTF-8 encoding of a string. */
   public static Bytes utf8(String text) {
     return new Bytes(text.getBytes(StandardCharsets.UTF_8));
   }
@@ -75,7 +74,6 @@ public final class Bytes implements Comparable<Bytes> {
     return from == to ? EMPTY : new Bytes(Arrays.copyOfRange(buffer, from, to));
   }
 
-  /** Concatenates the parts in order. */
   public static Bytes join(List<Bytes> parts) {
     int length = 0;
     for (Bytes part : parts) {

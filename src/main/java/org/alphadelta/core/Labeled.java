@@ -9,7 +9,6 @@ import java.util.Optional;
  * a constant changes the public interface.
  */
 public interface Labeled {
-  /** Returns the name of the constant, as {@link Enum#name} does. */
   String name();
 
   /** Returns the stable label: the name in lower case, with hyphens. */
@@ -17,7 +16,6 @@ public interface Labeled {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Returns the constant with this label, if there is one. */
   static <E extends Enum<E> & Labeled> Optional<E> of(Class<E> family, String label) {
     return Arrays.stream(family.getEnumConstants())
         .filter(e -> e.label().equals(label))

@@ -17,7 +17,6 @@ public interface MonotonicClock {
     return Math.floorDiv(nanos(), 1_000_000L);
   }
 
-  /** Returns the clock backed by {@link System#nanoTime}. */
   static MonotonicClock system() {
     return System::nanoTime;
   }

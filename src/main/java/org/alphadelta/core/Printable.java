@@ -7,7 +7,6 @@ package org.alphadelta.core;
 public final class Printable {
   private Printable() {}
 
-  /** Returns the text with all invisible characters escaped. */
   public static String line(String text) {
     if (isPlainAscii(text) || text.codePoints().allMatch(Printable::isVisible)) {
       return text;

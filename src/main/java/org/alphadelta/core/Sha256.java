@@ -33,7 +33,6 @@ public final class Sha256 {
 
   private Sha256() {}
 
-  /** Returns the hash of the concatenated parts. */
   public static Hash plain(Bytes... parts) {
     MessageDigest digest = digest();
     for (Bytes part : parts) {

@@ -96,7 +96,6 @@ public final class KeyPair implements Signer {
     return publicKey.hashCode();
   }
 
-  /** Returns a description that contains only the public key. */
   @Override
   public String toString() {
     return "key pair of " + publicKey.hex();

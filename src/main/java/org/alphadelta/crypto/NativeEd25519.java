@@ -35,7 +35,6 @@ final class NativeEd25519 {
 
   private NativeEd25519() {}
 
-  /** See {@link Ed25519#loadNative}. */
   static synchronized boolean load(Path folder) {
     if (!LOADED.get()
         && "Linux".equals(System.getProperty("os.name"))

@@ -58,7 +58,6 @@ public final class NodeTls {
     }
   }
 
-  /** Returns a new engine for one inbound connection. */
   public SSLEngine serverEngine() {
     return engine(false);
   }

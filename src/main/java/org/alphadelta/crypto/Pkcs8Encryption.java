@@ -112,7 +112,6 @@ final class Pkcs8Encryption {
     return key(file, info);
   }
 
-  /** Reads an unencrypted PKCS#8 key. */
   static KeyPair parse(Path file, byte[] plain) throws KeyFileException {
     return key(
         file,

@@ -24,7 +24,7 @@ import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.ValidatorId;
 
 /**
- * The key files of one validator (ADR 122). The first key is {@code keys/validator.key}, and is
+ * The key files of one validator. The first key is {@code keys/validator.key}, and is
  * never changed. Rotation number N adds {@code validator-<first key's first 8 digits>-N.key}, with
  * the same passphrase. A home that gets another first key therefore ignores the files of the old
  * one.

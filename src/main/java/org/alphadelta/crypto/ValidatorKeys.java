@@ -64,7 +64,6 @@ public final class ValidatorKeys {
     return keys.stream().filter(held -> held.publicKey().equals(key)).findFirst();
   }
 
-  /** Returns the key that is a member of this committee, if any. */
   public Optional<Signer> in(Committee committee) {
     return keys.stream().filter(held -> committee.contains(held.publicKey())).findFirst();
   }

@@ -14,7 +14,6 @@ public enum Ballot implements Numbered, Labeled {
   NO,
   ABSTAIN;
 
-  /** Encodes this enum as a field of a {@code Codec}. */
   public static final FieldType<Ballot> TYPE = Numbered.type("ballot", Ballot.class);
 
   public static Optional<Ballot> ofLabel(String label) {

@@ -19,12 +19,10 @@ public record BallotCount(@Field(1) int yes, @Field(2) int no, @Field(3) int abs
     }
   }
 
-  /** Returns these counts with one ballot added. */
   public BallotCount plus(Ballot ballot) {
     return add(ballot, 1);
   }
 
-  /** Returns these counts with one ballot removed. */
   public BallotCount minus(Ballot ballot) {
     return add(ballot, -1);
   }

@@ -25,7 +25,6 @@ import org.alphadelta.core.chain.NetworkId;
  */
 public record ChangeOutlook(
     Committee next, List<PublicKey> unseen, List<Hash> lapsingChanges, List<Hash> lapsingUpgrades) {
-  /** The code of {@link #refusal}. */
   public static final String NO_QUORUM = "no-quorum-seen";
 
   /** For how many Alpha blocks a newcomer's confirmation shows that its node is running. */

@@ -81,7 +81,6 @@ public final class ChangeSchedule {
         committee);
   }
 
-  /** Returns the number of Yes votes that a change needs from this committee's governors. */
   public static long votesNeeded(Committee committee) {
     return Math.max(1, Quorum.governanceNeeded(committee.keys(Role.GOVERNOR).size()));
   }

@@ -14,7 +14,6 @@ public enum ChangeStatus implements Numbered, Labeled {
   EXPIRED,
   LAPSED;
 
-  /** Encodes this enum as a field of a {@code Codec}. */
   public static final FieldType<ChangeStatus> TYPE =
       Numbered.type("change status", ChangeStatus.class);
 

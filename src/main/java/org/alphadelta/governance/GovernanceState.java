@@ -124,7 +124,6 @@ public final class GovernanceState {
     return index.approved();
   }
 
-  /** Returns the proposer's open proposal, if any. */
   public Optional<Proposal> openOf(PublicKey proposer) {
     return open().stream().filter(p -> p.proposer().equals(proposer)).findFirst();
   }
@@ -176,7 +175,6 @@ public final class GovernanceState {
     return changed.values();
   }
 
-  /** Returns the validators that voted Yes on a proposal. */
   public SortedSet<PublicKey> yesVoters(Hash proposal) {
     SortedSet<PublicKey> voters = new TreeSet<>();
     votesOn(proposal)
@@ -258,7 +256,6 @@ public final class GovernanceState {
         changes);
   }
 
-  /** Returns this state with the proposal closed at {@code height} in the given status. */
   public GovernanceState closed(Proposal proposal, ProposalStatus status, long height) {
     Proposal closed = proposal.withStatus(status);
     return new GovernanceState(

@@ -60,7 +60,6 @@ public sealed interface GovernorEvent extends Canonical {
       @Field(4) Readiness readiness)
       implements GovernorEvent {}
 
-  /** A block changed the vote counts of a proposal. */
   record TallyRecorded(
       @Field(1) Hash chain,
       @Field(2) Hash proposal,
@@ -69,7 +68,6 @@ public sealed interface GovernorEvent extends Canonical {
       @Field(5) BallotCount publics)
       implements GovernorEvent {}
 
-  /** A proposal changed its status. */
   record StatusRecorded(
       @Field(1) Hash chain,
       @Field(2) Hash proposal,

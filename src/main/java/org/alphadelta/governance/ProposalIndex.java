@@ -40,7 +40,6 @@ record ProposalIndex(
     return new ProposalIndex(open.minus(proposal), approved, lastClosed, closings);
   }
 
-  /** Returns the index after a proposal has got its final status at {@code height}. */
   ProposalIndex closed(Proposal proposal, long height) {
     long last = Math.max(height, lastClosed.getOrDefault(proposal.proposer(), height));
     return new ProposalIndex(

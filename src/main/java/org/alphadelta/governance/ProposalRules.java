@@ -72,7 +72,6 @@ public final class ProposalRules {
     return terms.successor().without(new TreeSet<>(committee.keys())).keys();
   }
 
-  /** Checks that a key of the target committee is a valid Ed25519 public key. */
   public static Optional<Rejection> checkKey(PublicKey key) {
     return Ed25519.isValid(key)
         ? Optional.empty()

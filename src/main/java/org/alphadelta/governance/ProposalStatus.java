@@ -15,7 +15,6 @@ public enum ProposalStatus implements Numbered, Labeled {
   LAPSED,
   APPROVED;
 
-  /** Encodes this enum as a field of a {@code Codec}. */
   public static final FieldType<ProposalStatus> TYPE =
       Numbered.type("proposal status", ProposalStatus.class);
 

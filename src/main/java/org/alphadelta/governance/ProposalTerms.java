@@ -61,7 +61,6 @@ public record ProposalTerms(
         successor.parameters().isEmpty(), "the committee of a genesis must not carry parameters");
   }
 
-  /** Returns the content ids of Alpha's and Delta's parameter file. */
   public List<Cid> parameterFiles() {
     return List.of(alphaParams, deltaParams);
   }

@@ -45,7 +45,6 @@ public sealed interface ValidatorChange extends Canonical {
               .with(7, SetParameters.class)
               .complete());
 
-  /** Adds a new validator. */
   @Encoded(name = "add validator")
   record Add(
       @Field(1) Application application,
@@ -53,7 +52,6 @@ public sealed interface ValidatorChange extends Canonical {
       @Field(3) Optional<Rationale> rationale)
       implements ValidatorChange {}
 
-  /** Removes a validator. */
   @Encoded(name = "remove validator")
   record Remove(@Field(1) PublicKey validator, @Field(2) Optional<Rationale> rationale)
       implements ValidatorChange {}
@@ -66,7 +64,6 @@ public sealed interface ValidatorChange extends Canonical {
       @Field(3) Optional<Rationale> rationale)
       implements ValidatorChange {}
 
-  /** Makes a validator a governor or a public validator. */
   @Encoded(name = "set validator role")
   record SetRole(
       @Field(1) PublicKey validator, @Field(2) Role role, @Field(3) Optional<Rationale> rationale)
@@ -155,7 +152,6 @@ public sealed interface ValidatorChange extends Canonical {
     return role == Role.GOVERNOR ? "a governor" : "a public validator";
   }
 
-  /** Returns the role that this change names, if any. */
   default Optional<Role> newRole() {
     if (this instanceof Add add) {
       return Optional.of(add.role());

@@ -227,7 +227,6 @@ public final class ValidatorChanges {
         .flatMap(Optional::stream);
   }
 
-  /** Returns the key that this key replaced. */
   Optional<PublicKey> predecessor(PublicKey key) {
     return entered(key).flatMap(entry -> entry.change().member());
   }

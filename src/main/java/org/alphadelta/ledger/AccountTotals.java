@@ -11,7 +11,6 @@ import com.google.common.math.LongMath;
 public record AccountTotals(long accounts, long supply) {
   public static final AccountTotals NONE = new AccountTotals(0, 0);
 
-  /** Returns the totals of one account with this balance. */
   public static AccountTotals of(long balance) {
     return new AccountTotals(1, balance);
   }

@@ -53,7 +53,6 @@ public final class Block implements Canonical {
     return transactions;
   }
 
-  /** Returns the hash of the header. */
   public Hash hash() {
     Hash known = hash;
     if (known == null) {
@@ -99,7 +98,6 @@ public final class Block implements Canonical {
         .filter(Block::matchesHeader);
   }
 
-  /** Returns whether the transactions are those that the header commits to. */
   public boolean matchesHeader() {
     return transactionRoot().equals(header.transactionRoot());
   }

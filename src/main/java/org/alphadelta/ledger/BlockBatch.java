@@ -63,7 +63,6 @@ public record BlockBatch(List<Block> linked, CertifiedBlock last) {
     return List.copyOf(batches);
   }
 
-  /** Returns the height of the last block. */
   public long height() {
     return last.block().height();
   }
@@ -84,7 +83,6 @@ public record BlockBatch(List<Block> linked, CertifiedBlock last) {
         .toList();
   }
 
-  /** Returns the transactions of all blocks, in order. */
   public List<SignedTransaction> transactions() {
     return linked.isEmpty()
         ? last.block().transactions()

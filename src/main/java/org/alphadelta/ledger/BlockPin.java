@@ -34,7 +34,6 @@ public record BlockPin(long height, Hash hash, Hash history, Optional<Hash> spli
     checkArgument(height >= 0, "a pinned height must not be negative, found %s", height);
   }
 
-  /** Pins a block of a history that is complete at least up to that block. */
   public static BlockPin of(History known, long height, Hash hash) {
     Stream<Hash> changes =
         known.changes().stream().filter(block -> block.height() <= height).map(Anchor::hash);

@@ -201,7 +201,6 @@ public interface BlockStore {
    */
   OptionalLong nextChangeAfter(long height);
 
-  /** Returns the committee with this hash, if the genesis or a stored block refers to it. */
   Optional<Committee> committee(Hash hash);
 
   /** Returns the index by account, or empty if it is off. */

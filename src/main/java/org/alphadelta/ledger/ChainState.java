@@ -141,7 +141,6 @@ public final class ChainState {
     return trees;
   }
 
-  /** Returns the root hash of the accounts tree. */
   public Hash accountsRoot() {
     return trees.getFirst().root().hash();
   }
@@ -159,7 +158,6 @@ public final class ChainState {
     return existing(owner).orElse(Account.EMPTY);
   }
 
-  /** Returns the account of a key, or empty if it has none. */
   public Optional<Account> existing(PublicKey owner) {
     return recent.get(owner, this::read);
   }

@@ -56,12 +56,10 @@ public final class ChainTrust {
   /** The hash of each block that changed the committee, by height. */
   private final TreePMap<Long, Hash> changes;
 
-  /** The result of {@link #follow}. */
   public sealed interface Followed {
     /** Every change is proven, and {@code trust} knows them. */
     record Proven(ChainTrust trust) implements Followed {}
 
-    /** A change is not proven. */
     record Refused(Rejection rejection) implements Followed {}
 
     /** Returns the rejection of a change, or else the result of a further check. */
@@ -72,7 +70,6 @@ public final class ChainTrust {
       };
     }
 
-    /** Returns the trust, or throws the exception that {@code failure} makes of the rejection. */
     default <X extends Exception> ChainTrust orThrow(Function<Rejection, X> failure) throws X {
       return switch (this) {
         case Proven(ChainTrust trust) -> trust;

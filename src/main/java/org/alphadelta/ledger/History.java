@@ -39,7 +39,6 @@ public record History(
     changes = List.copyOf(changes);
   }
 
-  /** Returns the history that consists of a chain's genesis alone. */
   public static History of(ChainId chain) {
     return new History(chain, List.of(), Optional.empty());
   }
@@ -52,7 +51,6 @@ public record History(
         split.map(Anchor::of));
   }
 
-  /** Returns the history of the blocks in a store. */
   public static History of(ChainId chain, BlockStore store) {
     return of(chain, store.changes(), store.split().map(SplitProof::header));
   }

@@ -56,7 +56,6 @@ public final class SignedTransaction implements Canonical {
     return transaction.id();
   }
 
-  /** Returns whether this is a transfer, and not a governance transaction. */
   public boolean isTransfer() {
     return transaction.payload() instanceof Payload.TransferPublic;
   }

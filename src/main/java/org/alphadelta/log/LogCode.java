@@ -65,7 +65,7 @@ public enum LogCode {
   CHAIN_MESSAGE_WITHHELD(
       WARN, FEW, "The remote signer has sent a message that peers would refuse."),
   CHAIN_OLD_FAULT(WARN, ONCE, "A chain that an upgrade has replaced has a fault. Only it stalls."),
-  EVIDENCE_FOUND(WARN, MANY, "A validator has misbehaved. See `adn journal events`."),
+  EVIDENCE_FOUND(WARN, MANY, "A validator has misbehaved. See `adn journal show`."),
 
   // Peers
   PEER_CONNECTED(INFO, MANY, "A validator or a configured peer has connected."),

@@ -37,7 +37,6 @@ public final class ChainChannel implements SignerChannel {
 
   private static final int PAGE = SignerMessage.Recall.MAX_CHANGES;
 
-  /** Gives access to the chain's block store. */
   public interface Blocks {
     /** Reads from the store, or returns empty if it is closed. */
     <T> Optional<T> read(ChainId chain, Function<BlockStore, Optional<T>> reading);

@@ -13,7 +13,6 @@ public record ChainList(List<ChainId> chains) {
     chains = List.copyOf(chains);
   }
 
-  /** Returns whether both chains of the pair are listed. */
   public boolean has(GenesisPairId pair) {
     return Stream.of(ChainKind.values()).map(pair::chain).allMatch(chains::contains);
   }

@@ -84,7 +84,6 @@ public sealed interface FileMessage extends SignerMessage {
     }
   }
 
-  /** The signer has accepted a piece. */
   @Encoded(name = "signer taken")
   record Taken() implements FileMessage {}
 }

@@ -18,7 +18,6 @@ import org.alphadelta.ledger.ChainOrigin;
 
 /** The chains that a node runs through its remote signer. Thread-safe. */
 public final class SignerChannels {
-  /** A key that is at a remote signer. */
   public interface Key {
     SignerChannels channels();
   }

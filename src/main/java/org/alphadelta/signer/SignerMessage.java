@@ -40,7 +40,6 @@ public sealed interface SignerMessage extends Canonical
   /** The version of this protocol. A node closes a connection whose hello names another. */
   int VERSION = 2;
 
-  /** The most keys that a signer holds. */
   int MAX_KEYS = 256;
 
   /** The most requests that a signer keeps for its operator. */

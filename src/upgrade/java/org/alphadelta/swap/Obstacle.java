@@ -57,7 +57,6 @@ public record Obstacle(
     SIGNER_AWAITED(10, "signer-awaited"),
     RECOVERY_NEEDED(11, "recovery-needed");
 
-    /** Encodes this enum as a field of a {@code Codec}. */
     public static final FieldType<Kind> TYPE = Numbered.type("obstacle", Kind.class);
 
     private final int number;
@@ -88,7 +87,6 @@ public record Obstacle(
     }
   }
 
-  /** Creates an obstacle and truncates its texts to the limit. */
   static Obstacle of(Kind kind, String subject, String found, String expected) {
     return new Obstacle(kind, cut(subject), cut(found), cut(expected));
   }
@@ -142,7 +140,6 @@ public record Obstacle(
     return of(Kind.OTHER_ATTESTED, "attestation", earlier.toString(), wanted.toString());
   }
 
-  /** Creates the obstacle for a remote signer that is away or refuses, with its reason. */
   static Obstacle signer(String reason) {
     return of(Kind.SIGNER_AWAITED, "attestation", reason.replaceFirst("\\.$", ""), "");
   }

@@ -254,7 +254,6 @@ public final class SwapFiles {
                     }));
   }
 
-  /** Reads and verifies the stored genesis of a chain pair. */
   public GenesisPair stored(GenesisPairId pair) {
     GenesisPair genesis =
         directory(pair)

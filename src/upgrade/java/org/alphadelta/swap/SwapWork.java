@@ -158,7 +158,6 @@ final class SwapWork {
     return state.leaving(repeated.source()).map(SwapWork::retire);
   }
 
-  /** Returns the upgrade status for the node to display. */
   Notification shown(ChainSwapState state) {
     List<Progress> all =
         state.known().stream().map(upgrade -> progress(upgrade, List.of())).toList();

@@ -109,7 +109,6 @@ public record Upgrade(
         proposal, source, target, activationHeight, next, blocked, certificate, sourceClosed);
   }
 
-  /** Returns a copy of this upgrade with its obstacle cleared. */
   Upgrade resumed() {
     return at(step);
   }

@@ -30,7 +30,7 @@ import org.alphadelta.wire.PeerMessage.Recognition.Verdict;
  *   <li>A transaction that came from a member never travels back towards the committee.
  * </ul>
  *
- * <p>Not thread-safe. Source: docs/adr/0137-each-transfer-once.md.
+ * <p>Not thread-safe.
  */
 final class GossipRoutes {
   /** The number of senders whose change of entry is remembered. */

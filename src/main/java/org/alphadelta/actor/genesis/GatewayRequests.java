@@ -24,7 +24,7 @@ import org.alphadelta.log.LogCode;
  * <p>Any member can propose files that nobody has, and replace them at will. Searches for such
  * files therefore share a rate limit, and start in the order in which they became due. The files
  * that this validator needs for its own vote or upgrade are <i>urgent</i>. They are exempt from the
- * rate limit, and have their own slots. See ADR 114.
+ * rate limit, and have their own slots.
  */
 final class GatewayRequests {
   private static final int TICKS_PER_SECOND = 1000 / ParameterRequests.TICK_MILLIS;

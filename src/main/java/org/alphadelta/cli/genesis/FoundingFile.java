@@ -44,7 +44,7 @@ import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.StopReport;
 
 /**
- * What the founders of a network agree on before they know each other's keys (ADR 144). All
+ * What the founders of a network agree on before they know each other's keys. All
  * defaults are filled in.
  *
  * @param founders sorted by name

@@ -22,7 +22,6 @@ public interface ConsensusLog {
 
   /** Reads entries one at a time, so that the log need not fit in memory. */
   interface Entries {
-    /** Returns the next entry, or empty at the end of the log. */
     Optional<LogEntry> next() throws IOException;
   }
 

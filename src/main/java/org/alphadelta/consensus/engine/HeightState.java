@@ -168,7 +168,6 @@ final class HeightState {
     driver = driver.without(value);
   }
 
-  /** Notes a message that this validator has signed. */
   void signed(OwnMessage message) {
     own.add(message);
     unsigned.removeIf(due -> OwnMessages.says(due, message));
@@ -292,7 +291,6 @@ final class HeightState {
         && limits.takesAnswer(peer);
   }
 
-  /** Drops the state kept for a disconnected peer. */
   void forget(String peer) {
     answering.ifPresent(peers -> peers.remove(peer));
     waitingQueries.remove(peer);

@@ -75,7 +75,6 @@ final class PeerLimits {
         && count(peer, Kind.FUTURE_VOTE, author.bytes(), MAX_FUTURE_MESSAGES);
   }
 
-  /** Renews all quotas. */
   void reset() {
     used.clear();
   }

@@ -45,7 +45,6 @@ public record CommitCertificate(
         height, round, value, Ascending.sorted(signatures, VoteSignature::validator));
   }
 
-  /** Returns the precommit that the given signer of this certificate signed. */
   public Vote vote(PublicKey validator) {
     return new Vote(VoteType.PRECOMMIT, height, round, Optional.of(value), validator);
   }

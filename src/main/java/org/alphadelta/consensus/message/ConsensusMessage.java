@@ -14,7 +14,6 @@ import org.alphadelta.core.codec.Field;
  * level.
  */
 public sealed interface ConsensusMessage extends Canonical {
-  /** The size limit of a block body, in bytes. */
   int MAX_BODY_BYTES = (2048 + 64) * 1024;
 
   /** The size limit of a proposal with its block body and polka certificate, in bytes. */

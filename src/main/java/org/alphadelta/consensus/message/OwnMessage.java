@@ -27,7 +27,6 @@ public sealed interface OwnMessage extends Canonical {
 
   Signature signature();
 
-  /** Returns the bytes that the signature covers. */
   Bytes signingBytes(ChainId chain);
 
   /** Returns whether the other message has the same content, ignoring signatures. */

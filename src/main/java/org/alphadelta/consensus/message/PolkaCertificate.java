@@ -45,7 +45,6 @@ public record PolkaCertificate(
         height, round, value, Ascending.sorted(signatures, VoteSignature::validator));
   }
 
-  /** Returns the prevote that the given signer of this certificate signed. */
   public Vote vote(PublicKey validator) {
     return new Vote(VoteType.PREVOTE, height, round, Optional.of(value), validator);
   }

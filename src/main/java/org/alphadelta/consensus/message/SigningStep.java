@@ -13,7 +13,6 @@ public enum SigningStep implements Numbered, Labeled {
   PREVOTE(2),
   PRECOMMIT(3);
 
-  /** Encodes this enum as a field of a {@code Codec}. */
   public static final FieldType<SigningStep> TYPE =
       Numbered.type("signing step", SigningStep.class);
 

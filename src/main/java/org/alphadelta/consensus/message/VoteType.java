@@ -9,7 +9,6 @@ public enum VoteType implements Numbered {
   PREVOTE(Purpose.PREVOTE),
   PRECOMMIT(Purpose.PRECOMMIT);
 
-  /** Encodes this enum as a field of a {@code Codec}. */
   public static final FieldType<VoteType> TYPE = Numbered.type("vote type", VoteType.class);
 
   private final Purpose purpose;

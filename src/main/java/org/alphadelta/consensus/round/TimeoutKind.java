@@ -19,7 +19,6 @@ public enum TimeoutKind implements Numbered {
   /** Renews the quotas of validators whose height queries are waiting. Its round is 0. */
   QUOTA;
 
-  /** Encodes this enum as a field of a {@code Codec}. */
   public static final FieldType<TimeoutKind> TYPE =
       Numbered.type("timeout kind", TimeoutKind.class);
 }

@@ -66,7 +66,6 @@ public record Timeouts(
         leastMillis);
   }
 
-  /** Returns the duration of a timer of this kind in this round, in milliseconds. */
   public long millis(TimeoutKind kind, int round) {
     return switch (kind) {
       case PAUSE -> pauseMillis;

@@ -9,7 +9,6 @@ public sealed interface Validity {
 
   record Invalid(Rejection reason) implements Validity {}
 
-  /** Returns {@link Invalid} if there is a rejection, and {@link Valid} otherwise. */
   static Validity of(Optional<Rejection> refusal) {
     return refusal.<Validity>map(Invalid::new).orElseGet(Valid::new);
   }

@@ -133,7 +133,6 @@ public final class VoteKeeper {
         new VoteKeeper(weights, total, more, firstRound), true, crossed, Optional.empty());
   }
 
-  /** Returns the first round that is not forgotten. */
   public int firstRound() {
     return firstRound;
   }
@@ -287,7 +286,6 @@ public final class VoteKeeper {
     return List.copyOf(present.values());
   }
 
-  /** Returns the rounds that have votes. */
   public List<Integer> rounds() {
     return List.copyOf(rounds.keySet());
   }

@@ -83,7 +83,6 @@ public final class MessageSigner implements SigningOwner {
     change(before -> before.stoppedAfter(height));
   }
 
-  /** Changes the record, durably. */
   void change(UnaryOperator<SignRecord> change) throws IOException, SafetyViolation {
     SignRecord before = open();
     SignRecord after = change.apply(before);

@@ -66,7 +66,6 @@ public record SignRequest(
         .filter(shown -> vote().flatMap(Vote::value).equals(Optional.of(shown.value())));
   }
 
-  /** Returns the message with this signature. */
   public OwnMessage signed(Signature signature) {
     return switch (message) {
       case OwnMessage.OfProposal own -> new OwnMessage.OfProposal(own.proposal(), signature);

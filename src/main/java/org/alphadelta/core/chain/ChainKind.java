@@ -13,7 +13,6 @@ public enum ChainKind implements Numbered, Labeled {
   ALPHA,
   DELTA;
 
-  /** Encodes this enum as a field of a {@code Codec}. */
   public static final FieldType<ChainKind> TYPE = Numbered.type("chain kind", ChainKind.class);
 
   public static Optional<ChainKind> ofLabel(String label) {

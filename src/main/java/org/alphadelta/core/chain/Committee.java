@@ -75,7 +75,6 @@ public record Committee(
     return new Committee(Ascending.sorted(members, Member::key), Optional.empty());
   }
 
-  /** Returns the same members under other parameters. */
   public Committee with(ChainParameters voted) {
     return new Committee(members, Optional.of(voted));
   }
@@ -122,14 +121,12 @@ public record Committee(
     return member(key).flatMap(Member::name);
   }
 
-  /** Returns the member that has exactly this name. */
   public Optional<Member> named(String name) {
     return members.stream()
         .filter(m -> m.name().map(DisplayName::text).equals(Optional.of(name)))
         .findFirst();
   }
 
-  /** Returns the member whose name {@linkplain DisplayName#resembles resembles} this one. */
   public Optional<Member> resembling(DisplayName name) {
     return members.stream().filter(m -> m.name().filter(name::resembles).isPresent()).findFirst();
   }

@@ -71,7 +71,6 @@ public record CommitteeHistory(
         .toList();
   }
 
-  /** Returns the newest committee. */
   public Committee current() {
     return at(Long.MAX_VALUE);
   }

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * A validator's name for people (ADR 143). It has 1 to 24 lower-case ASCII letters, digits and
+ * A validator's name for people. It has 1 to 24 lower-case ASCII letters, digits and
  * inner hyphens, and begins with a letter. These rules, and those of {@link #resembles}, are
  * consensus rules.
  */
@@ -61,7 +61,6 @@ public record DisplayName(String text) {
     }
   }
 
-  /** Returns the name, or empty if the text is not a valid one. */
   public static Optional<DisplayName> parse(String text) {
     try {
       return Optional.of(new DisplayName(text));

@@ -72,7 +72,6 @@ public record Header(
     return !nextCommittee.equals(committee);
   }
 
-  /** Returns the epoch of the next block. */
   public int nextEpoch() {
     return endsEpoch() ? epoch + 1 : epoch;
   }

@@ -26,12 +26,10 @@ public record Member(PublicKey key, Role role, ValidatorId id, Optional<DisplayN
       @Field(3) Optional<PublicKey> firstKey,
       @Field(4) Optional<DisplayName> name) {}
 
-  /** Creates a member that still has its first key. */
   public Member(PublicKey key, Role role) {
     this(key, role, new ValidatorId(key));
   }
 
-  /** Creates a member without a name. */
   public Member(PublicKey key, Role role, ValidatorId id) {
     this(key, role, id, Optional.empty());
   }

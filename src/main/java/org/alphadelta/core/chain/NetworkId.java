@@ -16,7 +16,6 @@ public enum NetworkId implements Numbered, Labeled {
   TESTNET(1, "axtest"),
   DEVNET(2, "axdev");
 
-  /** Encodes this enum as a field of a {@code Codec}. */
   public static final FieldType<NetworkId> TYPE = Numbered.type("network", NetworkId.class);
 
   private final int number;

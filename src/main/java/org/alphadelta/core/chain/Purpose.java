@@ -26,7 +26,6 @@ public enum Purpose {
     this.tag = tag;
   }
 
-  /** Returns the purpose with this tag, if there is one. */
   public static Optional<Purpose> ofTag(String tag) {
     return Arrays.stream(values()).filter(purpose -> purpose.tag.equals(tag)).findFirst();
   }

@@ -13,7 +13,6 @@ public enum Role implements Numbered, Labeled {
   GOVERNOR,
   PUBLIC;
 
-  /** Encodes this enum as a field of a {@code Codec}. */
   public static final FieldType<Role> TYPE = Numbered.type("role", Role.class);
 
   @Override

@@ -20,7 +20,6 @@ public enum RulesVersion {
     return parameters.rulesVersion() > ordinal();
   }
 
-  /** Returns the number of the newest version in this build. */
   public static int newest() {
     return values().length;
   }

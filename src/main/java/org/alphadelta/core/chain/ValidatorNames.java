@@ -53,7 +53,6 @@ public record ValidatorNames(
     this(names, List.of(), new TreeMap<>(), new TreeSet<>());
   }
 
-  /** Returns these names for a node whose validator has the given keys. */
   public ValidatorNames withOwn(List<PublicKey> keys) {
     return new ValidatorNames(names, keys, ids, replaced);
   }

@@ -117,7 +117,6 @@ public final class CanonicalReader {
     return at + (int) length;
   }
 
-  /** Reads the bytes up to offset {@code end}. */
   Bytes bytes(int end) {
     Bytes value = bytes.slice(at, end);
     at = end;
@@ -129,7 +128,6 @@ public final class CanonicalReader {
     return bytes.slice(start, at);
   }
 
-  /** Reads UTF-8 text up to offset {@code end}. */
   String text(String type, int end) {
     int start = at;
     at = end;
@@ -154,7 +152,6 @@ public final class CanonicalReader {
     return new Refused(DecodingRejection.badLayout(type, offset, found, expected));
   }
 
-  /** Returns the number of the next field without consuming it. */
   int peekField(String type, int end) {
     int start = at;
     long number = varint(type, end) >>> 3;

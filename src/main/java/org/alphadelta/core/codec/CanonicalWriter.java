@@ -82,7 +82,6 @@ public final class CanonicalWriter {
     size += length;
   }
 
-  /** Appends bytes that are already encoded. */
   void append(Bytes encoded) {
     reserve(encoded.length());
     encoded.copyTo(buffer, size);

@@ -11,7 +11,6 @@ public sealed interface Decoded<T> {
   /** The input is not the canonical encoding of any value. */
   record Malformed<T>(DecodingRejection rejection) implements Decoded<T> {}
 
-  /** Returns the value, or empty if decoding failed. */
   default Optional<T> toOptional() {
     return switch (this) {
       case Ok<T> ok -> Optional.of(ok.value);
@@ -35,7 +34,6 @@ public sealed interface Decoded<T> {
     return orThrow(why -> new IllegalArgumentException(why.sentence()));
   }
 
-  /** Returns the value, or throws the exception that {@code failure} creates from the rejection. */
   default <X extends Exception> T orThrow(Function<DecodingRejection, X> failure) throws X {
     return switch (this) {
       case Ok<T> ok -> ok.value;

@@ -16,7 +16,6 @@ import org.alphadelta.core.ValidatorId;
  * absent. As in proto3, a zero or empty scalar is omitted.
  */
 public abstract class FieldType<V> {
-  /** The field types that the published protobuf schema uses. */
   public enum Schema {
     BOOL,
     UINT32,
@@ -83,7 +82,6 @@ public abstract class FieldType<V> {
     return schema;
   }
 
-  /** Returns the codec of a nested message, or empty for a scalar. */
   Optional<Codec<?>> nested() {
     return Optional.empty();
   }

@@ -41,36 +41,30 @@ public record Condition(
     validators = List.copyOf(validators);
   }
 
-  /** Returns a condition without numbers and validators. */
   public static Condition of(
       ConditionCode code, String subject, long sinceMillis, String sentence) {
     return new Condition(
         code, subject, sinceMillis, sentence, List.of(), List.of(), Optional.empty());
   }
 
-  /** Returns this condition with one more number. */
   public Condition with(String name, long value) {
     List<Figure> more = new ArrayList<>(numbers);
     more.add(new Figure(name, value));
     return new Condition(code, subject, sinceMillis, sentence, more, validators, cause);
   }
 
-  /** Returns this condition with one more number, if that is known. */
   public Condition with(String name, Optional<Long> value) {
     return value.map(known -> with(name, known)).orElse(this);
   }
 
-  /** Returns this condition with these validators. */
   public Condition naming(Collection<PublicKey> keys) {
     return new Condition(code, subject, sinceMillis, sentence, numbers, List.copyOf(keys), cause);
   }
 
-  /** Returns this condition with another beginning. */
   public Condition since(long millis) {
     return new Condition(code, subject, millis, sentence, numbers, validators, cause);
   }
 
-  /** Returns this condition as the effect of another. */
   public Condition causedBy(ConditionCode other) {
     return new Condition(
         code, subject, sinceMillis, sentence, numbers, validators, Optional.of(other));

@@ -17,7 +17,7 @@ import org.alphadelta.ledger.SignedTransaction;
 
 /**
  * A block in which short ids stand for the transactions, after Bitcoin's BIP 152. {@link
- * PartialBlock} rebuilds the block. Source: docs/adr/0135-compact-proposals.md.
+ * PartialBlock} rebuilds the block.
  *
  * @param salt {@link #SALT_BYTES} random bytes, drawn after the transactions were chosen
  * @param ids {@link #ID_BYTES} bytes for each transaction, in the block's order
@@ -73,7 +73,6 @@ public record CompactBlock(
         .slice(0, ID_BYTES);
   }
 
-  /** Returns the number of transactions in the block. */
   public int count() {
     return ids.length() / ID_BYTES;
   }

@@ -25,7 +25,6 @@ public sealed interface CostlyCheck {
   /** Returns why the transaction is invalid, or empty if it passes this step. */
   Optional<Rejection> run(SignatureVerifier verifier);
 
-  /** Verifies the sender's signature. */
   record OfSignature(SignedTransaction signed) implements CostlyCheck {
     @Override
     public Optional<Rejection> run(SignatureVerifier verifier) {

@@ -6,7 +6,6 @@ import org.alphadelta.ledger.SignedTransaction;
 
 /** What became of a transaction that this node's mempool accepted. */
 public sealed interface TransactionFate {
-  /** Returns the id of the transaction. */
   Hash id();
 
   /** The transaction waits for a block, and expires after {@code remainingMillis} more. */

@@ -57,7 +57,6 @@ public final class TransactionPool {
     }
   }
 
-  /** The result of checking whether a transaction may enter the mempool. */
   public sealed interface Check {
     /**
      * The transaction can be executed after those already in the mempool, provided that it passes
@@ -65,7 +64,6 @@ public final class TransactionPool {
      */
     record Applies(Committee committee) implements Check {}
 
-    /** The transaction is already in the mempool. */
     record Known() implements Check {}
 
     record Refused(Rejection rejection) implements Check {}
@@ -112,7 +110,6 @@ public final class TransactionPool {
     this.governance = opening();
   }
 
-  /** Returns the number of pending transactions. */
   public int size() {
     return capacity.taken();
   }
@@ -409,7 +406,6 @@ public final class TransactionPool {
     }
   }
 
-  /** Drops every pending transaction. */
   public void dropAll(Rejection reason) {
     for (PublicKey sender : List.copyOf(queues.keySet())) {
       List<PooledTransaction> gone = queue(sender).cut(0);

@@ -28,7 +28,7 @@ import org.alphadelta.ledger.pool.TransactionPool.Source;
  * transactions after a gap.
  *
  * <p>A transaction is <em>local</em> if a client submitted it, or a later one of the same sender,
- * to this node. Source: docs/adr/0096-offer-pending-transactions-again.md.
+ * to this node.
  */
 public final class TransactionTracker {
   /** The wait before a transaction is offered again. It doubles with each offer. */
@@ -306,7 +306,6 @@ public final class TransactionTracker {
     return Iterables.transform(pending.values(), entry -> entry.signed);
   }
 
-  /** Returns whether a transaction is pending or dropped, or empty if neither is known. */
   public Optional<TransactionFate> fate(Hash id, long now) {
     return Optional.ofNullable(pending.get(id))
         .map(entry -> entry.fate(now))

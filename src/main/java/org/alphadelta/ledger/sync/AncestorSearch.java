@@ -34,7 +34,6 @@ public final class AncestorSearch<P> {
 
   private static final int ASKED_FIRST = 2;
 
-  /** A request to send to {@code peer}. */
   public record Ask<P>(P peer, AncestorQuery query) {}
 
   /** A peer's latest request. {@code lacked} is true once it has responded without a proof. */
@@ -79,7 +78,6 @@ public final class AncestorSearch<P> {
     return proven;
   }
 
-  /** Forgets the goal and its proof. */
   public void clear() {
     goal = Optional.empty();
     proven = Optional.empty();

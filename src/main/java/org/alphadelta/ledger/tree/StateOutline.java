@@ -86,7 +86,6 @@ public record StateOutline(@Field(value = 1, max = MAX_PARTS) List<StatePart> pa
     return parts.stream().anyMatch(StatePart::isSection);
   }
 
-  /** Returns the number of entries in the tree. */
   public long entries() {
     return parts.stream().mapToLong(StatePart::entries).sum();
   }

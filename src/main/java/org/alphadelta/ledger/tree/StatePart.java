@@ -40,7 +40,6 @@ public record StatePart(
         entries);
   }
 
-  /** Creates a part of one chunk. */
   public StatePart(Hash prefix, int depth, int entries, Hash hash) {
     this(prefix, depth, entries, hash, Optional.empty());
   }

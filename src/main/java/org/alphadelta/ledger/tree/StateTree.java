@@ -45,7 +45,6 @@ public final class StateTree {
     this.replaced = replaced;
   }
 
-  /** Returns a tree whose nodes are loaded from a store through {@code reader}. */
   public static StateTree stored(StateNode root, StateReader reader) {
     return new StateTree(root, reader, List.of());
   }
@@ -144,7 +143,6 @@ public final class StateTree {
     };
   }
 
-  /** Returns this tree with the given entries added or replaced. */
   public StateTree with(Map<Bytes, Bytes> values) {
     if (values.isEmpty()) {
       return this;

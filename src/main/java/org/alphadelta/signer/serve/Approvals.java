@@ -56,7 +56,6 @@ public final class Approvals {
     return requests;
   }
 
-  /** Returns the permissions that the nodes have asked for. */
   public List<Permission> awaiting() {
     return requests.ids().stream().flatMap(id -> awaiting(id).stream()).toList();
   }

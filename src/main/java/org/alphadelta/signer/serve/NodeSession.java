@@ -28,7 +28,6 @@ import org.alphadelta.signer.SignerMessage;
  */
 final class NodeSession {
 
-  /** The most requests in each queue. */
   static final int MAX_QUEUED = 64;
 
   /** The pause after a handshake or endpoint, which allows at most 200 of them per second. */

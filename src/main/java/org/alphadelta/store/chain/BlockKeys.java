@@ -29,10 +29,8 @@ final class BlockKeys {
   /** The key of the proof with which a store began, if it holds inherited accounts at height 0. */
   static final byte[] INHERITANCE = {'m', 'i'};
 
-  /** The key of the height up to which blocks have been pruned. */
   static final byte[] PRUNED = {'m', 'p'};
 
-  /** The key of the height up to which headers have been pruned. */
   static final byte[] PRUNED_HEADERS = {'m', 'e'};
 
   /** The key of the height of the newest block that {@link HeaderPruning} has found to be kept. */

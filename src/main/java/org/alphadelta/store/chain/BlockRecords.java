@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * the rest       the transactions, as in the canonical bytes of the block
  * </pre>
  *
- * <p>Any thread may read. Source: docs/adr/0138-less-disk-and-memory.md.
+ * <p>Any thread may read.
  */
 final class BlockRecords {
   private static final byte FORMAT = 1;

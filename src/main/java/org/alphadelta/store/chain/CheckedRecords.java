@@ -119,7 +119,6 @@ final class CheckedRecords implements AutoCloseable {
     }
   }
 
-  /** See {@link LevelDatabase#releaseIfUnused}. */
   boolean releaseIfUnused() {
     return database.releaseIfUnused();
   }

@@ -13,8 +13,7 @@ import org.iq80.leveldb.WriteBatch;
 
 /**
  * Deletes the headers of pruned blocks, with their entries in the index by hash and their {@link
- * TreeRecords}. It works in groups of {@link #GROUP} heights. Source:
- * docs/adr/0160-a-tree-of-blocks.md.
+ * TreeRecords}. It works in groups of {@link #GROUP} heights.
  *
  * <ul>
  *   <li>A block that {@link BlockPruning} has kept also keeps its header, and the nodes that prove

@@ -23,7 +23,7 @@ import org.iq80.leveldb.WriteBatch;
 /**
  * The index by account in a chain's LevelDB. Each account has a numbered list of heights, which
  * grows at one end and is pruned at the other. A binary search takes the place of an iterator,
- * which could not notice a lost record. Source: docs/adr/0141-account-feed.md.
+ * which could not notice a lost record.
  *
  * @param database reads the value of a key
  * @param damaged reports what is wrong with the record of a key

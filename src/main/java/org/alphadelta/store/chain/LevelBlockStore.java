@@ -197,7 +197,6 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     return tree;
   }
 
-  /** See {@link LevelState#adopt}. */
   StateTree adopt(StateTree accounts) {
     return state.adopt(accounts);
   }

@@ -44,7 +44,6 @@ final class PackedPage {
     pack(node, 0);
   }
 
-  /** Returns the size of the array in bytes. */
   int size() {
     return bytes.length;
   }
@@ -54,7 +53,6 @@ final class PackedPage {
     return hasLeaves;
   }
 
-  /** Returns the node that was packed. */
   StateNode node() {
     return unpack(0);
   }

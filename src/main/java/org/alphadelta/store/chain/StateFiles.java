@@ -198,7 +198,6 @@ public final class StateFiles {
     }
   }
 
-  /** Returns the size in bytes of a part's file, or 0 if it is missing. */
   public long bytes(StatePart part) {
     return chunkFile(part.file()).size();
   }

@@ -26,7 +26,6 @@ public record AtomicFile(Disk disk, Path path) {
     return disk.read(path, limit);
   }
 
-  /** Writes the new content to the temporary file. */
   public interface Content<E extends Exception> {
     void writeTo(DiskFile file) throws E;
   }

@@ -26,7 +26,6 @@ public record CheckedFile(Disk disk, Path path, int limit) {
 
   public record Damaged(String reason) implements Reading {}
 
-  /** Returns the file size in bytes, or 0 if the file does not exist. */
   public long size() {
     if (!disk.exists(path)) {
       return 0;

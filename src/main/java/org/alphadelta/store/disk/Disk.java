@@ -14,7 +14,6 @@ import org.alphadelta.core.Bytes;
  * {@link #syncDirectory} returns.
  */
 public interface Disk {
-  /** Opens an existing file for reading and writing. */
   DiskFile open(Path file);
 
   /** Creates and opens a new file. Its name is durable only after {@link #syncDirectory}. */
@@ -45,7 +44,6 @@ public interface Disk {
 
   void syncDirectory(Path directory);
 
-  /** Deletes a file if it exists. */
   void delete(Path file);
 
   /**

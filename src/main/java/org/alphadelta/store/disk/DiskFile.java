@@ -12,7 +12,6 @@ public interface DiskFile extends AutoCloseable {
   /** Writes all bytes at {@code position}, growing the file where needed. */
   void write(long position, Bytes content);
 
-  /** Truncates the file to {@code size} bytes. */
   void truncate(long size);
 
   /**

@@ -46,7 +46,6 @@ public final class FileDisk implements Disk {
     return channel("open", file, READ, WRITE);
   }
 
-  /** Opens an existing file read-only. */
   DiskFile openToRead(Path file) {
     return channel("open", file, READ);
   }

@@ -155,7 +155,6 @@ public record FileTree(Disk disk, Path root) {
     }
   }
 
-  /** Deletes the content of a directory, except the entry named {@code kept}. */
   public void deleteAllBut(String kept) {
     disk.list(root).stream()
         .filter(name -> !name.equals(kept))

@@ -42,7 +42,6 @@ public record HomeLayout(Path home, Path records) {
     return home.resolve("lock");
   }
 
-  /** Returns the path of the {@link FormatFile}. */
   public Path format() {
     return home.resolve("format");
   }
@@ -114,7 +113,6 @@ public record HomeLayout(Path home, Path records) {
     return chains().resolve(pairDirectory).resolve("dropped");
   }
 
-  /** Returns the directory of one chain. */
   public Path chain(GenesisPairId pair, ChainKind kind) {
     return pair(pair).resolve(kind.label());
   }
@@ -136,7 +134,6 @@ public record HomeLayout(Path home, Path records) {
     return home.resolve("reader").resolve(pair.directory() + "-" + kind.label());
   }
 
-  /** Returns the consensus write-ahead log of one chain. */
   public Path consensusLog(GenesisPairId pair, ChainKind kind) {
     return records
         .resolve("chains")
@@ -145,7 +142,6 @@ public record HomeLayout(Path home, Path records) {
         .resolve("consensus.log");
   }
 
-  /** Returns the directory of the mempool files. */
   public Path mempools() {
     return home.resolve("mempool");
   }
@@ -180,7 +176,6 @@ public record HomeLayout(Path home, Path records) {
     return quarantine().resolve(chain.kind().label() + "-" + chain.genesis().brief() + ".fork");
   }
 
-  /** Returns the name of the genesis file in a chain pair's directory. */
   public String genesisName() {
     return "genesis.pair";
   }
@@ -290,7 +285,6 @@ public record HomeLayout(Path home, Path records) {
     return home.resolve("run").resolve("admin.json");
   }
 
-  /** Returns the directory for temporary files. */
   public Path temporary() {
     return home.resolve("run").resolve("tmp");
   }

@@ -21,7 +21,6 @@ import org.alphadelta.store.disk.StoreDamage;
  * <p>A stored certificate may have been ruled out since. Only {@code Trust} says which ones count.
  */
 public final class CertificateStore {
-  /** The maximum size of a certificate file. */
   public static final int MAX_FILE_BYTES = UpgradeCertificate.MAX_BYTES + CheckedFile.HEADER;
 
   private static final String SUFFIX = ".certificate";

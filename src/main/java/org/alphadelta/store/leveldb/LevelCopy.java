@@ -23,7 +23,6 @@ public record LevelCopy(Path from, Path to) {
   private static final String CURRENT = "CURRENT";
   private static final int ATTEMPTS = 20;
 
-  /** Returns whether a directory holds a LevelDB. */
   public static boolean isDatabase(Path directory) {
     return Files.exists(directory.resolve(CURRENT));
   }

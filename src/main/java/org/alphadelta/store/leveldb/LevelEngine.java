@@ -43,7 +43,6 @@ public enum LevelEngine {
    */
   private static final int OPEN_FILES = 202;
 
-  /** Returns the engine that this process uses. */
   public static LevelEngine current() {
     return "off".equals(System.getProperty(PROPERTY, "on")) || !NativeLibrary.load()
         ? JAVA

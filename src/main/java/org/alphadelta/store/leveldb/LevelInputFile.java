@@ -62,7 +62,6 @@ final class LevelInputFile implements AutoCloseable {
     return ByteBuffer.wrap(buffer).order(ByteOrder.LITTLE_ENDIAN).getInt(load(at, Integer.BYTES));
   }
 
-  /** Returns a copy of a range of bytes. */
   byte[] bytes(long from, int length) {
     byte[] taken = new byte[length];
     if (length <= PIECE) {

@@ -104,7 +104,6 @@ public final class FileConsensusLog implements ConsensusLog {
     return at;
   }
 
-  /** Opens the log, or creates an empty one. */
   public static FileConsensusLog open(Disk disk, Path path) throws IOException {
     return new FailureLatch(path).guarded(() -> opened(disk, path));
   }

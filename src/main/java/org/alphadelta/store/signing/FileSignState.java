@@ -57,7 +57,6 @@ public final class FileSignState implements SignState {
     SlotFile.overwrite(disk, file, slotBytes(content), content);
   }
 
-  /** Returns whether the file exists. */
   public boolean exists() {
     return disk.exists(path);
   }

@@ -43,7 +43,6 @@ public final class SigningFolder {
     this.home = home;
   }
 
-  /** One file in {@code signing/}. */
   public sealed interface Entry {
     Path path();
   }

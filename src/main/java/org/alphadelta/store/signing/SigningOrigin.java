@@ -281,7 +281,6 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
     }
   }
 
-  /** Returns whether both chains of a pair have a signing state. */
   public boolean hasStates(GenesisPairId pair) {
     return Stream.of(ChainKind.values())
         .allMatch(kind -> disk.exists(home.signState(pair.chain(kind), validator)));

@@ -32,7 +32,7 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.Volumes;
 
 /**
- * Runs a proposed upgrade on stand-in validators that have a real home's balances (ADR 147).
+ * Runs a proposed upgrade on stand-in validators that have a real home's balances.
  *
  * <p>The stand-ins get new homes from {@code adn init}. Only balances and chain parameters reach
  * them, so they know no key, peer, signer or database of the real node.
