@@ -24,10 +24,9 @@ import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.ValidatorId;
 
 /**
- * The key files of one validator. The first key is {@code keys/validator.key}, and is
- * never changed. Rotation number N adds {@code validator-<first key's first 8 digits>-N.key}, with
- * the same passphrase. A home that gets another first key therefore ignores the files of the old
- * one.
+ * The key files of one validator. The first key is {@code keys/validator.key}, and is never
+ * changed. Rotation number N adds {@code validator-<first key's first 8 digits>-N.key}, with the
+ * same passphrase. A home that gets another first key therefore ignores the files of the old one.
  *
  * <p>From the first rotation on, a {@link PublicKeyFile} lists all keys. It keeps the first key
  * known, which names the signing states, so the files of earlier keys can be destroyed.

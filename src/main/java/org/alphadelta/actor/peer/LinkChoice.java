@@ -3,8 +3,8 @@ package org.alphadelta.actor.peer;
 import org.alphadelta.actor.peer.socket.RoundTrip;
 
 /**
- * A dialer's choice between a new link and the link that it already has to the same node.
- * It chooses before it sends its proof, so the listener never sees a link that is not wanted.
+ * A dialer's choice between a new link and the link that it already has to the same node. It
+ * chooses before it sends its proof, so the listener never sees a link that is not wanted.
  */
 public enum LinkChoice {
   /** The handshake ends here. */

@@ -44,8 +44,8 @@ import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.StopReport;
 
 /**
- * What the founders of a network agree on before they know each other's keys. All
- * defaults are filled in.
+ * What the founders of a network agree on before they know each other's keys. All defaults are
+ * filled in.
  *
  * @param founders sorted by name
  * @param others the accounts of everybody else, sorted by owner

@@ -7,9 +7,8 @@ import java.util.stream.Stream;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * A validator's name for people. It has 1 to 24 lower-case ASCII letters, digits and
- * inner hyphens, and begins with a letter. These rules, and those of {@link #resembles}, are
- * consensus rules.
+ * A validator's name for people. It has 1 to 24 lower-case ASCII letters, digits and inner hyphens,
+ * and begins with a letter. These rules, and those of {@link #resembles}, are consensus rules.
  */
 public record DisplayName(String text) {
   /**
