@@ -830,16 +830,14 @@
         <version>3.14.1</version>
         <configuration>
           <release>21</release>
-          <fork>true</fork>
           <parameters>true</parameters>
           <proc>none</proc>
           <showWarnings>true</showWarnings>
           <compilerArgs>
             <!-- Otherwise every string concatenation generates code on first use, which slows down the start. -->
             <arg>-XDstringConcat=inline</arg>
-            <!-- javac finishes before the optimizing compiler pays off: it took half of the processor time. -->
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <arg>-J-XX:+UseSerialGC</arg>
+            <!-- For a javac process of its own, which Maven starts only if its own JDK is too old. See also .mvn/jvm.config. -->
+            <arg>-J-XX:+UseParallelGC</arg>
             <arg>-J-Xms1g</arg>
             <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
             <arg>-J-XX:+UseTransparentHugePages</arg>
@@ -902,6 +900,8 @@
               junit.jupiter.execution.parallel.config.dynamic.factor = 1.5
             </configurationParameters>
           </properties>
+          <!-- Only failures and totals are printed. The time of each class is in surefire-reports. -->
+          <printSummary>false</printSummary>
           <!-- The same order on every machine, whatever its file system lists first. -->
           <runOrder>alphabetical</runOrder>
           <argLine>@{adn.test.agent} ${adn.test.jvm} ${adn.test.heap} ${adn.test.jit}</argLine>
@@ -1455,7 +1455,7 @@
                 <id>check-sources</id>
                 <phase>prepare-package</phase>
                 <goals>
-                  <goal>compile</goal>
+                  <goal>testCompile</goal>
                 </goals>
                 <configuration>
                   <!-- The plugin writes a class for each package-info.java, and those of the tools belong in no node's jar. -->

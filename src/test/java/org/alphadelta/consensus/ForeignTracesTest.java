@@ -31,9 +31,7 @@ class ForeignTracesTest {
     String given = System.getProperty("itf.dir", "");
     Path folder = given.isEmpty() ? DEFAULT : Path.of(given);
     if (given.isEmpty() && !Files.isDirectory(folder)) {
-      String skipped = "skipped: no traces at " + folder.toAbsolutePath().normalize();
-      System.out.println(skipped + " (itf.dir, vectors.dir)");
-      assumeTrue(false, skipped);
+      assumeTrue(false, "no traces at " + folder.toAbsolutePath().normalize() + " (itf.dir, vectors.dir)");
     }
     assertThat(folder).isDirectory();
     TraceTally tally = new TraceTally();

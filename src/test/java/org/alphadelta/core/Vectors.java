@@ -27,12 +27,8 @@ public final class Vectors {
 
   public static byte[] bytes(String name) {
     Path file = Path.of(System.getProperty("vectors.dir", "../shared/vectors")).resolve(name);
-    boolean present = Files.isRegularFile(file);
-    if (!present) {
-      System.out.println("SKIPPED: no vectors at " + file.toAbsolutePath().normalize());
-    }
     Assumptions.assumeTrue(
-        present, () -> "no vectors at " + file.toAbsolutePath().normalize() + " (vectors.dir)");
+        Files.isRegularFile(file), () -> "no vectors at " + file.toAbsolutePath().normalize() + " (vectors.dir)");
     try {
       byte[] content = Files.readAllBytes(file);
       if (!name.endsWith(".gz")) {
