@@ -2,6 +2,8 @@ package org.alphadelta.chaos.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +40,7 @@ class ReportTest {
   }
 
   @Test
-  void lostAndWithheldMessagesAreMarked() throws IOException {
+  void lostAndWithheldMessagesAreMarkedAndTheTraceJoinsTheOthers() throws IOException {
     String page =
         report(
             """
@@ -49,5 +51,10 @@ class ReportTest {
             """);
 
     assertThat(page).contains("v2: lost to drop", "v1: withheld by v4/mute-votes", "calm mark");
+    JsonNode trace = new JsonMapper().readTree(run.resolve("trace.json").toFile());
+    assertThat(trace.findValues("flow_out"))
+        .isNotEmpty()
+        .hasSameSizeAs(trace.findValues("flow_in"));
+    assertThat(trace.findValuesAsText("name")).contains("v1", "drop", "height 5, round 0");
   }
 }

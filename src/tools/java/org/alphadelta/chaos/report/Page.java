@@ -275,7 +275,7 @@ final class Page {
     file.add("pre").text(ScenarioWriter.write(scenario));
     main.add("p", "faint")
         .text(
-            "Beside this page, history.jsonl has every event."
+            "Beside this page, history.jsonl has every event, and trace.json opens in Perfetto."
                 + (timeline.mode != Mode.ENGINE
                     ? " The folders logs and homes have the nodes' own files."
                     : ""));

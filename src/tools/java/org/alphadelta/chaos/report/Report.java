@@ -8,9 +8,10 @@ import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.Scenario;
 
-/** Writes the report of a run. */
+/** Writes the report of a run, and its trace. */
 public final class Report {
   public static final String PAGE = "report.html";
+  private static final String TRACE = "trace.json";
 
   /**
    * What a report shows besides the history.
@@ -22,11 +23,12 @@ public final class Report {
 
   private Report() {}
 
-  /** Reads a history file, and writes the page into an existing directory. */
+  /** Reads a history file, and writes the page and the trace into an existing directory. */
   public static void write(Path directory, Subject subject, Path history) throws IOException {
     RunTimeline timeline = new RunTimeline();
     MessageLog messages = new MessageLog();
     HistoryFile.read(history, timeline.andThen(messages));
     Files.writeString(directory.resolve(PAGE), new Page(subject, timeline, messages).html());
+    PerfettoTrace.write(directory.resolve(TRACE), timeline, messages);
   }
 }

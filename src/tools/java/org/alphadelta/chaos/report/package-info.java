@@ -1,4 +1,7 @@
-/** Turns a history into pictures: one HTML page without scripts or outside requests. */
+/**
+ * Turns a history into pictures: one HTML page without scripts or outside requests, and a trace for
+ * Perfetto.
+ */
 @NullMarked
 package org.alphadelta.chaos.report;
 
