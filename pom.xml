@@ -41,7 +41,7 @@
       Older JDKs refuse the last option, hence the first. LevelDB's native code and Akka's use of Unsafe would otherwise
       print warnings into every test log on 24 and newer.
     -->
-    <adn.test.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:FreqInlineSize=35 -XX:MaxInlineLevel=4 -XX:InlineSmallCode=400 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${adn.test.simulator}</adn.test.jvm>
+    <adn.test.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:FreqInlineSize=35 -XX:MaxInlineLevel=4 -XX:InlineSmallCode=400 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dsun.net.httpserver.nodelay=true ${adn.test.simulator}</adn.test.jvm>
     <!-- Sandbox.JVM_OPTIONS, and room for the compiled code of its second copy of adn. -->
     <adn.test.simulator>--add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.util.concurrent.locks=ALL-UNNAMED -Djdk.trackAllThreads=false -XX:ReservedCodeCacheSize=240m</adn.test.simulator>
     <adn.test.heap>-Xmx1g</adn.test.heap>
