@@ -51,7 +51,7 @@ public final class ExploreCommand extends SearchCommand {
   @Parameters(
       paramLabel = "FILE",
       arity = "0..1",
-      description = "A scenario file or shipped scenario, which runs with one seed after another. ")
+      description = "A scenario file or shipped scenario, which runs with one seed after another.")
   private Optional<String> name = Optional.empty();
 
   @Option(
