@@ -68,7 +68,8 @@ class ClusteredValidatorIT extends OnPostgres {
     join(sole.home(), 0);
     Path home = another(sole);
     join(home, 1);
-
+    // The database keeps blocks only for machines that have run.
+    leavesTheSeatWithoutAGenesis(home);
     SoleValidator.command("genesis", "import", sole.pair().toString(), "--home", home.toString());
     try (sole;
         Adn.RunningNode first = holding(sole);

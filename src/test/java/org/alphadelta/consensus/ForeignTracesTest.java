@@ -31,7 +31,8 @@ class ForeignTracesTest {
     String given = System.getProperty("itf.dir", "");
     Path folder = given.isEmpty() ? DEFAULT : Path.of(given);
     if (given.isEmpty() && !Files.isDirectory(folder)) {
-      assumeTrue(false, "no traces at " + folder.toAbsolutePath().normalize() + " (itf.dir, vectors.dir)");
+      assumeTrue(
+          false, "no traces at " + folder.toAbsolutePath().normalize() + " (itf.dir, vectors.dir)");
     }
     assertThat(folder).isDirectory();
     TraceTally tally = new TraceTally();

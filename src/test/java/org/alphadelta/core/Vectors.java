@@ -28,7 +28,8 @@ public final class Vectors {
   public static byte[] bytes(String name) {
     Path file = Path.of(System.getProperty("vectors.dir", "../shared/vectors")).resolve(name);
     Assumptions.assumeTrue(
-        Files.isRegularFile(file), () -> "no vectors at " + file.toAbsolutePath().normalize() + " (vectors.dir)");
+        Files.isRegularFile(file),
+        () -> "no vectors at " + file.toAbsolutePath().normalize() + " (vectors.dir)");
     try {
       byte[] content = Files.readAllBytes(file);
       if (!name.endsWith(".gz")) {
