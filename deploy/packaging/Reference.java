@@ -89,7 +89,7 @@ final class Reference {
   private static String openApi(List<HttpOperation> routes) {
     Call call =
         new Call("GET", List.of(), Map.of(), Map.of(), "", Bytes.EMPTY, Optional.empty(), false);
-    Bytes body = routes.getLast().handler().handle(call).toCompletableFuture().join().body();
+    Bytes body = routes.getLast().handler().handle(call).body();
     return Json.parse(body.utf8()).toPrettyString() + "\n";
   }
 
