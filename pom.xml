@@ -967,7 +967,7 @@
           <execution>
             <!--
               The command tests again, with Turkish letters, Arabic digits, the Buddhist calendar, the ASCII character set and
-              a time zone with an offset of 45 minutes. .ci/run calls this execution.
+              a time zone with an offset of 45 minutes. .ci/full calls this execution.
             -->
             <id>foreign-locale</id>
             <phase>none</phase>
