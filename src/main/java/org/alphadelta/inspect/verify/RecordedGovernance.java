@@ -37,7 +37,7 @@ public final class RecordedGovernance {
   /** Takes the next event. Only the streams {@code governor} and {@code ratifier} count. */
   public void see(JournalRecord record, Canonical event) {
     EventId at = record.id();
-    if (event instanceof GovernorEvent governor) {
+    if (event instanceof GovernorEvent governor && !(event instanceof GovernorEvent.Own)) {
       lastEvents.put(governor.chain(), at);
     }
     switch (event) {
@@ -71,7 +71,7 @@ public final class RecordedGovernance {
     return proposals.values();
   }
 
-  /** Returns the last event of stream {@code governor} for each Alpha genesis hash. */
+  /** Returns the last event that was read from the blocks of each Alpha chain, by genesis hash. */
   Map<Hash, EventId> lastEvents() {
     return lastEvents;
   }
