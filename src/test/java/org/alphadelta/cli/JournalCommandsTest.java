@@ -159,10 +159,10 @@ class JournalCommandsTest {
     Path home = JournalHome.of(directory.resolve("damaged"), records);
     Path log = JournalHome.damage(home, 4_000);
     assertThat(journal(NO, "verify", "--home", home).out())
-        .contains("at byte 4000", "found sequence number 2, expected 1");
+        .contains("at byte 4000", "found sequence number 3, expected 2");
     Cli.Outcome shown = journal(NO, "show", "--home", home);
     assertThat(shown.err()).contains("damaged " + log.getFileName() + " at byte ");
-    assertThat(shown.out()).contains("governor 1 cannot be read");
+    assertThat(shown.out()).contains("governor 2 cannot be read");
     assertThat(shown.out().lines()).hasSizeBetween(records.size() - 2, records.size());
   }
 
