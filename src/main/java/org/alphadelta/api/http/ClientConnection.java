@@ -171,9 +171,9 @@ final class ClientConnection extends SocketChannelEndPoint {
   void now(Activity activity) {
     synchronized (lock) {
       slot = slot.now(activity, CLOCK.nanos());
-      if (isDismissed && activity == Activity.QUEUED) {
+      if (activity == Activity.QUEUED && (isDismissed || !isOpen())) {
         Thread.currentThread().interrupt();
-      } else if (isDismissed && isOpen()) {
+      } else if (activity == Activity.SERVED || (isDismissed && isOpen())) {
         Thread.interrupted(); // the request has left the queue
       }
     }
@@ -286,7 +286,10 @@ final class ClientConnection extends SocketChannelEndPoint {
   public void onClose(@Nullable Throwable cause) {
     synchronized (lock) {
       timeout.destroy();
-      if (worker != null && !worker.equals(Thread.currentThread())) {
+      // A handler reads files, and an interrupt would close their channels.
+      if (worker != null
+          && !worker.equals(Thread.currentThread())
+          && slot.activity() != Activity.SERVED) {
         worker.interrupt();
       }
     }

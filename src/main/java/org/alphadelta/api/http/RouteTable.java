@@ -84,7 +84,7 @@ public final class RouteTable {
     }
   }
 
-  /** Waits for the node on a handler's thread. Closing the connection ends the wait. */
+  /** Waits for the node on a handler's thread. */
   public static <T> T await(CompletionStage<T> reply) {
     try {
       return reply.toCompletableFuture().orTimeout(ANSWER_SECONDS, TimeUnit.SECONDS).get();

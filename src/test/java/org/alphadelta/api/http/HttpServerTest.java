@@ -292,6 +292,36 @@ class HttpServerTest {
         .doesNotContain("Jetty");
   }
 
+  /** An interrupt would close the file that the handler reads, and that looks like damage. */
+  @Test
+  void anEvictionDoesNotInterruptAHandler() throws IOException {
+    CompletableFuture<Void> began = new CompletableFuture<>();
+    CompletableFuture<Boolean> wasInterrupted = new CompletableFuture<>();
+    HttpOperation reading =
+        HttpOperation.get(
+            "/reading",
+            "",
+            call -> {
+              began.complete(null);
+              Answer answer = never.join();
+              wasInterrupted.complete(Thread.currentThread().isInterrupted());
+              return answer;
+            });
+    HttpGateway alone =
+        new HttpGateway(new RouteTable(List.of(reading)), authorization -> Optional.empty());
+    try (HttpServer narrow =
+        HttpServer.listen("127.0.0.1", 0, alone, new ConnectionEviction(1, 1), DEADLINES).serve()) {
+      Socket evicted = client(narrow, "127.0.0.1", "GET /reading HTTP/1.1\r\nHost: x\r\n\r\n");
+      assertThat(began).succeedsWithin(PATIENCE);
+
+      client(narrow, "127.0.1.1", "");
+      await().atMost(PATIENCE).until(() -> !canWrite(evicted));
+      never.complete(done("late"));
+
+      assertThat(wasInterrupted).succeedsWithin(PATIENCE).isEqualTo(false);
+    }
+  }
+
   @Test
   void closingFinishesARequestInProgress() throws IOException {
     Socket idle = client("127.0.0.1", "");
