@@ -99,7 +99,11 @@ class HelpExamplesIT {
   }
 
   private void check(boolean isThorough) throws IOException {
-    tree.root().registerConverter(Path.class, name -> workingDirectory.resolve(name));
+    // 'proposal show' takes an id or a file.
+    tree.root()
+        .registerConverter(
+            Path.class,
+            name -> name.matches("[0-9a-f]{8}") ? Path.of(name) : workingDirectory.resolve(name));
     try (SoleValidator sole = SoleValidator.found(directory)) {
       sole.indexAccounts();
       sole.start();
