@@ -384,6 +384,7 @@ class HandoverIT {
   }
 
   @Test
+  @Tag("full")
   void aValidatorOfSeveralMachinesGoesOnWithTheFirstThatStartsMainnet() throws IOException {
     assumeTrue(Postgres.programs().isPresent(), "no PostgreSQL is installed");
     Path home = copy("machine");

@@ -17,6 +17,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.TransferLoad;
 import org.alphadelta.store.disk.HomeLayout;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * exactly the edit that CONTRIBUTING.md shows, and the commands are those of the runbook.
  */
 @NotInMainnetBuild
+@Tag("full")
 class NewRulesIT {
   private static final Runbook RUNBOOK = Runbook.named("new-rules");
   private static final int FREE_MEMO_BYTES = 16;

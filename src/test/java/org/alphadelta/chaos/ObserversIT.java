@@ -19,6 +19,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.Relay;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * far} that knows only {@code near}, by a name that does not exist at first.
  */
 @NotInMainnetBuild
+@Tag("full")
 class ObserversIT {
   private static final String HOSTS = "127.0.0.1 localhost itself.test\n";
 

@@ -17,12 +17,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.alphadelta.harness.Postgres;
 import org.alphadelta.store.disk.FileDisk;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which machine may sign after a real PostgreSQL was restarted, failed over or restored. */
+@Tag("full")
 class ChangedServerIT extends OnPostgres {
   @TempDir private Path directory;
 

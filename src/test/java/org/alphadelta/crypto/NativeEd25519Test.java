@@ -40,7 +40,7 @@ class NativeEd25519Test {
   }
 
   @Test
-  @Tag("campaign")
+  @Tag("full")
   void bothPathsGiveEqualVerdictsOn100000CraftedCases() {
     compareVerdicts(100_000);
   }

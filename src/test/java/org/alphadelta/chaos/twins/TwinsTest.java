@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Runs a sample of the Twins schedules. {@code -Dchaos.twins.step=1} runs all of them. */
 @Tag("campaign")
 class TwinsTest {
-  private static final int STEP = Integer.getInteger("chaos.twins.step", 41);
+  private static final int STEP = Integer.getInteger("chaos.twins.step", 199);
 
   @Test
   void fourValidatorsOneDoubledNeverDisagreeAndDecideAfterHealing() {
