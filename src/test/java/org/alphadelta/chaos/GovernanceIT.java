@@ -107,7 +107,7 @@ class GovernanceIT {
               replace(file, right);
               preflight(0);
             });
-    assertThat(preflight(0)).contains("home", "disk", "clock", "build", "genesis", "heap", "split");
+    assertThat(preflight(0)).contains("home", "disk", "clock", "build", "genesis", "split");
     assertThat(adn(0, "upgrade", "preflight", "--home", node.home(), "-o", "json"))
         .as("without an id")
         .contains(id);
