@@ -314,7 +314,7 @@ class HttpServerTest {
       Socket evicted = client(narrow, "127.0.0.1", "GET /reading HTTP/1.1\r\nHost: x\r\n\r\n");
       assertThat(began).succeedsWithin(PATIENCE);
 
-      client(narrow, "127.0.1.1", "");
+      client(narrow, "127.0.0.1", "");
       await().atMost(PATIENCE).until(() -> !canWrite(evicted));
       never.complete(done("late"));
 
