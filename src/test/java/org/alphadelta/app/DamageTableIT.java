@@ -50,7 +50,8 @@ class DamageTableIT {
   /** The table rows whose results depend on the moment at which the node was stopped. */
   private static final List<String> UNSTEADY = List.of("| consensus.log |", "| run/admin.json |");
 
-  private static final Pattern MARKDOWN_TABLE = Pattern.compile("(?m)(?:^\\|.*\\n)+");
+  private static final Pattern MARKDOWN_TABLE =
+      Pattern.compile("(?m)^\\| file \\|.*\\n(?:\\|.*\\n)+");
 
   /**
    * The kinds of file in a home. {@code guards} is set if starting without the file could cause
@@ -157,9 +158,10 @@ class DamageTableIT {
   }
 
   private static List<String> steady(String tables) {
-    return tables
-        .lines()
-        .filter(line -> line.startsWith("|"))
+    return MARKDOWN_TABLE
+        .matcher(tables)
+        .results()
+        .flatMap(table -> table.group().lines())
         .filter(line -> UNSTEADY.stream().noneMatch(line::startsWith))
         .toList();
   }

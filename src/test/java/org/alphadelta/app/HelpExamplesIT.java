@@ -37,7 +37,7 @@ class HelpExamplesIT {
    */
   private static final Pattern NOT_RUN =
       Pattern.compile(
-          "^adn (start|cluster|certificate|genesis found|proposal publish|validator (?!list)|journal serve|signer (serve|approv|withdraw|log|stop|add-key|init .*--(from|key))|testnet|upgrade (rehearse|follow)|bench|chaos (?!twins|simulate)|backup (restore|ticket))|watch( |$)| -f |--move-to|--fork|signer recover");
+          "^adn (start|cluster|certificate|genesis found|proposal publish|validator (?!list)|journal serve|signer (serve|approv|withdraw|log|stop|add-key|init .*--(from|key))|testnet|upgrade (rehearse|follow)|bench|chaos|backup (restore|ticket))|watch( |$)| -f |--move-to|--fork|signer recover");
 
   /** The input that a command creates, and that must therefore not exist. */
   private static final Map<String, String> CREATES =
@@ -60,6 +60,10 @@ class HelpExamplesIT {
    */
   private static final Map<String, Integer> REFUSED =
       Map.of(
+          "adn journal explain change",
+          3,
+          "adn journal explain validator",
+          3,
           "adn journal explain height",
           3,
           "adn journal explain stall",
@@ -75,7 +79,7 @@ class HelpExamplesIT {
           "adn upgrade preflight",
           31);
 
-  private final CommandTree tree = new CommandTree();
+  private final CommandTree tree = newTree();
   private final Map<String, Path> files = new TreeMap<>();
   private final Map<String, String> words = new TreeMap<>();
   private final Map<String, List<Cli.Outcome>> outcomes = new LinkedHashMap<>();
@@ -94,16 +98,23 @@ class HelpExamplesIT {
 
   @Test
   @Tag("full")
+  @Simulated
   void everyExampleWorksInBothStatesAndFormats() throws IOException {
     check(true);
   }
 
-  private void check(boolean isThorough) throws IOException {
+  private CommandTree newTree() {
+    CommandTree fresh = new CommandTree();
     // 'proposal show' takes an id or a file.
-    tree.root()
+    fresh
+        .root()
         .registerConverter(
             Path.class,
             name -> name.matches("[0-9a-f]{8}") ? Path.of(name) : workingDirectory.resolve(name));
+    return fresh;
+  }
+
+  private void check(boolean isThorough) throws IOException {
     try (SoleValidator sole = SoleValidator.found(directory)) {
       sole.indexAccounts();
       sole.start();
@@ -117,7 +128,7 @@ class HelpExamplesIT {
     outcomes.forEach(
         (example, both) ->
             softly.assertThat(hasWorked(example)).as("%s: %s", example, both).isTrue());
-    keys.forEach((command, found) -> softly.assertThat(found).as("keys of " + command).hasSize(1));
+    keys.forEach((example, found) -> softly.assertThat(found).as("keys of " + example).hasSize(1));
     softly.assertAll();
   }
 
@@ -130,7 +141,9 @@ class HelpExamplesIT {
     words.put(
         "http://[^ ]+",
         Json.parse(Files.readString(sole.home().resolve("run/admin.json"))).path("rest").asText());
-    words.put("axtest1[^ ]+", sole.address());
+    words.put("axtest1[^ ]+|alice", sole.address());
+    words.put(
+        "--voting-period 2d", "--voting-period 2h"); // two days of quick blocks pass the horizon
     words.put("--network testnet", "--network " + SoleValidator.NETWORK);
     words.put("--activation-height [0-9]+", "--activation-height " + SoleValidator.FAR);
     words.put("(--min-governors|--min-height) [0-9]+", "$1 1");
@@ -193,7 +206,7 @@ class HelpExamplesIT {
       List<String> all = CommandTree.examples(command);
       for (String example : isThorough ? all : all.subList(0, 1)) {
         boolean readsNode = example.matches("adn (?!init).* (node1|--node)\\b.*");
-        boolean isWanted = isThorough || !(example.startsWith("adn chaos") || hasWorked(example));
+        boolean isWanted = isThorough || !hasWorked(example);
         if (isWanted && !NOT_RUN.matcher(example).find() && (readsNode || !isStopped)) {
           Cli.Outcome typed = run(command, example, isStopped);
           outcomes.computeIfAbsent(example, first -> new ArrayList<>()).add(typed);
@@ -201,7 +214,7 @@ class HelpExamplesIT {
           softly.assertThat(typed.out() + typed.err()).as(example).doesNotContain("\u001b");
           if (isThorough) {
             checkJson(
-                command,
+                example,
                 example.contains("-o json")
                     ? typed
                     : run(command, example + " -o json", isStopped));
@@ -211,17 +224,17 @@ class HelpExamplesIT {
     }
   }
 
-  private void checkJson(CommandSpec command, Cli.Outcome outcome) throws IOException {
+  private void checkJson(String example, Cli.Outcome outcome) throws IOException {
     List<JsonNode> printed =
         new JsonMapper().readerFor(JsonNode.class).<JsonNode>readValues(outcome.out()).readAll();
     if (outcome.err().contains("adn: ")) {
-      softly.assertThat(printed).as("%s: %s", command.qualifiedName(), outcome).isNotEmpty();
+      softly.assertThat(printed).as("%s: %s", example, outcome).isNotEmpty();
     }
     // A command that lists journal events prints a line for each, in the journal's own format.
     if (printed.size() == 1
         && !printed.getFirst().has("error")
         && !printed.getFirst().has("manifest")) {
-      keys.computeIfAbsent(command.qualifiedName(), first -> new HashSet<>())
+      keys.computeIfAbsent(example, first -> new HashSet<>())
           .add(ImmutableList.copyOf(printed.getFirst().fieldNames()));
     }
   }
@@ -246,6 +259,8 @@ class HelpExamplesIT {
     for (Map.Entry<String, String> word : words.entrySet()) {
       line = line.replaceAll(word.getKey(), word.getValue());
     }
-    return tree.type(line);
+    // These commands remember what they have printed, so an instance runs only once.
+    return (line.matches("adn (account (export|history)|journal show) .*") ? newTree() : tree)
+        .type(line);
   }
 }

@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
+import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -32,6 +34,8 @@ class MissionJournalsTest {
                 .filter(name -> !name.contains("."))
                 .sorted()
                 .map(folder::resolve)
+                // The journal of a cluster has ended with its database.
+                .filter(home -> !SharedRecords.isMachine(new HomeLayout(home)))
                 .toList();
     assertThat(homes).isNotEmpty();
     for (Path home : homes) {
