@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.harness.ChainTiming;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.ledger.Receipt;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Follows the receipts of a validator's own payments through a restart and an upgrade. */
 @NotInMainnetBuild
 @Tag("full")
+@Simulated
 class ReceiptsIT {
   private static final int PAYMENTS = 300;
 

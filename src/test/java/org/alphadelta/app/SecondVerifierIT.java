@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.Records;
+import org.alphadelta.ShortRun;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.cli.JournalHome;
 import org.alphadelta.cli.Typed;
@@ -58,7 +59,7 @@ class SecondVerifierIT {
    * The number of offsets per file at which each kind of damage is applied. The first is the middle
    * of the file.
    */
-  private static final int PLACES = 2;
+  private static final int PLACES = ShortRun.size(2, 1);
 
   /** The number of random events to generate of each kind. */
   private static final int SAMPLES = 10;

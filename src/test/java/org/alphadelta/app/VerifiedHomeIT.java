@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.ShortRun;
 import org.alphadelta.backup.SignStates;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.core.chain.ChainKind;
@@ -40,7 +41,7 @@ class VerifiedHomeIT {
   private static final int WRONG = 3;
   private static final int UNKNOWN = 4;
   private static final long SEED = 5;
-  private static final int DAMAGES = 120;
+  private static final int DAMAGES = ShortRun.size(120, 20);
 
   @TempDir private Path directory;
 

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.alphadelta.ShortRun;
 import org.alphadelta.api.json.NodeApi.ChainStatusJson;
 import org.alphadelta.consensus.SourceEdit;
 import org.alphadelta.consensus.engine.EditedProduct;
@@ -47,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("full")
 class LongHaltIT {
-  private static final int ROUNDS = Integer.getInteger("adn.halt.rounds", 1_000);
+  private static final int ROUNDS = Integer.getInteger("adn.halt.rounds", ShortRun.size(1_000, 20));
   private static final int HALT = 8;
   private static final int SENDERS = 200;
   private static final int TRANSFERS = BlockLimits.MAX_TRANSACTIONS / SENDERS;

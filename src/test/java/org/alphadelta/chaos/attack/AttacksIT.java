@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.ShortRun;
 import org.alphadelta.chaos.flood.FloodKind;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Result;
@@ -76,7 +77,7 @@ class AttacksIT {
 
   @Tag("full")
   @ParameterizedTest(name = "{index}")
-  @MethodSource("allFloods")
+  @MethodSource("realFloods")
   void realProcessesWithstandEveryFlood(String scenario) {
     assertWithstood(scenario, Mode.REAL);
   }
@@ -167,6 +168,11 @@ class AttacksIT {
 
   static List<String> allFloods() {
     return List.of(floods("v4", true), floods("x", false));
+  }
+
+  static List<String> realFloods() {
+    return ShortRun.size(
+        allFloods(), List.of("byzantine.x = [{ does = size-liar, at.height = 4, for = 3s }]"));
   }
 
   private static String read(String name) throws IOException {

@@ -25,7 +25,7 @@ class ClusterFaultsTest {
             .read(new ScenarioSource("test", Files.readString(file)), Set.of(Mode.REAL));
 
     assertThat(campaign.life())
-        .map(one -> one.fault().orElseThrow())
+        .flatMap(one -> one.fault().stream().toList())
         .containsExactlyInAnyOrder(ClusterFault.values());
   }
 

@@ -1,6 +1,7 @@
 package org.alphadelta.chaos.real;
 
 import java.util.stream.Stream;
+import org.alphadelta.ShortRun;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.run.ChaosRun;
@@ -14,14 +15,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RealFaultsIT {
   static Stream<String> faults() {
     return Stream.concat(
-        Stream.of(NetworkFault.values())
-            .map(
-                fault ->
-                    fault.label() + (fault == NetworkFault.PARTITION ? ", sides = [[v2]]" : "")),
-        Stream.of(HostFault.values())
-            .filter(fault -> fault.entry().runsOn().contains(Mode.REAL))
-            .filter(fault -> !fault.needsCluster() && !fault.needsSigner())
-            .map(fault -> fault.label() + ", node = v2"));
+            Stream.of(NetworkFault.values())
+                .map(
+                    fault ->
+                        fault.label()
+                            + (fault == NetworkFault.PARTITION ? ", sides = [[v2]]" : "")),
+            Stream.of(HostFault.values())
+                .filter(fault -> fault.entry().runsOn().contains(Mode.REAL))
+                .filter(fault -> !fault.needsCluster() && !fault.needsSigner())
+                .map(fault -> fault.label() + ", node = v2"))
+        .limit(ShortRun.size(Long.MAX_VALUE, 1L));
   }
 
   @ParameterizedTest

@@ -2,6 +2,7 @@ package org.alphadelta.chaos.run;
 
 import java.util.List;
 import java.util.Set;
+import org.alphadelta.ShortRun;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.harness.Simulated;
 import org.junit.jupiter.api.Tag;
@@ -17,6 +18,7 @@ class ShippedScenariosIT {
 
     return ScenarioSource.SHIPPED.stream()
         .filter(name -> !ShippedScenariosTest.SIMULATED_ONLY.contains(name))
+        .filter(name -> name.matches(ShortRun.size(".*", "lying-to-a-joiner")))
         .toList();
   }
 
@@ -28,6 +30,7 @@ class ShippedScenariosIT {
                 catalog
                     .modes(catalog.read(ScenarioSource.shipped(name), Set.of()))
                     .contains(Mode.SIM))
+        .filter(name -> name.matches(ShortRun.size(".*", "restored-backup|two-equivocators")))
         .toList();
   }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.alphadelta.ShortRun;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.real.RealRun;
@@ -31,7 +32,7 @@ class LifeGeneratorTest {
   @Test
   @Tag("full")
   void soDoThousandsOfSeeds() {
-    check(4_000);
+    check(ShortRun.size(4_000, 50));
   }
 
   private static void check(int seeds) {

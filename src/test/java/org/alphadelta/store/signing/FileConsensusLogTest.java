@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.alphadelta.ShortRun;
 import org.alphadelta.chaos.sim.FaultyDisk;
 import org.alphadelta.consensus.engine.ConsensusLog;
 import org.alphadelta.consensus.engine.LogEntry;
@@ -292,7 +293,7 @@ class FileConsensusLogTest {
   @Test
   @Tag("full")
   void aMillionHeightsLeaveASmallFile() throws IOException {
-    assertSmallFileAfter(1_000_000);
+    assertSmallFileAfter(ShortRun.size(1_000_000, 1_000));
   }
 
   private void assertSmallFileAfter(long heights) throws IOException {

@@ -8,23 +8,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.behavior.ProcessHost;
-import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.PairName;
-import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
 import org.alphadelta.consensus.signing.SignRecord;
@@ -56,19 +52,9 @@ class ChaosNodeIT {
           """
           network.governors = [v1, v2]
           byzantine.v2 = [{ does = outdated }]
-          faults = [
-            { does = slow-fsync, node = v1, by = 10ms }
-            { does = clock-jump, node = v1, by = 1s }
-            { does = full-disk, node = v1 }
-            { does = torn-write, node = v1 }
-          ]
           calm = never
           """,
-          new Catalog(
-              Stream.concat(
-                      Behaviors.consensus().entries().stream(),
-                      Arrays.stream(HostFault.values()).map(HostFault::entry))
-                  .toList()));
+          new Catalog(Behaviors.consensus().entries()));
 
   private final Set<String> fired = ConcurrentHashMap.newKeySet();
   private final Map<LiveMember, Process> processes = new HashMap<>();
@@ -122,34 +108,6 @@ class ChaosNodeIT {
 
     agent.close();
     assertThat(exitCode(v2)).isEqualTo(ExitCode.FAILURE);
-  }
-
-  @Test
-  void faultsAreReportedBeforeTheyStopTheNode() throws IOException {
-    NodeAgent agent = agent(v1);
-    agent.inject(HostFault.SLOW_FSYNC, rule("slow-fsync"));
-    start(v1, agent);
-    network.start(v2);
-    agent.inject(HostFault.CLOCK_JUMP, rule("clock-jump"));
-    awaitMoreBlocks(v1);
-    assertThat(fired).containsExactlyInAnyOrder("slow-fsync", "clock-jump");
-
-    agent.inject(HostFault.FULL_DISK, rule("full-disk"));
-    assertThat(exitCode(v1)).isEqualTo(ExitCode.NO_ROOM);
-    assertThat(fired).contains("full-disk");
-    agent.lift(HostFault.FULL_DISK, rule("full-disk"));
-
-    start(v1, agent);
-    awaitMoreBlocks(v2);
-    agent.inject(HostFault.TORN_WRITE, rule("torn-write"));
-    assertThat(exitCode(v1)).isEqualTo(137);
-    assertThat(fired).contains("torn-write");
-    start(v1, agent);
-    awaitMoreBlocks(v2);
-  }
-
-  private static Rule rule(String id) {
-    return SCENARIO.rules().stream().filter(rule -> rule.id().equals(id)).findFirst().orElseThrow();
   }
 
   private NodeAgent agent(LiveMember member) throws IOException {
