@@ -50,20 +50,6 @@ apt_install() {
   DEBIAN_FRONTEND=noninteractive $sudo apt-get install -y -qq --no-install-recommends "$1" >/dev/null 2>&1
 }
 
-# same_bytes BUILD: builds the committed sources in another folder, with Maven on JDK 17 if there is one,
-# and compares the jars with those in target/BUILD.
-same_bytes() {
-  local clone jar older_jdk
-  clone=$(mktemp -d)
-  older_jdk=$(jdk_17)
-  git clone -q . "$clone"
-  (cd "$clone" && JAVA_HOME=${older_jdk:-$JAVA_HOME} maven -q -Dadn.quick -Dmaven.test.skip=true "-D$1" package)
-  for jar in "target/$1"/adn*.jar "target/$1"/lib/bc*.jar; do
-    cmp "$jar" "$clone/$jar" || fail "Two builds of $jar differ. The second is in $clone."
-  done
-  rm -rf "$clone"
-}
-
 # Installs a current LevelDB, with which OtherLevelDbIT opens a node's databases, and the client of event streams that
 # ReverseProxyIT uses. classic-level has prebuilt binaries.
 install_npm_packages() {

@@ -45,7 +45,7 @@ def found_network(governors, init):
         ports = f"--p2p-host {HOST} --p2p-port {4130 + n} --rest-host {HOST} --rest-port {4180 + n}"
         members += " --governor " + adn(f"init --home {home} --network devnet --peer {HOST}:4130 {ports}")["validator"]["address"]
     # The pin file names only the governors, so a genesis without the new key already gives the right one.
-    create = "genesis create --network devnet --generation 0 --block-interval-ms 1000 --delta-min-alpha-blocks 2" + members
+    create = "genesis create --network devnet --generation 0 --block-interval-ms 1000 --delta-min-alpha-blocks 2 --yes" + members
     adn(create + " --out draft")
     shell("cp draft/pins.json .")
     print("$", init)
