@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
+import picocli.CommandLine.Command;
 
 /**
  * A node runs no code that only tests run: nothing in its classes can be exchanged by a subclass, a
@@ -31,7 +32,7 @@ import org.objectweb.asm.ClassReader;
 class NoTestSwitchTest {
   private static final Path PRODUCT = Path.of(property("adn.classes")).toAbsolutePath().normalize();
 
-  /** Akka, Jackson, Logback and picocli instantiate these classes by reflection. */
+  /** Akka, Jackson, Logback and picocli instantiate these classes, and commands, by reflection. */
   private static final List<String> MADE_BY_REFLECTION =
       List.of(
           "ClusterTls",
@@ -82,6 +83,7 @@ class NoTestSwitchTest {
   static void theProductCallsEveryConstructorItHas(JavaClasses built) {
     assertThat(product(built))
         .filteredOn(c -> !MADE_BY_REFLECTION.contains(c.getSimpleName()))
+        .filteredOn(c -> !c.isAnnotatedWith(Command.class))
         .flatExtracting(JavaClass::getConstructors)
         .filteredOn(c -> !isCanonical(c))
         .filteredOn(c -> !c.getModifiers().contains(JavaModifier.PRIVATE))

@@ -7,7 +7,6 @@ import java.util.function.Supplier;
 import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.UpgradeProtocol;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.config.Setting;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.inspect.verify.SemanticCheck;
@@ -37,7 +36,7 @@ public final class Upgrades {
     return List.of();
   }
 
-  public static List<Object> commands(CliContext context) {
+  public static List<Object> commands() {
     return List.of();
   }
 

@@ -9,8 +9,10 @@ import org.alphadelta.actor.peer.Dial;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ProcessText;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.node.VersionCommand;
 import org.alphadelta.cli.root.Commands;
 import org.alphadelta.config.BuildInfo;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.journal.NodeEvents;
 import picocli.CommandLine;
 
@@ -36,10 +38,16 @@ public final class Main {
           shell,
           Stream.concat(Stream.of(args).skip(1), Stream.of("--help")).toArray(String[]::new));
     }
-    if (name.equals("version") || name.equals("--version")) {
-      String[] words = args.clone();
-      words[0] = "version";
-      return Commands.version(shell, build(), words);
+    if (name.equals("--version")) {
+      return run(
+          shell,
+          Stream.concat(Stream.of("version"), Stream.of(args).skip(1)).toArray(String[]::new));
+    }
+    if (name.equals("version") && args.length == 1) {
+      // Loading the codecs and building a parser would take longer than the whole command.
+      shell.out().println(VersionCommand.title(build()));
+      shell.out().flush();
+      return ExitCode.DONE;
     }
     CliContext context = context(shell);
     Optional<CommandLine> named =
@@ -80,7 +88,7 @@ public final class Main {
 
   /** Returns a command-line parser whose only command is {@code adn start}. */
   public static CommandLine node(CliContext context, NodeWiring wiring) {
-    return Commands.of(context, List.of(new StartCommand(context, wiring)));
+    return Commands.of(context, List.of(new StartCommand(wiring)));
   }
 
   /**
@@ -89,8 +97,8 @@ public final class Main {
    * @param tools additional commands from the tools jar
    */
   public static CommandLine commands(CliContext context, List<Object> tools) {
-    List<Object> commands = new ArrayList<>(Upgrades.commands(context));
-    commands.add(new StartCommand(context));
+    List<Object> commands = new ArrayList<>(Upgrades.commands());
+    commands.add(new StartCommand(NodeWiring.standard()));
     commands.addAll(tools);
     return Commands.root(context, commands);
   }

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
@@ -62,7 +61,6 @@ import picocli.CommandLine.Option;
     description = "Run a node until it is stopped.",
     footer = {"  adn start --home node1", "  adn start --archive --home node1/archive"})
 final class StartCommand extends AdnCommand {
-  private final CliContext context;
   private final Disk disk;
   private final NodeWiring wiring;
 
@@ -82,13 +80,7 @@ final class StartCommand extends AdnCommand {
               + "Meanwhile, /metrics reports the full disk.")
   private boolean waitForSpace;
 
-  StartCommand(CliContext context) {
-    this(context, NodeWiring.standard());
-  }
-
-  StartCommand(CliContext context, NodeWiring wiring) {
-    super(context.shell());
-    this.context = context;
+  StartCommand(NodeWiring wiring) {
     this.disk = wiring.disk();
     this.wiring = wiring;
   }
@@ -134,7 +126,7 @@ final class StartCommand extends AdnCommand {
   private int start() throws IOException, ConfigException, KeyFileException {
     Home existing = home.existing();
     HomeLayout layout = HomeFiles.layout(existing);
-    NodeConfig config = HomeFiles.config(existing, context);
+    NodeConfig config = HomeFiles.config(existing, context());
     Optional<GenesisPairId> handedOver = Takeover.handedOver(disk, layout);
     requireBuild(config, handedOver);
     if (config.role() == NodeRole.VALIDATOR) {
@@ -145,7 +137,7 @@ final class StartCommand extends AdnCommand {
     if (config.clustered() && handedOver.filter(takeover(layout)::isDue).isPresent()) {
       leaveCluster(config);
     }
-    return start(HomeFiles.config(existing, context), handedOver);
+    return start(HomeFiles.config(existing, context()), handedOver);
   }
 
   private void awaitSpace(NodeConfig config, HomeLayout layout) {
@@ -171,7 +163,7 @@ final class StartCommand extends AdnCommand {
       List<String> recovered = check(layout);
       HomeFiles.requireBuildRuns(
           handedOver.map(GenesisPairId::network).orElseGet(() -> HomeFiles.network(config)),
-          context.build());
+          context().build());
       PortCheck.requireFree(config, LogCode.NODE_WAITING::log);
       KeyPair nodeKey = HomeFiles.nodeKey(config);
       try (KeySource source = KeySource.open(config, nodeKey)) {
@@ -188,11 +180,11 @@ final class StartCommand extends AdnCommand {
                                 takeover(layout).run(pinned, pair, source.keys(), retention, now)))
                 .orElse(pinned);
         return new NodeProcess(
-                new NodeProcess.Definition(context, config, pins),
+                new NodeProcess.Definition(context(), config, pins),
                 new NodeProcess.Keys(nodeKey, source.keys()),
                 NodeStorage.local(disk, layout),
                 wiring,
-                journaling -> Upgrades.succession(journaling, context::runs))
+                journaling -> Upgrades.succession(journaling, context()::runs))
             .run(recovered);
       }
     }
@@ -238,7 +230,7 @@ final class StartCommand extends AdnCommand {
     KeyPair nodeKey = HomeFiles.nodeKey(config);
     try (KeySource source = KeySource.open(config, nodeKey)) {
       return ClusteredNode.run(
-          context, config, pins, new NodeProcess.Keys(nodeKey, source.keys()), wiring);
+          context(), config, pins, new NodeProcess.Keys(nodeKey, source.keys()), wiring);
     }
   }
 
@@ -248,7 +240,7 @@ final class StartCommand extends AdnCommand {
    * with exit code 11 if this build cannot run the node's network.
    */
   private void requireBuild(NodeConfig config, Optional<GenesisPairId> handedOver) {
-    BuildInfo build = context.build();
+    BuildInfo build = context().build();
     if (handedOver.filter(pair -> !build.kind().runs(pair.network())).isPresent()
         && build.kind().runs(config.network())) {
       throw new OperatorError(
@@ -276,14 +268,14 @@ final class StartCommand extends AdnCommand {
                 NodeRole.OBSERVER.label(),
                 ConfigKeys.GENESIS_FOLLOW.key(),
                 NodeConfig.Follow.CHAIN.label()),
-            context);
-    HomeFiles.requireBuildRuns(config.network(), context.build());
+            context());
+    HomeFiles.requireBuildRuns(config.network(), context().build());
     Pins pinned = HomeFiles.pins(config);
     awaitSpace(config, layout);
     try (HomeLock lock = HomeFiles.lock(existing)) {
       Takeover takeover = takeover(layout);
       Optional<GenesisPairId> served = takeover.archived();
-      served.ifPresent(pair -> HomeFiles.requireBuildRuns(pair.network(), context.build()));
+      served.ifPresent(pair -> HomeFiles.requireBuildRuns(pair.network(), context().build()));
       if (served.filter(pair -> disk.exists(layout.dropped(pair))).isPresent()) {
         throw OperatorError.usage(
             "The chains of this archive were dropped, so it has nothing to serve. Disable its service.");
@@ -297,8 +289,8 @@ final class StartCommand extends AdnCommand {
               .filter(first -> served.filter(pair -> pair.isLaterThan(first)).isPresent());
       Pins pins = earlier.map(first -> takeover.pins(pinned, first)).orElse(proven);
       return new NodeProcess(
-              new NodeProcess.Definition(context, config, pins, new NodeMetrics(), true),
-              new NodeProcess.Keys(KeyPair.generate(context.shell().random()), Optional.empty()),
+              new NodeProcess.Definition(context(), config, pins, new NodeMetrics(), true),
+              new NodeProcess.Keys(KeyPair.generate(shell().random()), Optional.empty()),
               NodeStorage.local(disk, layout),
               wiring,
               journaling -> (node, environment) -> earlier.map(first -> swappedTo(served, node)))
@@ -318,7 +310,7 @@ final class StartCommand extends AdnCommand {
   }
 
   private List<String> check(HomeLayout layout) {
-    List<String> recovered = StartCheck.run(disk, layout, context.codecs());
+    List<String> recovered = StartCheck.run(disk, layout, context().codecs());
     recovered.forEach(LogCode.STORAGE_RECOVERED::log);
     return recovered;
   }

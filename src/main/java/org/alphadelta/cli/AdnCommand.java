@@ -17,8 +17,6 @@ import picocli.CommandLine.Spec;
  * <p>{@link Failures} turns the exceptions of a command into messages and exit codes.
  */
 public abstract class AdnCommand extends HelpOptions implements Callable<Integer> {
-  private final Shell shell;
-  private final ProgressLine progress;
 
   @Option(
       names = {"-o", "--output"},
@@ -29,30 +27,33 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
   @Spec private CommandSpec spec = CommandSpec.create();
   private Optional<ValidatorNames> names = Optional.empty();
 
-  protected AdnCommand(Shell shell) {
-    this.shell = shell;
-    this.progress = new ProgressLine(shell);
-  }
+  private Optional<ProgressLine> progress = Optional.empty();
 
   /** Runs the command and returns its exit code. {@link Failures} reports any exception. */
   protected abstract int run() throws Exception;
 
   @Override
   public final Integer call() throws Exception {
+    progress = Optional.of(new ProgressLine(shell()));
     try {
       return run();
     } finally {
-      progress.erase();
-      shell.out().flush();
+      progress().erase();
+      shell().out().flush();
     }
   }
 
   public final ProgressLine progress() {
-    return progress;
+    return progress.orElseThrow();
+  }
+
+  /** Returns the context of the {@link RootCommand}. A constructor cannot call this yet. */
+  protected final CliContext context() {
+    return ((RootCommand) spec.root().userObject()).context;
   }
 
   protected final Shell shell() {
-    return shell;
+    return context().shell();
   }
 
   protected final OutputFormat format() {
@@ -96,9 +97,9 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
    * @return false if standard output is closed, so that the caller can stop
    */
   protected final boolean printLine(String line) {
-    progress.beforeOutput();
-    shell.out().println(shown(line));
-    return !shell.out().checkError();
+    progress().beforeOutput();
+    shell().out().println(shown(line));
+    return !shell().out().checkError();
   }
 
   /**
@@ -108,7 +109,7 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
    * line breaks within a line are escaped, because the text may come from an untrusted node.
    */
   protected final void print(List<String> lines, Object json) {
-    progress.erase();
+    progress().erase();
     List<String> shown =
         switch (format) {
           case TEXT -> lines;
@@ -118,7 +119,7 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
                   .lines()
                   .toList();
         };
-    shown.forEach(line -> shell.out().println(shown(line)));
-    shell.out().flush();
+    shown.forEach(line -> shell().out().println(shown(line)));
+    shell().out().flush();
   }
 }

@@ -34,9 +34,4 @@ public record CliContext(
   public boolean runs(NetworkId network) {
     return build.kind().runs(network);
   }
-
-  /** Returns a copy of this context that uses another shell. */
-  public CliContext in(Shell other) {
-    return new CliContext(other, build, settings, codecs, checks, actors);
-  }
 }

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.app.Main;
+import org.alphadelta.cli.root.Commands;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Printable;
 import org.junit.jupiter.api.Tag;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine.Command;
 
 /**
  * Checks that terminal control sequences from a node, a file or an argument never reach the
@@ -182,12 +185,14 @@ class HostileTextTest {
   void escapesControlCharactersInStreamedOutput() throws Exception {
     Typed typed = new Typed();
 
-    new AdnCommand(typed.shell()) {
+    @Command(name = "stream")
+    class Streaming extends AdnCommand {
       @Override
       protected int run() {
         return printLine(HOSTILE) ? 0 : 1;
       }
-    }.call();
+    }
+    Commands.of(Main.context(typed.shell()), List.of(new Streaming())).execute("stream");
 
     assertThat(typed.out().lines()).containsExactly(Printable.line(HOSTILE));
   }

@@ -37,6 +37,6 @@ final class ScriptTerminal {
   }
 
   private static CommandLine tree(CliContext context) {
-    return Commands.root(context, List.of(TestnetCommand.tree(context)));
+    return Commands.root(context, List.of(new TestnetCommand()));
   }
 }

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.chaos.run.Interruption;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
@@ -46,8 +45,6 @@ public final class RehearseCommand extends AdnCommand {
 
   private static final String PREFIX = "adn-rehearsal-";
 
-  private final CliContext context;
-
   @Parameters(
       arity = "0..1",
       paramLabel = "ID",
@@ -78,15 +75,10 @@ public final class RehearseCommand extends AdnCommand {
   @Option(names = "--keep", description = "Keep the homes and logs of the stand-ins.")
   private boolean keep;
 
-  private RehearseCommand(CliContext context) {
-    super(context.shell());
-    this.context = context;
-  }
-
   /** Returns an {@code adn upgrade} with only this command, to be merged into the node's. */
-  public static CommandLine tree(CliContext context) {
+  public static CommandLine tree() {
     return new CommandLine(CommandSpec.create().name("upgrade"))
-        .addSubcommand(new RehearseCommand(context));
+        .addSubcommand(new RehearseCommand());
   }
 
   /** Finding the node's own name would open its key file. */
@@ -105,7 +97,7 @@ public final class RehearseCommand extends AdnCommand {
     if (Progression.isFinal(network)) {
       throw OperatorError.no("This home runs " + network + ", which cannot be upgraded.");
     }
-    HomeFiles.requireBuildRuns(network, context.build());
+    HomeFiles.requireBuildRuns(network, context().build());
     RehearsalReport report = rehearse(new Rehearsal.Request(real, id, params, validators), base);
     print(report.lines(), report);
     return report.passes() ? ExitCode.DONE : ExitCode.NO;

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.util.Optional;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.core.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,8 +28,6 @@ import picocli.CommandLine.Option;
     })
 final class RunCommand extends AdnCommand {
 
-  private final CliContext context;
-
   @Mixin private final Plan plan = new Plan();
 
   @Option(
@@ -46,15 +43,10 @@ final class RunCommand extends AdnCommand {
 
   @Mixin private final RunsOption where = new RunsOption();
 
-  RunCommand(CliContext context) {
-    super(context.shell());
-    this.context = context;
-  }
-
   @Override
   protected int run() throws IOException {
-    long chosen = seed.orElseGet(() -> context.shell().random().nextLong() >>> 1);
-    MissionDirectory directory = where.create(plan, context);
+    long chosen = seed.orElseGet(() -> shell().random().nextLong() >>> 1);
+    MissionDirectory directory = where.create(plan, context());
     Summary summary = new Mission(plan.scenario().withSeed(chosen), keep, directory, shell()).run();
     Files.writeString(directory.summary(), Json.tree(summary).toPrettyString() + "\n");
     print(summary.lines(), summary);

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.Shell;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.Processes;
 import org.alphadelta.harness.StartedProcess;
@@ -19,10 +18,6 @@ import picocli.CommandLine.Mixin;
     footer = "  adn testnet stop")
 final class StopCommand extends AdnCommand {
   @Mixin private final RunsOption where = new RunsOption();
-
-  StopCommand(Shell shell) {
-    super(shell);
-  }
 
   @Override
   protected int run() throws IOException {

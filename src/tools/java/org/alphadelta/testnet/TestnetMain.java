@@ -16,8 +16,8 @@ public final class TestnetMain {
     // Building the node's commands as well would delay every start of a network.
     CommandLine commands =
         args.length > 0 && args[0].equals("testnet")
-            ? Commands.of(context, List.of(TestnetCommand.tree(context)))
-            : Main.commands(context, List.of(RehearseCommand.tree(context)));
+            ? Commands.of(context, List.of(new TestnetCommand()))
+            : Main.commands(context, List.of(RehearseCommand.tree()));
     System.exit(commands.execute(args));
   }
 }

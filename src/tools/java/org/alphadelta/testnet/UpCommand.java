@@ -10,7 +10,6 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.core.ExitCode;
@@ -54,8 +53,6 @@ final class UpCommand extends AdnCommand {
 
   private static final Duration POLL = Duration.ofMillis(100);
 
-  private final CliContext context;
-
   @Option(
       names = "--validators",
       paramLabel = "N",
@@ -83,11 +80,6 @@ final class UpCommand extends AdnCommand {
 
   @Mixin private final RunsOption where = new RunsOption();
   @Mixin private final ConfirmOption confirmation = new ConfirmOption();
-
-  UpCommand(CliContext context) {
-    super(context.shell());
-    this.context = context;
-  }
 
   @Override
   protected boolean showsNames() {
@@ -119,7 +111,7 @@ final class UpCommand extends AdnCommand {
     if (port.filter(chosen -> chosen < 1 || chosen > MAX_PORT).isPresent()) {
       throw OperatorError.usage("--port", port.get().toString(), "1 to " + MAX_PORT);
     }
-    HomeFiles.requireBuildRuns(NetworkId.DEVNET, context.build());
+    HomeFiles.requireBuildRuns(NetworkId.DEVNET, context().build());
     where.requireFreeFor(run);
     if (from.isPresent()) {
       from = Optional.of(HomeFiles.existing(from.get()).root().toRealPath());

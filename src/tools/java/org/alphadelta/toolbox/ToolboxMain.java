@@ -24,10 +24,6 @@ public final class ToolboxMain {
   public static CommandLine commands(CliContext context) {
     return Main.commands(
         context,
-        List.of(
-            TestnetCommand.tree(context),
-            RehearseCommand.tree(context),
-            new ChaosMain(),
-            new BenchMain()));
+        List.of(new TestnetCommand(), RehearseCommand.tree(), new ChaosMain(), new BenchMain()));
   }
 }

@@ -404,7 +404,7 @@ class ChainSwapTest {
             List.of(() -> new SuccessionCheck(Ed25519.verifier())),
             List.of());
     int is =
-        Commands.root(context, List.of(UpgradeCommand.tree(context)))
+        Commands.root(context, List.of(new UpgradeCommand()))
             .execute(arguments.toArray(new String[0]));
     assertThat(is).as(typed.err()).isEqualTo(exitCode);
     return typed.out();

@@ -7,7 +7,6 @@ import java.util.function.Supplier;
 import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.UpgradeProtocol;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.config.Setting;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
@@ -50,8 +49,8 @@ public final class Upgrades {
   }
 
   /** Returns the {@code adn upgrade} commands. */
-  public static List<Object> commands(CliContext context) {
-    return List.of(UpgradeCommand.tree(context));
+  public static List<Object> commands() {
+    return List.of(new UpgradeCommand());
   }
 
   /**

@@ -7,9 +7,9 @@ import org.alphadelta.backup.HomeCheck;
 import org.alphadelta.backup.MoveTicket;
 import org.alphadelta.backup.RestoreTarget;
 import org.alphadelta.backup.StoredBackup;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
-import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.ScratchFolder;
@@ -20,7 +20,6 @@ import org.alphadelta.crypto.SyncedFiles;
 import org.alphadelta.inspect.verify.JournalVerifier;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -28,6 +27,12 @@ import picocli.CommandLine.Parameters;
 /** {@code adn backup}: saves and restores a home, and moves a validator to another machine. */
 @Command(
     name = "backup",
+    subcommands = {
+      BackupCreate.class,
+      BackupCommand.Verify.class,
+      BackupRestore.class,
+      BackupCommand.Ticket.class
+    },
     description =
         "Back up a node's home without its keys, restore it, or move a validator to another "
             + "machine.",
@@ -36,15 +41,6 @@ import picocli.CommandLine.Parameters;
       "  adn backup restore node1-monday --home node1"
     })
 public final class BackupCommand extends CommandGroup {
-  private BackupCommand() {}
-
-  public static CommandLine tree(CliContext context) {
-    return new CommandLine(new BackupCommand())
-        .addSubcommand(new BackupCreate(context))
-        .addSubcommand(new Verify(context))
-        .addSubcommand(new BackupRestore(context))
-        .addSubcommand(new Ticket(context));
-  }
 
   static HomeCheck check(CliContext context) {
     return new HomeCheck(
@@ -57,13 +53,9 @@ public final class BackupCommand extends CommandGroup {
           "Verify a backup's hashes, then check it like 'adn start' and 'adn journal verify'. "
               + "Exits with 3 if it is damaged.",
       footer = "  adn backup verify node1-monday")
-  static final class Verify extends ContextCommand {
+  static final class Verify extends AdnCommand {
     @Parameters(paramLabel = "BACKUP", description = "The backup's directory.")
     private Path directory = Path.of("");
-
-    Verify(CliContext context) {
-      super(context);
-    }
 
     @Override
     protected int run() throws IOException {
@@ -71,7 +63,7 @@ public final class BackupCommand extends CommandGroup {
       StoredBackup backup = StoredBackup.open(directory);
       try (ScratchFolder scratch = new ScratchFolder(Files.createTempDirectory("adn"))) {
         backup
-            .rehearse(scratch.path(), check(context))
+            .rehearse(scratch.path(), check(context()))
             .forEach(doubt -> shell().say("note: " + doubt));
       }
       BackupReport report = BackupReport.of(directory, backup.manifest(), "");
@@ -86,12 +78,8 @@ public final class BackupCommand extends CommandGroup {
           "Prepare a home to receive a validator, and print its ticket for 'adn backup create "
               + "--move-to'. Only this home can then take over without 'adn signer recover'.",
       footer = "  adn backup ticket --home node2")
-  static final class Ticket extends ContextCommand {
+  static final class Ticket extends AdnCommand {
     @Mixin private final HomeOption home = new HomeOption();
-
-    Ticket(CliContext context) {
-      super(context);
-    }
 
     @Override
     protected int run() throws IOException {

@@ -15,9 +15,8 @@ import org.alphadelta.backup.Backup;
 import org.alphadelta.backup.BackupManifest;
 import org.alphadelta.backup.MoveTicket;
 import org.alphadelta.backup.SignStates;
-import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
-import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.ScratchFolder;
@@ -48,7 +47,7 @@ import picocli.CommandLine.Parameters;
       "  adn backup create node1-monday --home node1",
       "  adn backup create node1-move --home node1 --move-to TICKET"
     })
-final class BackupCreate extends ContextCommand {
+final class BackupCreate extends AdnCommand {
   @Mixin private final HomeOption home = new HomeOption();
 
   @Parameters(paramLabel = "BACKUP", description = "Directory to create. It must not exist.")
@@ -64,10 +63,6 @@ final class BackupCreate extends ContextCommand {
 
   @Mixin private final ConfirmOption confirmation = new ConfirmOption();
 
-  BackupCreate(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected int run() throws IOException, ConfigException {
     Home existing = home.existing();
@@ -75,7 +70,7 @@ final class BackupCreate extends ContextCommand {
     Volumes.requireLinksResolve(layout);
     SigningHold.of(layout).requireWhole();
     requireNewDirectory();
-    NodeConfig config = HomeFiles.config(existing, context);
+    NodeConfig config = HomeFiles.config(existing, context());
     var origin =
         new BackupManifest.Origin(
             Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
@@ -84,7 +79,7 @@ final class BackupCreate extends ContextCommand {
             SharedRecords.isMachine(layout),
             config.hasRemoteSigner(),
             moveTo.map(MoveTicket::parse).map(MoveTicket::text));
-    Backup backup = new Backup(new FileDisk(), layout, origin, BackupCommand.check(context));
+    Backup backup = new Backup(new FileDisk(), layout, origin, BackupCommand.check(context()));
     if (moveTo.isEmpty()) {
       write(
           backup,

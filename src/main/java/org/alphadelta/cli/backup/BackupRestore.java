@@ -10,9 +10,8 @@ import java.util.Optional;
 import org.alphadelta.backup.Restore;
 import org.alphadelta.backup.RestoreTarget;
 import org.alphadelta.backup.StoredBackup;
-import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
-import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.ScratchFolder;
@@ -37,17 +36,13 @@ import picocli.CommandLine.Parameters;
             + "that are there stay, and no signing state is lowered. A validator then signs nothing "
             + "until 'adn signer recover' has run, unless it has a remote signer or has moved here with a ticket.",
     footer = "  adn backup restore node1-monday --home node1")
-final class BackupRestore extends ContextCommand {
+final class BackupRestore extends AdnCommand {
   @Mixin private final HomeOption home = new HomeOption();
 
   @Parameters(paramLabel = "BACKUP", description = "The backup's directory.")
   private Path directory = Path.of("");
 
   @Mixin private final ConfirmOption confirmation = new ConfirmOption();
-
-  BackupRestore(CliContext context) {
-    super(context);
-  }
 
   @Override
   protected int run() throws IOException, ConfigException {
@@ -107,7 +102,7 @@ final class BackupRestore extends ContextCommand {
         new RestoreTarget(
             layout,
             existing.exists()
-                ? Optional.of(HomeFiles.config(existing, context).network())
+                ? Optional.of(HomeFiles.config(existing, context()).network())
                 : Optional.empty(),
             SharedRecords.isMachine(layout));
     try (ScratchFolder scratch = new ScratchFolder(Files.createTempDirectory("adn"))) {

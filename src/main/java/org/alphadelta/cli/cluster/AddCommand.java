@@ -11,8 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cluster.ClusterSettings;
@@ -57,7 +56,7 @@ import picocli.CommandLine.Parameters;
             + "machine's configuration, keys and database password, and a node key of its own. "
             + "Move it to the new machine and start it there.",
     footer = "  adn cluster add m2 --home node1 --listen 10.0.0.2:4133")
-final class AddCommand extends ContextCommand {
+final class AddCommand extends AdnCommand {
 
   private static final Set<String> LOOPBACKS = Set.of("127.0.0.1", "::1", "localhost");
 
@@ -85,13 +84,9 @@ final class AddCommand extends ContextCommand {
       description = "Set a configuration key of the new machine. Can be repeated.")
   private Map<String, String> others = new LinkedHashMap<>();
 
-  AddCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
-    NodeConfig config = HomeFiles.config(home.existing(), context);
+    NodeConfig config = HomeFiles.config(home.existing(), context());
     Home own = config.home();
     Home created = new Home(out.orElseGet(() -> Path.of(machine)));
     HomeFiles.requireFree(created.root());
@@ -131,7 +126,7 @@ final class AddCommand extends ContextCommand {
     }
     chosen.putAll(others);
     String text = EditedConfig.with(Files.readString(own.configFile()), chosen);
-    NodeConfig added = ConfigLoader.check(created, text, context.settings());
+    NodeConfig added = ConfigLoader.check(created, text, context().settings());
 
     SyncedFiles.privateDirectory(created.root());
     new FormatFile(HomeFiles.layout(created)).write(new FileDisk());

@@ -1,8 +1,6 @@
 package org.alphadelta.cli.cluster;
 
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /**
@@ -11,19 +9,15 @@ import picocli.CommandLine.Command;
  */
 @Command(
     name = "cluster",
+    subcommands = {
+      SchemaCommand.class,
+      ClusterInitCommand.class,
+      AddCommand.class,
+      ClusterStatusCommand.class,
+      SeatCommand.class,
+      LeaveCommand.class,
+      RecoverCommand.class
+    },
     description = "Run one validator on several machines that share a PostgreSQL database.",
     footer = "  adn cluster status --home node1")
-public final class ClusterCommand extends CommandGroup {
-  private ClusterCommand() {}
-
-  public static CommandLine tree(CliContext context) {
-    return new CommandLine(new ClusterCommand())
-        .addSubcommand(new SchemaCommand(context))
-        .addSubcommand(new ClusterInitCommand(context))
-        .addSubcommand(new AddCommand(context))
-        .addSubcommand(new ClusterStatusCommand(context))
-        .addSubcommand(SeatCommand.tree(context))
-        .addSubcommand(new LeaveCommand(context))
-        .addSubcommand(new RecoverCommand(context));
-  }
-}
+public final class ClusterCommand extends CommandGroup {}

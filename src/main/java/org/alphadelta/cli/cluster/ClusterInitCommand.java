@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cluster.ClusterKey;
@@ -54,7 +53,7 @@ import picocli.CommandLine.Option;
       "  adn cluster init --home node1 --machine m1 --database db.example:5432 --authority ca.pem",
       "  adn cluster init --home node1 --machine m1 --database 127.0.0.1:5432 --no-tls"
     })
-final class ClusterInitCommand extends ContextCommand {
+final class ClusterInitCommand extends AdnCommand {
 
   @Mixin private final HomeOption home = new HomeOption();
 
@@ -112,14 +111,10 @@ final class ClusterInitCommand extends ContextCommand {
       description = "Number of machines in the cluster (adn.cluster.machines).")
   private Optional<String> machines = Optional.empty();
 
-  ClusterInitCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
     Home existing = home.existing();
-    NodeConfig config = HomeFiles.config(existing, chosen(), context);
+    NodeConfig config = HomeFiles.config(existing, chosen(), context());
     ValidatorId validator = HomeFiles.validatorIdentity(config);
     boolean first;
     Migration migration;
@@ -137,7 +132,7 @@ final class ClusterInitCommand extends ContextCommand {
         // Whatever fails from here on, this home must not sign alone.
         migration.mark();
       }
-      ClusterKey.ensure(config, database, context.shell().random());
+      ClusterKey.ensure(config, database, shell().random());
       certificate.ifPresent(new AtomicFile(new FileDisk(), kept)::replace);
       EditedConfig.write(existing, text -> EditedConfig.with(text, chosen()));
     }

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.node.SeatStatus;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.Overview;
 import org.alphadelta.cluster.Seat;
@@ -31,10 +30,6 @@ import picocli.CommandLine.Command;
             + "5 if the database is unreachable.",
     footer = "  adn cluster status --home node1")
 final class ClusterStatusCommand extends DatabaseCommand {
-  ClusterStatusCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   int run(Database database, NodeConfig config) throws SQLException {
     Overview overview = database.overview();

@@ -1,8 +1,7 @@
 package org.alphadelta.cli.cluster;
 
 import java.sql.SQLException;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cluster.Database;
@@ -11,17 +10,13 @@ import org.alphadelta.config.NodeConfig;
 import picocli.CommandLine.Mixin;
 
 /** Base class of the commands that use the database configured in a home. */
-abstract class DatabaseCommand extends ContextCommand {
+abstract class DatabaseCommand extends AdnCommand {
 
   @Mixin private final HomeOption home = new HomeOption();
 
-  DatabaseCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected final int run() throws ConfigException {
-    NodeConfig config = HomeFiles.config(home.existing(), context);
+    NodeConfig config = HomeFiles.config(home.existing(), context());
     Database database = Database.ofValidator(config);
     try {
       return run(database, config);

@@ -1,9 +1,8 @@
 package org.alphadelta.cli.cluster;
 
 import java.io.IOException;
-import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
-import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cluster.ClusterSettings;
@@ -26,19 +25,15 @@ import picocli.CommandLine.Mixin;
             + "signing) and event journal move from the database into this home. Stop all machines first. "
             + "The others can never sign again.",
     footer = "  adn cluster leave --home node1")
-final class LeaveCommand extends ContextCommand {
+final class LeaveCommand extends AdnCommand {
   @Mixin private final HomeOption home = new HomeOption();
 
   @Mixin private final ConfirmOption confirmation = new ConfirmOption();
 
-  LeaveCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
     Home existing = home.existing();
-    NodeConfig config = HomeFiles.config(existing, context);
+    NodeConfig config = HomeFiles.config(existing, context());
     Database database = new Database(ClusterSettings.of(config));
     ValidatorId validator = HomeFiles.validatorIdentity(config);
     confirmation.require(

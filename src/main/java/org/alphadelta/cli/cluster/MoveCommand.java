@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.MachineSession;
 import org.alphadelta.cluster.Overview;
@@ -54,10 +53,6 @@ final class MoveCommand extends DatabaseCommand {
       names = "--force",
       description = "Move the seat even if the machine is not ready. The validator may miss votes.")
   private boolean force;
-
-  MoveCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   int run(Database database, NodeConfig config) throws SQLException {

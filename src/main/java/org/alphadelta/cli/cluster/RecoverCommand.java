@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.Overview;
@@ -51,10 +50,6 @@ final class RecoverCommand extends DatabaseCommand {
           "Declare that the database was restored from a backup. Signing is paused until the machines "
               + "have reported their last signatures. Run this after every restore, before you start a machine.")
   private boolean restored;
-
-  RecoverCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   int run(Database database, NodeConfig config) throws SQLException {

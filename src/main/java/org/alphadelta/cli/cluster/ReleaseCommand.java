@@ -2,7 +2,6 @@ package org.alphadelta.cli.cluster;
 
 import java.sql.SQLException;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.Seat;
 import org.alphadelta.cluster.SeatHandoff;
@@ -21,10 +20,6 @@ import picocli.CommandLine.Command;
             + "validator. The first machine of the cluster to claim the seat signs next.",
     footer = "  adn cluster seat release --home node1")
 final class ReleaseCommand extends DatabaseCommand {
-  ReleaseCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   int run(Database database, NodeConfig config) throws SQLException {
     Seat seat = database.overview().seat();

@@ -3,7 +3,6 @@ package org.alphadelta.cli.cluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cluster.ClusterSettings;
 import org.alphadelta.cluster.Schema;
 import org.alphadelta.config.PeerAddress;
@@ -63,10 +62,6 @@ final class SchemaCommand extends AdnCommand {
       names = "--no-tls",
       description = "Connect without TLS. Only for a database server on this machine.")
   private boolean plain;
-
-  SchemaCommand(CliContext context) {
-    super(context.shell());
-  }
 
   @Override
   protected int run() {

@@ -1,8 +1,6 @@
 package org.alphadelta.cli.cluster;
 
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /**
@@ -11,16 +9,9 @@ import picocli.CommandLine.Command;
  */
 @Command(
     name = "seat",
+    subcommands = {MoveCommand.class, ReleaseCommand.class},
     description =
         "Move or release the seat (the exclusive right to sign for a validator that "
             + "runs on several machines).",
     footer = "  adn cluster seat move m2 --home node1")
-final class SeatCommand extends CommandGroup {
-  private SeatCommand() {}
-
-  static CommandLine tree(CliContext context) {
-    return new CommandLine(new SeatCommand())
-        .addSubcommand(new MoveCommand(context))
-        .addSubcommand(new ReleaseCommand(context));
-  }
-}
+final class SeatCommand extends CommandGroup {}

@@ -9,10 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.InputFile;
-import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.Table;
 import org.alphadelta.cli.WrongPins;
 import org.alphadelta.cli.client.LightClient;
@@ -36,7 +34,6 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.genesis.UpgradeVerdict;
 import org.alphadelta.store.genesis.CertificateStore;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -48,15 +45,10 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "certificate",
+    subcommands = CertificateCommand.VerifyCertificate.class,
     description = "Verify the certificates that prove an upgrade, offline.",
     footer = "  adn certificate verify node1/signing/certificates/*.certificate --pins pins.json")
 public final class CertificateCommand extends CommandGroup {
-  private CertificateCommand() {}
-
-  public static CommandLine tree(CliContext context) {
-    return new CommandLine(new CertificateCommand())
-        .addSubcommand(new VerifyCertificate(context.shell()));
-  }
 
   @Command(
       name = "verify",
@@ -121,10 +113,6 @@ public final class CertificateCommand extends CommandGroup {
     }
 
     private record Report(boolean verified, List<Upgrade> upgrades) {}
-
-    VerifyCertificate(Shell shell) {
-      super(shell);
-    }
 
     @Override
     protected int run() throws IOException, ConfigException {

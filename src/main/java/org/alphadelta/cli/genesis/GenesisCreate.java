@@ -4,9 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
-import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.ProgressLine;
 import org.alphadelta.cli.ScratchFolder;
@@ -53,7 +52,7 @@ import picocli.CommandLine.Option;
       "  adn genesis create --from http://127.0.0.1:4180 --out mainnet0 --network mainnet "
           + "--inherit-accounts"
     })
-final class GenesisCreate extends ContextCommand {
+final class GenesisCreate extends AdnCommand {
   @Mixin private final LineageOptions lineage = new LineageOptions();
   @Mixin private final MemberOptions members = new MemberOptions();
   @Mixin private final AccountOptions accounts = new AccountOptions();
@@ -70,14 +69,10 @@ final class GenesisCreate extends ContextCommand {
 
   @Mixin private final ConfirmOption confirmation = new ConfirmOption();
 
-  GenesisCreate(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected int run() throws IOException, ConfigException {
     HomeFiles.requireFree(out);
-    Lineage place = lineage.read(context);
+    Lineage place = lineage.read(context());
     requireAccountsChoice(place);
     Committee committee = members.committee(place.network(), place.source());
     Optional<Path> file = accounts.file();

@@ -16,9 +16,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ValidatorApi.ApplicationJson;
-import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
-import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.ShortPeriods;
@@ -68,7 +67,7 @@ import picocli.CommandLine.Parameters;
     },
     footer =
         "  adn genesis found founding.txt alice.json bob.json carol.json dave.json --home node1 --out genesis0")
-final class GenesisFound extends ContextCommand {
+final class GenesisFound extends AdnCommand {
   @Parameters(index = "0", paramLabel = "FILE", description = "The founding file.")
   private Path file = Path.of("");
 
@@ -116,10 +115,6 @@ final class GenesisFound extends ContextCommand {
       List<DeadChain.End> restart) {}
 
   @Mixin private final ConfirmOption confirmation = new ConfirmOption();
-
-  GenesisFound(CliContext context) {
-    super(context);
-  }
 
   @Override
   protected boolean showsNames() {
@@ -254,14 +249,14 @@ final class GenesisFound extends ContextCommand {
     SignerHome signer = SignerHome.of(home);
     if (oldHome.isPresent()
         && !signer.exists()
-        && HomeFiles.config(HomeFiles.existing(home), context).role()
+        && HomeFiles.config(HomeFiles.existing(home), context()).role()
             == NodeConfig.NodeRole.OBSERVER) {
       return Optional.empty();
     }
     ValidatorId id =
         signer.exists()
             ? signer.settings().identity()
-            : HomeFiles.validatorIdentity(HomeFiles.config(HomeFiles.existing(home), context));
+            : HomeFiles.validatorIdentity(HomeFiles.config(HomeFiles.existing(home), context()));
     return founders.members().stream()
         .filter(member -> member.id().equals(id))
         .findFirst()

@@ -8,8 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.InputFile;
@@ -74,7 +73,7 @@ import picocli.CommandLine.Parameters;
       "  adn genesis import genesis0/genesis.pair --pins genesis0/pins.json --home node1",
       "  adn genesis import genesis0/genesis.pair --home node1"
     })
-final class GenesisImport extends ContextCommand {
+final class GenesisImport extends AdnCommand {
 
   private final Disk disk = new FileDisk();
 
@@ -92,15 +91,11 @@ final class GenesisImport extends ContextCommand {
           "Pin file (the list of governors that you trust) for a home that has none yet. It is copied into the home.")
   private Optional<Path> givenPins = Optional.empty();
 
-  GenesisImport(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
     Home existing = home.existing();
-    NodeConfig config = HomeFiles.config(existing, context);
-    HomeFiles.requireBuildRuns(config.network(), context.build());
+    NodeConfig config = HomeFiles.config(existing, context());
+    HomeFiles.requireBuildRuns(config.network(), context().build());
     Pins pins = pins(config);
     GenesisPair pair = InputFile.read(file, GenesisPair.CODEC);
     if (pair.id().network() != config.network()) {

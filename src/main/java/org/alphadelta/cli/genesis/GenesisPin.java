@@ -16,7 +16,6 @@ import org.alphadelta.api.json.ChainApi.HeadJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.ProvenEntry;
 import org.alphadelta.cli.client.RemoteGenesis;
@@ -63,10 +62,6 @@ final class GenesisPin extends AdnCommand {
       ChainKind chain, @Json.Numeric long height, Hash hash, Optional<Long> timeMillis) {}
 
   private record Report(String file, List<PinnedJson> blocks) {}
-
-  GenesisPin(Shell shell) {
-    super(shell);
-  }
 
   @Override
   protected int run() throws IOException, ConfigException {

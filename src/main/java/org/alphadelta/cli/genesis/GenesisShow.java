@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import org.alphadelta.api.json.ChainApi;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.InputFile;
-import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.Table;
 import org.alphadelta.cli.WrongPins;
 import org.alphadelta.config.ConfigException;
@@ -54,10 +53,6 @@ final class GenesisShow extends AdnCommand {
       description =
           "First verify the genesis and its accounts, and that it matches this pin file. Exits with 3 if not, and with 4 if the 'state' directory beside it lacks the accounts.")
   private Optional<Path> pins = Optional.empty();
-
-  GenesisShow(Shell shell) {
-    super(shell);
-  }
 
   @Override
   protected int run() throws IOException, ConfigException {

@@ -9,10 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.InputFile;
-import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.WrongPins;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.RemoteGenesis;
@@ -108,10 +106,6 @@ public final class GenesisViews {
         description = "Second file to compare. It holds an Alpha and a Delta genesis block.")
     private Path other = Path.of("");
 
-    Diff(Shell shell) {
-      super(shell);
-    }
-
     @Override
     protected int run() throws IOException {
       List<GenesisFields.Difference> differences =
@@ -138,7 +132,7 @@ public final class GenesisViews {
         "  adn genesis export genesis.pair --node http://127.0.0.1:4180 --pins pins.json",
         "  adn genesis export genesis.pair --home node1"
       })
-  static final class Export extends ContextCommand {
+  static final class Export extends AdnCommand {
     @Parameters(paramLabel = "FILE", description = "Output file. Must not exist.")
     private Path file = Path.of("");
 
@@ -150,17 +144,13 @@ public final class GenesisViews {
         description = "With --node, the pin file of the governors that you trust.")
     private Optional<Path> pins = Optional.empty();
 
-    Export(CliContext context) {
-      super(context);
-    }
-
     @Override
     protected int run() throws IOException, ConfigException {
       Optional<Home> home = node.home().map(HomeFiles::existing);
       if (home.isPresent() && pins.isPresent()) {
         throw OperatorError.usage("--pins needs --node. A home has its own pin file.");
       }
-      GenesisPair pair = home.isPresent() ? held(home.get(), context) : download();
+      GenesisPair pair = home.isPresent() ? held(home.get(), context()) : download();
       HomeFiles.write(file, pair.canonical().toArray(), false);
       if (home.isPresent()) {
         GenesisAccounts.of(
@@ -200,7 +190,7 @@ public final class GenesisViews {
 
     private GenesisPair download() throws IOException, ConfigException {
       progress().busy("Downloading");
-      return RemoteGenesis.pair(node.publicPort(context), pins, shell());
+      return RemoteGenesis.pair(node.publicPort(context()), pins, shell());
     }
   }
 }

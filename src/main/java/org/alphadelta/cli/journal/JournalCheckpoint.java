@@ -3,7 +3,6 @@ package org.alphadelta.cli.journal;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.config.ConfigException;
@@ -34,10 +33,6 @@ import picocli.CommandLine.Command;
     })
 final class JournalCheckpoint extends JournalVerb {
 
-  JournalCheckpoint(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected int show(Journal journal) throws IOException, ConfigException, KeyFileException {
     Home home =
@@ -49,7 +44,7 @@ final class JournalCheckpoint extends JournalVerb {
     if (journal.isDamaged()) {
       return ExitCode.NO; // never sign a checkpoint of a damaged journal
     }
-    KeyPair key = HomeFiles.nodeKey(HomeFiles.config(home, context));
+    KeyPair key = HomeFiles.nodeKey(HomeFiles.config(home, context()));
     // The first origin names the key. Streams come and go, but the stream "node" always stays.
     List<Checkpoint> all =
         Checkpoint.of(journal.source()).stream()

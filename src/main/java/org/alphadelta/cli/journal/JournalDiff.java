@@ -8,8 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.governance.Ballot;
@@ -34,7 +33,7 @@ import picocli.CommandLine.Parameters;
       "  adn journal diff node1 node2",
       "  adn journal diff node1.jsonl http://10.0.0.2:4180"
     })
-final class JournalDiff extends ContextCommand {
+final class JournalDiff extends AdnCommand {
   private static final String LOCATION =
       "A home directory, a file from 'adn journal export', or a node's URL.";
 
@@ -54,18 +53,14 @@ final class JournalDiff extends ContextCommand {
     }
   }
 
-  JournalDiff(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected int run() throws IOException {
-    Journal a = Journal.of(one, context);
-    Journal b = Journal.of(other, context);
+    Journal a = Journal.of(one, context());
+    Journal b = Journal.of(other, context());
     ContinuityCheck ofA = new ContinuityCheck(a.counted(progress()).source());
     ContinuityCheck ofB = new ContinuityCheck(b.counted(progress()).source());
     // Use one address format for both journals, even if they started on different networks.
-    EventCodecs codecs = Story.named(Story.named(context.codecs(), ofB), ofA);
+    EventCodecs codecs = Story.named(Story.named(context().codecs(), ofB), ofA);
     DecidedFacts.Both facts = DecidedFacts.of(ofA, ofB, codecs);
     int exitCode = compare(facts);
     boolean isAWrong = a.report(ofA, line -> shell().say(one + ": " + line));

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.inspect.read.RecordJson;
@@ -28,10 +27,6 @@ final class JournalEvent extends JournalVerb {
       paramLabel = "STREAM SEQUENCE",
       description = "Id of the event: its stream name and sequence number, such as 'governor 7'.")
   private List<String> id = new ArrayList<>();
-
-  JournalEvent(CliContext context) {
-    super(context);
-  }
 
   @Override
   protected int show(Journal journal) {

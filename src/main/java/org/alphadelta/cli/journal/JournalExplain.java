@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -56,10 +55,6 @@ final class JournalExplain extends JournalVerb {
               + "prefix. For 'stop', give an event id such as 'node 7'. For 'height', a block "
               + "height is required. For 'conditions', give a code (default: all).")
   private List<String> words = new ArrayList<>();
-
-  JournalExplain(CliContext context) {
-    super(context);
-  }
 
   @Override
   protected int show(Journal journal) {

@@ -1,7 +1,6 @@
 package org.alphadelta.cli.journal;
 
 import java.util.List;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.inspect.read.RecordJson;
 import org.alphadelta.inspect.read.Timeline;
@@ -18,10 +17,6 @@ import picocli.CommandLine.Command;
             + "programs. The other journal commands read such a file with --file.",
     footer = {"  adn journal export --home node1", "  adn journal verify --file node1.jsonl"})
 final class JournalExport extends JournalVerb {
-  JournalExport(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected boolean showsNames() {
     return false;

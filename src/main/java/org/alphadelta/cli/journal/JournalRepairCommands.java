@@ -9,7 +9,6 @@ import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.SharedRecords;
-import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.Table;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
@@ -62,10 +61,6 @@ final class JournalRepairCommands {
 
     @Mixin private final ConfirmOption confirmation = new ConfirmOption();
 
-    Anchor(Shell shell) {
-      super(shell);
-    }
-
     @Override
     protected int run() {
       HomeLayout layout = HomeFiles.layout(home.existing());
@@ -115,10 +110,6 @@ final class JournalRepairCommands {
     @Mixin private final HomeOption home = new HomeOption();
 
     @Mixin private final ConfirmOption confirmation = new ConfirmOption();
-
-    Retire(Shell shell) {
-      super(shell);
-    }
 
     @Override
     protected int run() {

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.alphadelta.actor.Journaled;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
@@ -55,11 +54,6 @@ final class JournalReplay extends JournalVerb {
 
   private final Map<String, Journaled<?, ?>> states = new TreeMap<>();
 
-  JournalReplay(CliContext context) {
-    super(context);
-    context.actors().forEach(actor -> states.put(actor.chain().stream(), actor));
-  }
-
   @Override
   protected boolean showsNames() {
     return false;
@@ -67,6 +61,7 @@ final class JournalReplay extends JournalVerb {
 
   @Override
   protected int show(Journal journal) {
+    context().actors().forEach(actor -> states.put(actor.chain().stream(), actor));
     stream.ifPresent(name -> EventFilterOptions.require(journal, name));
     Optional<EventId> event =
         to.filter(TypedIds::isEvent).map(text -> TypedIds.event("--to", text));

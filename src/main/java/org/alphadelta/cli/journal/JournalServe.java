@@ -10,8 +10,7 @@ import java.util.Optional;
 import org.alphadelta.api.JournalServer;
 import org.alphadelta.api.http.BindFailure;
 import org.alphadelta.api.http.HttpServer;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.config.Home;
 import org.alphadelta.core.ExitCode;
@@ -32,7 +31,7 @@ import picocli.CommandLine.Option;
       "  adn journal serve --home node1",
       "  adn journal serve --file node1.jsonl --port 4190"
     })
-final class JournalServe extends ContextCommand {
+final class JournalServe extends AdnCommand {
   private static final int MAX_PORT = 65_535;
 
   @Mixin private final JournalReader reader = new JournalReader();
@@ -42,10 +41,6 @@ final class JournalServe extends ContextCommand {
       paramLabel = "PORT",
       description = "Port to listen on (default: any free port).")
   private int port;
-
-  JournalServe(CliContext context) {
-    super(context);
-  }
 
   @Override
   protected int run() throws IOException {
@@ -70,16 +65,16 @@ final class JournalServe extends ContextCommand {
   private OpenedJournal open() throws IOException {
     Optional<Home> home = reader.home();
     try {
-      Journal journal = reader.read(context);
+      Journal journal = reader.read(context());
       if (journal.running()) {
         shell().say("The node is running. Later events appear only in its own console.");
       }
-      return new OpenedJournal(journal, home, context);
+      return new OpenedJournal(journal, home, context());
     } catch (OperatorError failure) {
       if (failure.exitCode() == ExitCode.USAGE || home.isEmpty()) {
         throw failure;
       }
-      return new OpenedJournal(ofFiles(home.get(), failure), home, context);
+      return new OpenedJournal(ofFiles(home.get(), failure), home, context());
     }
   }
 

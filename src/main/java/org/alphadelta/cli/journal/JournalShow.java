@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -76,10 +75,6 @@ final class JournalShow extends JournalVerb {
 
   private long shown;
   private String lastError = "";
-
-  JournalShow(CliContext context) {
-    super(context);
-  }
 
   @Override
   protected int show(Journal journal) {

@@ -10,7 +10,6 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.Timeline;
@@ -63,10 +62,6 @@ final class JournalStreams extends JournalVerb {
               Timeline.time(times.getMax()),
               types);
     }
-  }
-
-  JournalStreams(CliContext context) {
-    super(context);
   }
 
   @Override

@@ -2,8 +2,7 @@ package org.alphadelta.cli.journal;
 
 import java.io.IOException;
 import java.util.Optional;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.config.Home;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.inspect.explain.Story;
@@ -16,15 +15,10 @@ import picocli.CommandLine.Mixin;
  *
  * <p>After the command has run, any damage to the journal is reported and the exit code becomes 3.
  */
-abstract class JournalVerb extends ContextCommand {
+abstract class JournalVerb extends AdnCommand {
   @Mixin private final JournalReader reader = new JournalReader();
 
-  private EventCodecs codecs;
-
-  JournalVerb(CliContext context) {
-    super(context);
-    this.codecs = context.codecs();
-  }
+  private Optional<EventCodecs> codecs = Optional.empty();
 
   /** Prints the command's result, and returns the exit code to use if the journal is undamaged. */
   protected abstract int show(Journal journal) throws Exception;
@@ -34,7 +28,7 @@ abstract class JournalVerb extends ContextCommand {
    * network.
    */
   protected final EventCodecs codecs() {
-    return codecs;
+    return codecs.orElseThrow();
   }
 
   protected final Optional<Home> home() {
@@ -43,13 +37,13 @@ abstract class JournalVerb extends ContextCommand {
 
   /** Opens the journal again, to see its current content. */
   protected final Journal journal() throws IOException {
-    return reader.read(context);
+    return reader.read(context());
   }
 
   @Override
   protected final int run() throws Exception {
     Journal journal = journal();
-    codecs = Story.named(codecs, journal.source());
+    codecs = Optional.of(Story.named(context().codecs(), journal.source()));
 
     ContinuityCheck read = new ContinuityCheck(journal.source());
     int exitCode;

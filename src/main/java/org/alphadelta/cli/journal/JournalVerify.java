@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.config.ConfigException;
@@ -43,7 +43,7 @@ import picocli.CommandLine.Option;
       "  adn journal verify --home node1",
       "  adn journal verify --node http://127.0.0.1:4180 -o json"
     })
-final class JournalVerify extends ContextCommand {
+final class JournalVerify extends AdnCommand {
 
   @Mixin private final JournalReader reader = new JournalReader();
 
@@ -85,13 +85,9 @@ final class JournalVerify extends ContextCommand {
     }
   }
 
-  JournalVerify(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected int run() throws IOException {
-    Journal journal = reader.read(context).counted(progress());
+    Journal journal = reader.read(context()).counted(progress());
     VerificationReport report = verify(journal);
     progress().erase();
     String verdict = report.verdict().label();
@@ -145,7 +141,7 @@ final class JournalVerify extends ContextCommand {
           CheckpointFile.compare(
               checkpoint.get(), CheckpointFile.key(nodeKey, reader.home()), journal));
     }
-    return verify(journal, known, reader.home(), context);
+    return verify(journal, known, reader.home(), context());
   }
 
   /**

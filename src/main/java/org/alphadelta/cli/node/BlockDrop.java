@@ -8,9 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
-import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.journal.UnclosedSources;
@@ -38,7 +37,7 @@ import picocli.CommandLine.Parameters;
             + "certificates, validator changes and signing state are kept. Exits with 3 if the "
             + "node still needs the chains.",
     footer = {"  adn block drop --home node1 --yes"})
-public final class BlockDrop extends ContextCommand {
+public final class BlockDrop extends AdnCommand {
   private static final String USERS =
       """
       Make sure that another node keeps the old chains if any of these still need them:
@@ -59,10 +58,6 @@ public final class BlockDrop extends ContextCommand {
 
   @Mixin private final ConfirmOption confirmation = new ConfirmOption();
 
-  public BlockDrop(CliContext context) {
-    super(context);
-  }
-
   private record Report(List<String> dropped, long freedBytes) {}
 
   @Override
@@ -73,7 +68,8 @@ public final class BlockDrop extends ContextCommand {
     HomeFiles.lock(existing).close(); // a running node is refused before anything else
     // The journal cannot be read under the lock. A source that has closed stays closed.
     List<Stored> chosen = chosen(chains);
-    Set<Hash> unclosed = chosen.isEmpty() ? Set.of() : UnclosedSources.of(existing.root(), context);
+    Set<Hash> unclosed =
+        chosen.isEmpty() ? Set.of() : UnclosedSources.of(existing.root(), context());
     try (HomeLock lock = HomeFiles.lock(existing)) {
       for (Stored pair : chosen) {
         Optional<String> obstacle = chains.obstacle(pair, unclosed);

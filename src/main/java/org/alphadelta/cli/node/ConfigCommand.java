@@ -6,9 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CommandGroup;
-import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.WrongPins;
@@ -23,7 +22,6 @@ import org.alphadelta.genesis.Pins;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.genesis.GenesisFiles;
 import org.alphadelta.store.genesis.GenesisSummary;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,31 +31,21 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "config",
+    subcommands = {ConfigCommand.Show.class, ConfigCommand.Validate.class},
     description = "Show and check the configuration.",
     footer = "  adn config validate --home node1")
 public final class ConfigCommand extends CommandGroup {
-  private ConfigCommand() {}
-
-  public static CommandLine tree(CliContext context) {
-    return new CommandLine(new ConfigCommand())
-        .addSubcommand(new Show(context))
-        .addSubcommand(new Validate(context));
-  }
 
   @Command(
       name = "show",
       description = "Print the effective value of every configuration key.",
       footer = "  adn config show --home node1 --origin")
-  static final class Show extends ContextCommand {
+  static final class Show extends AdnCommand {
 
     @Mixin private final HomeOption home = new HomeOption();
 
     @Option(names = "--origin", description = "Also show where each value was set.")
     private boolean origin;
-
-    Show(CliContext context) {
-      super(context);
-    }
 
     @Override
     protected boolean showsNames() {
@@ -66,7 +54,7 @@ public final class ConfigCommand extends CommandGroup {
 
     @Override
     protected int run() throws ConfigException {
-      NodeConfig config = HomeFiles.config(home.existing(), context);
+      NodeConfig config = HomeFiles.config(home.existing(), context());
       record Value(String key, String value, String origin) {}
       List<Value> values =
           Json.list(config.settings().entries(), e -> new Value(e.key(), e.shown(), e.origin()));
@@ -84,17 +72,13 @@ public final class ConfigCommand extends CommandGroup {
               + "trusts to vouch for a genesis). Lists every error and exits with 2 if there is "
               + "any.",
       footer = "  adn config validate --home node1")
-  static final class Validate extends ContextCommand {
+  static final class Validate extends AdnCommand {
 
     @Mixin private final HomeOption home = new HomeOption();
 
-    Validate(CliContext context) {
-      super(context);
-    }
-
     @Override
     protected int run() throws ConfigException, KeyFileException {
-      NodeConfig config = HomeFiles.config(home.existing(), context);
+      NodeConfig config = HomeFiles.config(home.existing(), context());
       List<PublicKey> remote = config.hasRemoteSigner() ? HomeFiles.remoteKeys(config) : List.of();
       Pins pins = HomeFiles.pins(config);
       for (GenesisSummary held :

@@ -12,8 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.alphadelta.api.json.ChainApi.KeyJson;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.NetworkOption;
 import org.alphadelta.cli.Table;
@@ -61,7 +60,7 @@ import picocli.CommandLine.Option;
       "  adn init --home watcher --network testnet --observer --set "
           + "adn.mempool.max-transactions=100"
     })
-public final class InitCommand extends ContextCommand {
+public final class InitCommand extends AdnCommand {
 
   @Option(
       names = "--home",
@@ -180,10 +179,6 @@ public final class InitCommand extends ContextCommand {
       description = "Set any other configuration key. Can be repeated.")
   private Map<String, String> others = new LinkedHashMap<>();
 
-  public InitCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected boolean showsNames() {
     return false;
@@ -194,19 +189,19 @@ public final class InitCommand extends ContextCommand {
     Home created = new Home(home);
     HomeFiles.requireFree(created.root());
     String text = ReferenceConf.text(settings(), chosen());
-    NodeConfig config = ConfigLoader.check(created, text, context.settings());
+    NodeConfig config = ConfigLoader.check(created, text, context().settings());
     Optional<PublicKey> remote = remoteKey(config);
     Optional<Pins> pinned = pinned();
     Optional<Passphrase> given =
         passphraseFile.isPresent()
             ? Optional.of(Passphrase.read(passphraseFile.get()))
             : Optional.empty();
-    if (!context.build().kind().runs(network.id())) {
+    if (!context().build().kind().runs(network.id())) {
       shell()
           .say(
               lenientFormat(
                   "note: this build (%s) cannot run %s. Start this home with a build that can.",
-                  context.build().kind(), network.id()));
+                  context().build().kind(), network.id()));
     }
     SyncedFiles.privateDirectory(created.root());
     new FormatFile(HomeFiles.layout(created)).write(new FileDisk());
@@ -256,7 +251,7 @@ public final class InitCommand extends ContextCommand {
 
   private List<Setting<?>> settings() {
     List<Setting<?>> all = new ArrayList<>(ConfigKeys.ALL);
-    all.addAll(context.settings());
+    all.addAll(context().settings());
     return all;
   }
 

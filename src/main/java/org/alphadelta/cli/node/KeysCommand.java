@@ -8,9 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
-import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.Table;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -22,7 +20,6 @@ import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
 import org.alphadelta.crypto.RecoveryPhrase;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,18 +28,15 @@ import picocli.CommandLine.Parameters;
 /** {@code adn keys}: generates and inspects encrypted key files. It never prints a private key. */
 @Command(
     name = "keys",
+    subcommands = {
+      KeysCommand.Generate.class,
+      KeysRecover.class,
+      KeysList.class,
+      KeysNewValidator.class
+    },
     description = "Generate, recover and list keys.",
     footer = "  adn keys list --home node1")
 public final class KeysCommand extends CommandGroup {
-  private KeysCommand() {}
-
-  public static CommandLine tree(CliContext context) {
-    return new CommandLine(new KeysCommand())
-        .addSubcommand(new Generate(context.shell()))
-        .addSubcommand(new KeysRecover(context.shell()))
-        .addSubcommand(new KeysList(context))
-        .addSubcommand(new KeysNewValidator(context));
-  }
 
   /**
    * A picocli mixin for {@code --network}. A key has a different address on each network, and this
@@ -104,10 +98,6 @@ public final class KeysCommand extends CommandGroup {
 
     @Mixin private final DerivationOptions derivation = new DerivationOptions();
     @Mixin private final Addresses addresses = new Addresses();
-
-    Generate(Shell shell) {
-      super(shell);
-    }
 
     @Override
     protected int run() throws KeyFileException, IOException {

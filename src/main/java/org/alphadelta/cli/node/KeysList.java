@@ -12,8 +12,7 @@ import java.util.Optional;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.ValidatorApi.KeyNeedJson;
 import org.alphadelta.api.json.ValidatorApi.OwnKeysJson;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.config.ConfigException;
@@ -43,7 +42,7 @@ import picocli.CommandLine.Parameters;
       "  adn keys list --home node1 -o json",
       "  adn keys list node1/keys/validator.key --passphrase-file node1/keys/passphrase"
     })
-final class KeysList extends ContextCommand {
+final class KeysList extends AdnCommand {
   @Parameters(arity = "0..1", paramLabel = "FILE", description = "Key file, encrypted or not.")
   private Optional<Path> keyFile = Optional.empty();
 
@@ -72,10 +71,6 @@ final class KeysList extends ContextCommand {
       boolean safeToDestroy,
       List<KeyNeedJson> neededFor) {}
 
-  KeysList(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected boolean showsNames() {
     return false;
@@ -87,7 +82,7 @@ final class KeysList extends ContextCommand {
       PublicKey key = KeyFile.readPlainOrEncrypted(keyFile.get(), passphraseFile).publicKey();
       print(addresses.text(key), addresses.json(key));
     } else if (home.isPresent() && passphraseFile.isEmpty() && !addresses.isGiven()) {
-      list(HomeFiles.config(HomeFiles.existing(home.get()), context));
+      list(HomeFiles.config(HomeFiles.existing(home.get()), context()));
     } else {
       throw OperatorError.usage(
           "Give a key file, or --home without --network and --passphrase-file.");

@@ -3,8 +3,7 @@ package org.alphadelta.cli.node;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.config.ConfigException;
@@ -37,17 +36,13 @@ import picocli.CommandLine.Mixin;
     name = "new-validator",
     description = "Create a validator key in a stopped home that has none, or has lost it.",
     footer = "  adn keys new-validator --home node1")
-final class KeysNewValidator extends ContextCommand {
+final class KeysNewValidator extends AdnCommand {
   @Mixin private final HomeOption home = new HomeOption();
-
-  KeysNewValidator(CliContext context) {
-    super(context);
-  }
 
   @Override
   @SuppressWarnings("try") // the lock is only held
   protected int run() throws KeyFileException, ConfigException, IOException {
-    NodeConfig config = HomeFiles.config(home.existing(), context);
+    NodeConfig config = HomeFiles.config(home.existing(), context());
     if (config.clustered() || config.hasRemoteSigner()) {
       throw OperatorError.no(
           "This home shares its key with a cluster or a remote signer. Create a new home with 'adn init'.");

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.InputFile;
-import org.alphadelta.cli.Shell;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.Address;
@@ -57,10 +56,6 @@ final class KeysRecover extends AdnCommand {
 
   @Mixin private final DerivationOptions derivation = new DerivationOptions();
   @Mixin private final KeysCommand.Addresses addresses = new KeysCommand.Addresses();
-
-  KeysRecover(Shell shell) {
-    super(shell);
-  }
 
   @Override
   protected boolean showsNames() {

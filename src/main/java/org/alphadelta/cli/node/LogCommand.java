@@ -8,9 +8,8 @@ import java.util.Locale;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.LogApi.LogLevelJson;
 import org.alphadelta.api.json.LogApi.LogLevelsJson;
-import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CommandGroup;
-import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.Table;
 import org.alphadelta.cli.client.AdminFile;
@@ -18,7 +17,6 @@ import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.log.LogLevels;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -26,14 +24,10 @@ import picocli.CommandLine.Parameters;
 /** {@code adn log}: controls the log of a running node on this machine. */
 @Command(
     name = "log",
+    subcommands = LogCommand.Level.class,
     description = "Control the log of a running node.",
     footer = "  adn log level peer debug --home node1")
 public final class LogCommand extends CommandGroup {
-  private LogCommand() {}
-
-  public static CommandLine tree(CliContext context) {
-    return new CommandLine(new LogCommand()).addSubcommand(new Level(context));
-  }
 
   @Command(
       name = "level",
@@ -46,7 +40,7 @@ public final class LogCommand extends CommandGroup {
         "  adn log level debug --home node1",
         "  adn log level peer.untrusted-connected off --home node1"
       })
-  static final class Level extends ContextCommand {
+  static final class Level extends AdnCommand {
     private static final String PATH = "/v1/admin/log/levels";
 
     @Mixin private final HomeOption home = new HomeOption();
@@ -60,10 +54,6 @@ public final class LogCommand extends CommandGroup {
           "LEVEL is debug, info, warn, error, off, or inherit to follow the parent logger."
         })
     private List<String> words = new ArrayList<>();
-
-    Level(CliContext context) {
-      super(context);
-    }
 
     @Override
     protected int run() throws IOException {

@@ -14,9 +14,8 @@ import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.StateApi.ProofJson;
 import org.alphadelta.api.json.StateApi.StateValueJson;
-import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CommandGroup;
-import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.WrongPins;
@@ -41,7 +40,6 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.ledger.Fork;
 import org.alphadelta.ledger.tree.StateKey;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -50,14 +48,10 @@ import picocli.CommandLine.Parameters;
 /** {@code adn proof}: verifies saved Merkle proofs of a chain's state offline. */
 @Command(
     name = "proof",
+    subcommands = ProofCommand.Verify.class,
     description = "Verify Merkle proofs of a chain's state offline.",
     footer = "  adn proof verify answers.json --genesis genesis.pair")
 public final class ProofCommand extends CommandGroup {
-  private ProofCommand() {}
-
-  public static CommandLine tree(CliContext context) {
-    return new CommandLine(new ProofCommand()).addSubcommand(new Verify(context));
-  }
 
   /**
    * Verifies one Merkle proof of chain state. Exits with code 4 if the input file lacks the data
@@ -75,7 +69,7 @@ public final class ProofCommand extends CommandGroup {
         "  adn proof verify answers.json --genesis genesis.pair --min-height 1200",
         "  adn proof verify --fork node1 http://10.0.0.2:4180 --genesis genesis.pair --save both.fork"
       })
-  static final class Verify extends ContextCommand {
+  static final class Verify extends AdnCommand {
     @Parameters(
         paramLabel = "FILE",
         arity = "1..2",
@@ -121,10 +115,6 @@ public final class ProofCommand extends CommandGroup {
 
     @Mixin private final MinHeightOption minHeight = new MinHeightOption();
 
-    Verify(CliContext context) {
-      super(context);
-    }
-
     @Override
     protected int run() throws IOException, ConfigException {
       if (isFork
@@ -150,7 +140,7 @@ public final class ProofCommand extends CommandGroup {
 
     private int compare(GenesisPair pair) throws IOException {
       progress().busy("Comparing the histories");
-      ForkSearch.Result found = ForkSearch.of(pair, sources, context);
+      ForkSearch.Result found = ForkSearch.of(pair, sources, context());
       SignatureVerifier verifier = new VerifiedSignatures(Ed25519.verifier());
       List<Fork> forks =
           Stream.of(ChainKind.values())

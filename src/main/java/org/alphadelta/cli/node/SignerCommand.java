@@ -6,9 +6,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CommandGroup;
-import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.SharedRecords;
@@ -31,7 +30,6 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.SigningFolder;
 import org.alphadelta.store.signing.SigningHold;
 import org.alphadelta.store.signing.SigningOrigin;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -41,25 +39,22 @@ import picocli.CommandLine.Mixin;
  */
 @Command(
     name = "signer",
+    subcommands = {
+      SignerInit.class,
+      SignerServe.class,
+      SignerApprovals.class,
+      SignerApprove.class,
+      SignerWithdraw.class,
+      SignerLogCommand.class,
+      SignerAddKey.class,
+      SignerCommand.Status.class,
+      SignerRecover.class,
+      SignerStop.class
+    },
     description =
         "Run a remote signer, show what a validator has signed, or recover a lost signing state.",
     footer = "  adn signer status --home node1")
 public final class SignerCommand extends CommandGroup {
-  private SignerCommand() {}
-
-  public static CommandLine tree(CliContext context) {
-    return new CommandLine(new SignerCommand())
-        .addSubcommand(new SignerInit(context))
-        .addSubcommand(new SignerServe(context))
-        .addSubcommand(new SignerApprovals(context))
-        .addSubcommand(new SignerApprove(context))
-        .addSubcommand(new SignerWithdraw(context))
-        .addSubcommand(new SignerLogCommand(context))
-        .addSubcommand(new SignerAddKey(context))
-        .addSubcommand(new Status(context))
-        .addSubcommand(new SignerRecover(context))
-        .addSubcommand(new SignerStop(context));
-  }
 
   /**
    * Lists the files in the node's {@code signing} directory, which records what the keys have
@@ -77,13 +72,9 @@ public final class SignerCommand extends CommandGroup {
               + "which the key may never sign) and the attestations (signatures over genesis "
               + "hashes). Works on a node's home and on a remote signer's directory, also while they run.",
       footer = {"  adn signer status --home node1", "  adn signer status --home node1 -o json"})
-  static final class Status extends ContextCommand {
+  static final class Status extends AdnCommand {
 
     @Mixin private final HomeOption home = new HomeOption();
-
-    Status(CliContext context) {
-      super(context);
-    }
 
     @Override
     protected int run() throws IOException, ConfigException, KeyFileException {
@@ -92,10 +83,11 @@ public final class SignerCommand extends CommandGroup {
         return status(remote);
       }
       record Report(String owner, @JsonUnwrapped Record signed) {}
-      NodeConfig config = HomeFiles.config(home.existing(), context);
+      NodeConfig config = HomeFiles.config(home.existing(), context());
       HomeLayout layout = HomeFiles.layout(config.home());
       SigningReport report =
-          new SigningReport(SharedRecords.readSigning(config.home(), context, SignerCommand::seen));
+          new SigningReport(
+              SharedRecords.readSigning(config.home(), context(), SignerCommand::seen));
       SigningHold.of(layout).reason().ifPresent(reason -> shell().say("note: " + reason));
       HomeFiles.origin(config).ifPresent(this::noteIfUnknown);
       String owner = config.hasRemoteSigner() ? "signer" : config.clustered() ? "database" : "home";

@@ -14,9 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.backup.SignStates;
-import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
-import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.TimeInput;
@@ -51,7 +50,7 @@ import picocli.CommandLine.Option;
       "  adn signer recover --home node1 --node http://10.0.0.2:4180",
       "  adn signer recover --home signer1 --node http://10.0.0.2:4180 --pins pins.json"
     })
-final class SignerRecover extends ContextCommand {
+final class SignerRecover extends AdnCommand {
   @Mixin private final HomeOption home = new HomeOption();
 
   @Option(
@@ -88,10 +87,6 @@ final class SignerRecover extends ContextCommand {
 
   @Mixin private final ConfirmOption confirmation = new ConfirmOption();
 
-  SignerRecover(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
     SignerHome signer = SignerHome.of(home.path());
@@ -105,7 +100,7 @@ final class SignerRecover extends ContextCommand {
       return recover(StateOwner.of(signer));
     }
     SigningHold.of(layout).requireWhole();
-    NodeConfig config = HomeFiles.config(home.existing(), context);
+    NodeConfig config = HomeFiles.config(home.existing(), context());
     if (config.hasRemoteSigner()) {
       return report(
           List.of(),

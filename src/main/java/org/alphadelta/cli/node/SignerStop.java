@@ -12,9 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.alphadelta.backup.SignStates;
-import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
-import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.SharedRecords;
@@ -59,7 +58,7 @@ import picocli.CommandLine.Option;
     description =
         "Never sign a block of this network again, and write the report for its restart. Give a stopped node's home or a stopped signer's directory. The node can still fetch and serve blocks. See docs/runbooks/lost-quorum.md.",
     footer = "  adn signer stop --home node1 --out alice.stop")
-final class SignerStop extends ContextCommand {
+final class SignerStop extends AdnCommand {
 
   /** The running pair, and the source or the target of an upgrade under way. */
   private static final int REPORTED_PAIRS = 2;
@@ -75,10 +74,6 @@ final class SignerStop extends ContextCommand {
 
   @Mixin private final ConfirmOption confirmation = new ConfirmOption();
 
-  SignerStop(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
     if (Files.exists(out)) {
@@ -88,7 +83,7 @@ final class SignerStop extends ContextCommand {
       throw OperatorError.usage(out + " is in no writable directory. Give another --out.");
     }
     SignerHome signer = SignerHome.of(home.path());
-    return signer.exists() ? stop(signer) : stop(HomeFiles.config(home.existing(), context));
+    return signer.exists() ? stop(signer) : stop(HomeFiles.config(home.existing(), context()));
   }
 
   private int stop(SignerHome signer) throws IOException, KeyFileException {

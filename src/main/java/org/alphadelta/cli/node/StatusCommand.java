@@ -11,8 +11,7 @@ import org.alphadelta.actor.health.MachineGauges;
 import org.alphadelta.actor.health.MachineRules;
 import org.alphadelta.api.json.NodeApi.ConditionJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.JsonShape;
 import org.alphadelta.cli.OutputFormat;
@@ -46,7 +45,7 @@ import picocli.CommandLine.Option;
     description =
         "Show the status of a node: what is wrong and what to do, its chains, peers and upgrades.",
     footer = {"  adn status --home node1", "  adn status --node http://127.0.0.1:4180 --watch"})
-public final class StatusCommand extends ContextCommand {
+public final class StatusCommand extends AdnCommand {
 
   @Mixin private final NodeOption nodeOption = new NodeOption();
 
@@ -55,10 +54,6 @@ public final class StatusCommand extends ContextCommand {
       description =
           "Print the status whenever it changes, until interrupted or until the node stops.")
   private boolean watch;
-
-  public StatusCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
@@ -105,7 +100,7 @@ public final class StatusCommand extends ContextCommand {
   }
 
   private int stopped(Home home) throws ConfigException {
-    NodeConfig config = HomeFiles.config(home, context);
+    NodeConfig config = HomeFiles.config(home, context());
     Optional<HomeLock.InUse> use = HomeLock.heldBy(HomeFiles.layout(home));
     Optional<GenesisPairId> pair = new ChainPointer(new FileDisk(), HomeFiles.layout(home)).read();
     NetworkId network = pair.map(GenesisPairId::network).orElse(config.network());

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.OutputFormat;
-import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.Table;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.ExitCode;
@@ -24,17 +23,11 @@ import picocli.CommandLine.Option;
             + "it can run, and its newest version of the rules.",
     footer = {"  adn version", "  adn version --verbose -o json"})
 public final class VersionCommand extends AdnCommand {
-  private final BuildInfo build;
 
   @Option(
       names = "--verbose",
       description = "Also show the supported networks, the Java version and the included modules.")
   private boolean verbose;
-
-  public VersionCommand(Shell shell, BuildInfo build) {
-    super(shell);
-    this.build = build;
-  }
 
   /** Returns the line that {@code adn version} and {@code --version} print. */
   public static String title(BuildInfo build) {
@@ -48,7 +41,8 @@ public final class VersionCommand extends AdnCommand {
   }
 
   @Override
-  public int run() {
+  protected int run() {
+    BuildInfo build = context().build();
 
     String title = title(build);
     if (!verbose && format() == OutputFormat.TEXT) {

@@ -10,8 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.Topic;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.client.EventReader;
 import org.alphadelta.cli.client.NodeHttpClient;
@@ -35,7 +34,7 @@ import picocli.CommandLine.Option;
       "  adn watch --home node1 --topics proposal,vote,upgrade,condition",
       "  adn watch --node http://127.0.0.1:4180 --topics transaction -o json"
     })
-public final class WatchCommand extends ContextCommand {
+public final class WatchCommand extends AdnCommand {
   private static final Duration RECONNECT_AFTER = Duration.ofSeconds(1);
 
   @Mixin private final NodeOption nodeOption = new NodeOption();
@@ -50,17 +49,13 @@ public final class WatchCommand extends ContextCommand {
   private String lastId = "";
   private boolean isConnected;
 
-  public WatchCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
     String path =
         "/v1/events?topics=" + chosen().map(Topic::label).collect(Collectors.joining(","));
     while (true) {
       try {
-        if (!follow(nodeOption.publicPort(context), path)) {
+        if (!follow(nodeOption.publicPort(context()), path)) {
           return ExitCode.DONE;
         }
       } catch (OperatorError e) {

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.cli.BlockPeriod;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.RationaleOptions;
@@ -94,10 +93,6 @@ final class ProposalDraft extends ReviewingCommand {
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final SourceChain source = new SourceChain();
 
-  ProposalDraft(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected int run() throws IOException, ConfigException {
     if (activationHeight.isPresent() && activateIn.isPresent()) {
@@ -107,7 +102,7 @@ final class ProposalDraft extends ReviewingCommand {
     GenesisParameters delta = ParameterFiles.read(params.resolve("delta.params"));
     requireKind(alpha, ChainKind.ALPHA);
     requireKind(delta, ChainKind.DELTA);
-    SourceChain.Source from = source.read(node, context);
+    SourceChain.Source from = source.read(node, context());
     GenesisPair next = GenesisGenerator.pair(alpha, delta, Optional.of(from.pair().id().alpha()));
     Failures.requireValid(params, GenesisGenerator.check(next));
     ProposalTerms terms =

@@ -13,8 +13,7 @@ import org.alphadelta.api.json.GovernanceApi.VotesJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.ValidatorApi.ChangeJson;
 import org.alphadelta.api.json.ValidatorApi.CommitteeMemberJson;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.validator.ValidatorText;
 import org.alphadelta.config.ConfigException;
@@ -39,7 +38,7 @@ import picocli.CommandLine.Option;
       "  adn proposal list --home node1",
       "  adn proposal list --node http://127.0.0.1:4180 -o json"
     })
-final class ProposalList extends ContextCommand {
+final class ProposalList extends AdnCommand {
   @Mixin private final NodeOption node = new NodeOption();
 
   @Option(
@@ -80,14 +79,10 @@ final class ProposalList extends ContextCommand {
     }
   }
 
-  ProposalList(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected int run() throws IOException, ConfigException {
 
-    ProposalLookup lookup = new ProposalLookup(node.publicPort(context));
+    ProposalLookup lookup = new ProposalLookup(node.publicPort(context()));
     ProposalsJson first = lookup.node().get("/v1/proposals", ProposalsJson.class);
     List<ProposalJson> upgrades = new ArrayList<>(first.proposals());
     first

@@ -10,8 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.InputFile;
@@ -42,7 +41,7 @@ import picocli.CommandLine.Parameters;
       "  adn proposal publish --params next",
       "  adn proposal publish 5f0c93ab --home node1 --api http://127.0.0.1:5001"
     })
-final class ProposalPublish extends ContextCommand {
+final class ProposalPublish extends AdnCommand {
   private static final int MAX_SECRET_BYTES = 16 * 1024;
 
   @Parameters(
@@ -78,10 +77,6 @@ final class ProposalPublish extends ContextCommand {
           "File whose first line is an AuthSecret from Kubo's API.Authorizations, such as "
               + "bearer:TOKEN or basic:USER:PASSWORD.")
   private Optional<Path> secretFile = Optional.empty();
-
-  ProposalPublish(CliContext context) {
-    super(context);
-  }
 
   @Override
   protected int run() throws IOException, InterruptedException {
@@ -138,8 +133,8 @@ final class ProposalPublish extends ContextCommand {
     Path root = home.orElseThrow(ProposalPublish::nothingNamed);
     List<Proposal> known =
         Json.list(
-            Journal.ofHome(root, context)
-                .events(Streams.GOVERNOR, ProposalRecorded.class, context.codecs()),
+            Journal.ofHome(root, context())
+                .events(Streams.GOVERNOR, ProposalRecorded.class, context().codecs()),
             ProposalRecorded::proposal);
     Optional<Hash> wanted = typed.among(Json.list(known, Proposal::id));
     Proposal proposal =

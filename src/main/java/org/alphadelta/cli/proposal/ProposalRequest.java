@@ -7,7 +7,6 @@ import org.alphadelta.api.json.ChainApi.DropJson;
 import org.alphadelta.api.json.ChainApi.TransactionStatus;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.client.Deadline;
 import org.alphadelta.cli.client.InclusionOption;
@@ -28,10 +27,6 @@ abstract class ProposalRequest extends GovernanceCommand {
     String line() {
       return "transaction " + transaction + height.map(block -> " in block " + block).orElse("");
     }
-  }
-
-  ProposalRequest(CliContext context) {
-    super(context);
   }
 
   final ProposalLookup proposals() throws IOException, ConfigException {

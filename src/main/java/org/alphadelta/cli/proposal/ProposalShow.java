@@ -9,7 +9,6 @@ import java.util.OptionalLong;
 import org.alphadelta.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.OutputFormat;
@@ -54,10 +53,6 @@ final class ProposalShow extends ReviewingCommand {
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final SourceChain source = new SourceChain();
 
-  ProposalShow(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected int run() throws IOException, ConfigException {
     Optional<HashPrefix> typed = typedId();
@@ -65,7 +60,7 @@ final class ProposalShow extends ReviewingCommand {
       showDraft();
       return ExitCode.DONE;
     }
-    ProposalLookup proposals = new ProposalLookup(node.publicPort(context));
+    ProposalLookup proposals = new ProposalLookup(node.publicPort(context()));
     Hash id = proposals.id(typed.get());
     proposals
         .changes()
@@ -110,7 +105,7 @@ final class ProposalShow extends ReviewingCommand {
 
   private void showDraft() throws IOException, ConfigException {
     ProposalTerms terms = InputFile.read(subject, ProposalTerms.CODEC);
-    SourceChain.Source from = source.read(node, context);
+    SourceChain.Source from = source.read(node, context());
     from.requirePossible(subject, terms);
     TermsJson shown = TermsJson.of(terms);
     warnFirst(shown);

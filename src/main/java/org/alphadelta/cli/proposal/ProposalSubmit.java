@@ -13,7 +13,6 @@ import org.alphadelta.api.json.ChainApi.TransactionJson;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.api.json.RequestApi.ProposalRequestJson;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.ShortPeriods;
@@ -57,10 +56,6 @@ final class ProposalSubmit extends ProposalRequest {
   private Optional<Path> params = Optional.empty();
 
   @Mixin private final ConfirmOption confirmation = new ConfirmOption();
-
-  ProposalSubmit(CliContext context) {
-    super(context);
-  }
 
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {

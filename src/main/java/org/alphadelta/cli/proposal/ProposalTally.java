@@ -8,8 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
 import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.api.json.GovernanceApi.VotesJson;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.JsonShape;
 import org.alphadelta.cli.client.NodeOption;
@@ -34,7 +33,7 @@ import picocli.CommandLine.Parameters;
       "  adn proposal tally 5f0c93ab --home node1 --votes",
       "  adn proposal tally 5f0c93ab --home node1 --watch"
     })
-final class ProposalTally extends ContextCommand {
+final class ProposalTally extends AdnCommand {
   @Parameters(paramLabel = "ID", description = "Proposal id, or its first digits.")
   private HashPrefix id = HashPrefix.UNSET;
 
@@ -48,16 +47,12 @@ final class ProposalTally extends ContextCommand {
       description = "Print the count whenever it changes, until the proposal is decided.")
   private boolean watches;
 
-  ProposalTally(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
     if (listsVotes && watches) {
       throw OperatorError.usage("Give --votes or --watch, not both.");
     }
-    ProposalLookup proposals = new ProposalLookup(node.publicPort(context));
+    ProposalLookup proposals = new ProposalLookup(node.publicPort(context()));
     Hash proposal = proposals.id(id);
     if (watches) {
       follow(proposals, proposal);

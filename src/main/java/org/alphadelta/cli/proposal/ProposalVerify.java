@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.HomeFiles;
@@ -93,18 +92,14 @@ final class ProposalVerify extends ReviewingCommand {
   @Mixin private final GatewayOption gateway = new GatewayOption();
   @Mixin private final MinHeightOption minHeight = new MinHeightOption();
 
-  ProposalVerify(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
     if (pins.isPresent() && node.home().isPresent()) {
       throw OperatorError.usage(
           "--pins needs --node, because --home trusts the genesis that is stored in the home.");
     }
-    NodeHttpClient client = node.publicPort(context);
-    Gateways gateways = gateway.gateways(node.home(), context);
+    NodeHttpClient client = node.publicPort(context());
+    Gateways gateways = gateway.gateways(node.home(), context());
     RemoteProofs running = new RemoteProofs(client, running(client));
     ProposalLookup lookup = new ProposalLookup(client);
     Hash id = lookup.id(typed);
@@ -198,7 +193,7 @@ final class ProposalVerify extends ReviewingCommand {
     Optional<Path> home = node.home();
     if (home.isPresent()) {
       return RemoteGenesis.trusting(
-          client, GenesisViews.held(HomeFiles.existing(home.get()), context));
+          client, GenesisViews.held(HomeFiles.existing(home.get()), context()));
     }
     return pins.isPresent()
         ? RemoteGenesis.verified(client, pins.get())

@@ -14,7 +14,6 @@ import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeVoteRequestJson;
 import org.alphadelta.api.json.ValidatorApi.SubmittedChangeJson;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HashPrefix;
@@ -61,10 +60,6 @@ final class ProposalVote extends ProposalRequest {
       description =
           "Agree to a validator change even if the validators that this node has seen lately would not form a quorum. A chain without a quorum stalls.")
   private boolean force;
-
-  ProposalVote(CliContext context) {
-    super(context);
-  }
 
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
@@ -143,7 +138,7 @@ final class ProposalVote extends ProposalRequest {
    */
   private Optional<NodeConfig> config() {
     try {
-      return Optional.of(HomeFiles.config(HomeFiles.existing(home()), context));
+      return Optional.of(HomeFiles.config(HomeFiles.existing(home()), context()));
     } catch (ConfigException invalid) {
       return Optional.empty();
     }
@@ -165,7 +160,7 @@ final class ProposalVote extends ProposalRequest {
     }
     ProposalReview.warning(terms).ifPresent(shell()::say);
     config()
-        .flatMap(config -> SentryAdvice.forLeaving(config, terms.targetNetwork(), context::runs))
+        .flatMap(config -> SentryAdvice.forLeaving(config, terms.targetNetwork(), context()::runs))
         .ifPresent(shell()::say);
     progress().busy("Counting accounts");
     ProposedFiles files = node.files(proposal, Optional.empty(), Optional.of(home()));

@@ -2,7 +2,6 @@ package org.alphadelta.cli.proposal;
 
 import java.io.IOException;
 import java.util.Map;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.client.NodeHttpClient;
@@ -23,10 +22,6 @@ final class ProposalWithdraw extends ProposalRequest {
   private HashPrefix id = HashPrefix.UNSET;
 
   @Mixin private final ConfirmOption confirmation = new ConfirmOption();
-
-  ProposalWithdraw(CliContext context) {
-    super(context);
-  }
 
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {

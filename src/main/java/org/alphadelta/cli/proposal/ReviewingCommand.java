@@ -1,18 +1,13 @@
 package org.alphadelta.cli.proposal;
 
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.OutputFormat;
 import picocli.CommandLine.Command;
 
 /** Base class of the commands that print a {@link ProposalReview}. */
 @Command
-abstract class ReviewingCommand extends ContextCommand {
-  ReviewingCommand(CliContext context) {
-    super(context);
-  }
-
+abstract class ReviewingCommand extends AdnCommand {
   /**
    * Says that a proposal drops the balances, if it does. Call this before any other output. The
    * line is part of a text result, and goes to stderr beside a JSON result.

@@ -20,6 +20,7 @@ import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.HelpSections;
 import org.alphadelta.cli.HomeDefault;
 import org.alphadelta.cli.ProcessText;
+import org.alphadelta.cli.RootCommand;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.TimeInput;
 import org.alphadelta.cli.backup.BackupCommand;
@@ -77,9 +78,9 @@ public final class Commands {
     return of(
         context,
         Stream.of(
-                byName(context).values().stream().map(Supplier::get),
+                byName().values().stream().map(Supplier::get),
                 extra.stream(),
-                Stream.<Object>of(new CompletionCommand(context.shell())))
+                Stream.<Object>of(new CompletionCommand()))
             .<Object>flatMap(some -> some)
             .toList());
   }
@@ -89,31 +90,16 @@ public final class Commands {
    * the whole tree. Returns empty if this class does not know the name.
    */
   public static Optional<CommandLine> named(CliContext context, String name) {
-    return Optional.ofNullable(byName(context).get(name))
+    return Optional.ofNullable(byName().get(name))
         .map(command -> of(context, List.of(command.get())));
-  }
-
-  /**
-   * Runs {@code adn version} and returns its exit code. It takes no {@link CliContext}, because
-   * creating a context loads every codec and is slow.
-   */
-  public static int version(Shell shell, BuildInfo build, String... args) {
-    VersionCommand command = new VersionCommand(shell, build);
-    // Without options, skip the parser. Building it would double the command's run time.
-    return args.length == 1 ? command.run() : of(shell, build, List.of(command)).execute(args);
   }
 
   /** Returns a tree with only the given commands. */
   public static CommandLine of(CliContext context, List<Object> commands) {
-    return of(context.shell(), context.build(), commands);
-  }
-
-  /** Returns a tree with only the given commands, which need no {@link CliContext}. */
-  private static CommandLine of(Shell shell, BuildInfo build, List<Object> commands) {
-    CommandLine root = new CommandLine(new RootCommand());
+    CommandLine root = new CommandLine(new RootCommand(context));
     commands.forEach(command -> add(root, command));
-    setVersion(root, VersionCommand.title(build));
-    return configured(root, shell);
+    setVersion(root, VersionCommand.title(context.build()));
+    return configured(root, context.shell());
   }
 
   /** Adds a command. A second group of the same name gives its verbs to the first. */
@@ -148,27 +134,27 @@ public final class Commands {
     command.getSubcommands().values().forEach(below -> setVersion(below, version));
   }
 
-  private static Map<String, Supplier<Object>> byName(CliContext context) {
+  private static Map<String, Supplier<Object>> byName() {
     Map<String, Supplier<Object>> all = new LinkedHashMap<>();
-    all.put("init", () -> new InitCommand(context));
-    all.put("status", () -> new StatusCommand(context));
-    all.put("watch", () -> new WatchCommand(context));
-    all.put("version", () -> new VersionCommand(context.shell(), context.build()));
-    all.put("log", () -> LogCommand.tree(context));
-    all.put("config", () -> ConfigCommand.tree(context));
-    all.put("keys", () -> KeysCommand.tree(context));
-    all.put("genesis", () -> GenesisCommandGroup.tree(context));
-    all.put("proposal", () -> ProposalCommand.tree(context));
-    all.put("validator", () -> ValidatorCommand.tree(context));
-    all.put("certificate", () -> CertificateCommand.tree(context));
-    all.put("proof", () -> ProofCommand.tree(context));
-    all.put("account", () -> AccountCommand.tree(context));
-    all.put("tx", () -> TxCommand.tree(context));
-    all.put("block", () -> BlockCommand.tree(context).addSubcommand(new BlockDrop(context)));
-    all.put("journal", () -> JournalCommand.tree(context));
-    all.put("signer", () -> SignerCommand.tree(context));
-    all.put("backup", () -> BackupCommand.tree(context));
-    all.put("cluster", () -> ClusterCommand.tree(context));
+    all.put("init", () -> new InitCommand());
+    all.put("status", () -> new StatusCommand());
+    all.put("watch", () -> new WatchCommand());
+    all.put("version", () -> new VersionCommand());
+    all.put("log", () -> new LogCommand());
+    all.put("config", () -> new ConfigCommand());
+    all.put("keys", () -> new KeysCommand());
+    all.put("genesis", () -> new GenesisCommandGroup());
+    all.put("proposal", () -> new ProposalCommand());
+    all.put("validator", () -> new ValidatorCommand());
+    all.put("certificate", () -> new CertificateCommand());
+    all.put("proof", () -> new ProofCommand());
+    all.put("account", () -> new AccountCommand());
+    all.put("tx", () -> new TxCommand());
+    all.put("block", () -> new CommandLine(new BlockCommand()).addSubcommand(new BlockDrop()));
+    all.put("journal", () -> new JournalCommand());
+    all.put("signer", () -> new SignerCommand());
+    all.put("backup", () -> new BackupCommand());
+    all.put("cluster", () -> new ClusterCommand());
     return all;
   }
 

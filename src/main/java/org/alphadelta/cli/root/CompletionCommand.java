@@ -14,7 +14,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.Shell;
 import org.alphadelta.core.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.ArgSpec;
@@ -56,10 +55,6 @@ final class CompletionCommand extends AdnCommand {
 
   @Parameters(paramLabel = "bash|zsh|fish", description = "The shell.")
   private Dialect dialect = Dialect.BASH;
-
-  CompletionCommand(Shell shell) {
-    super(shell);
-  }
 
   @Override
   protected int run() throws IOException {

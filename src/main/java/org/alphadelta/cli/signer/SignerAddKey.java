@@ -3,8 +3,7 @@ package org.alphadelta.cli.signer;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.backup.SignStates;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.keyload.KeyLoader;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -24,13 +23,9 @@ import picocli.CommandLine.Mixin;
     description =
         "Add the next key, for 'adn validator rotate-key'. It is new, unless an option names an existing one. A running signer loads it within a second.",
     footer = "  adn signer add-key --home signer1")
-public final class SignerAddKey extends ContextCommand {
+public final class SignerAddKey extends AdnCommand {
   @Mixin private final SignerHomeOption directory = new SignerHomeOption();
   @Mixin private final KeyOptions keyOptions = new KeyOptions();
-
-  public SignerAddKey(CliContext context) {
-    super(context);
-  }
 
   @Override
   protected int run() throws KeyFileException {

@@ -5,8 +5,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
@@ -24,7 +23,7 @@ import picocli.CommandLine.Mixin;
     description =
         "List the requests that await a remote signer's operator, and the approvals in force.",
     footer = "  adn signer approvals --home signer1")
-public final class SignerApprovals extends ContextCommand {
+public final class SignerApprovals extends AdnCommand {
   @Mixin private final SignerHomeOption directory = new SignerHomeOption();
 
   /** A permission as the commands print it. */
@@ -51,10 +50,6 @@ public final class SignerApprovals extends ContextCommand {
           + expires.orElse("its proposal closes")
           + (used ? " (used)" : "");
     }
-  }
-
-  public SignerApprovals(CliContext context) {
-    super(context);
   }
 
   @Override

@@ -5,9 +5,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
-import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.genesis.CertificateCommand;
 import org.alphadelta.core.ExitCode;
@@ -37,7 +36,7 @@ import picocli.CommandLine.Parameters;
       "  adn signer approve --genesis genesis.pair --home signer1",
       "  adn signer approve --certificate upgrade.certificate --home signer1"
     })
-public final class SignerApprove extends ContextCommand {
+public final class SignerApprove extends AdnCommand {
   private static final Duration MAX_VALIDITY = Duration.ofDays(30);
 
   @Mixin private final SignerHomeOption directory = new SignerHomeOption();
@@ -68,10 +67,6 @@ public final class SignerApprove extends ContextCommand {
       description =
           "The approval expires after this time (default: 24h). A signed Yes does not expire.")
   private Duration validity = Duration.ofDays(1);
-
-  public SignerApprove(CliContext context) {
-    super(context);
-  }
 
   @Override
   protected boolean showsNames() {

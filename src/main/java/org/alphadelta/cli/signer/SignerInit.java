@@ -8,9 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.backup.SignStates;
-import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
-import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.NetworkOption;
 import org.alphadelta.cli.SharedRecords;
@@ -61,7 +60,7 @@ import picocli.CommandLine.Option;
       "  adn signer init --home signer1 --network testnet --from node1",
       "  adn signer init --home signer1 --network testnet --key validator.pem"
     })
-public final class SignerInit extends ContextCommand {
+public final class SignerInit extends AdnCommand {
   @Mixin private final SignerHomeOption directory = new SignerHomeOption();
   @Mixin private final NetworkOption network = new NetworkOption();
   @Mixin private final KeyOptions keyOptions = new KeyOptions();
@@ -79,10 +78,6 @@ public final class SignerInit extends ContextCommand {
           "State that the named key has never signed. Otherwise it signs nothing before 'adn signer recover'.")
   private boolean isNewKey;
 
-  public SignerInit(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected boolean showsNames() {
     return false;
@@ -95,7 +90,7 @@ public final class SignerInit extends ContextCommand {
     KeyLoader loader = new KeyLoader(home, shell());
     Optional<HeldKey> given = keyOptions.existing(loader);
     if (from.isPresent()) {
-      move(home, loader, given, HomeFiles.config(HomeFiles.existing(from.get()), context));
+      move(home, loader, given, HomeFiles.config(HomeFiles.existing(from.get()), context()));
     } else {
       create(home);
       HeldKey key =

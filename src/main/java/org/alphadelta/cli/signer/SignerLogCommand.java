@@ -7,8 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.alphadelta.api.json.Json.Numeric;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.signer.serve.SignerLog;
 import picocli.CommandLine.Command;
@@ -20,7 +19,7 @@ import picocli.CommandLine.Mixin;
     description =
         "Show what a remote signer's operator has approved and what the signer has refused, oldest first.",
     footer = "  adn signer log --home signer1")
-public final class SignerLogCommand extends ContextCommand {
+public final class SignerLogCommand extends AdnCommand {
   @Mixin private final SignerHomeOption directory = new SignerHomeOption();
 
   /** An entry, which has the id of an approval or the code of a refusal. */
@@ -52,10 +51,6 @@ public final class SignerLogCommand extends ContextCommand {
           count > 1 ? " (" + count + " more times)" : "",
           text);
     }
-  }
-
-  public SignerLogCommand(CliContext context) {
-    super(context);
   }
 
   @Override

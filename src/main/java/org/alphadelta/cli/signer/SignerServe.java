@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.keyload.KeyLoader;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
@@ -30,7 +29,7 @@ import picocli.CommandLine.Option;
     name = "serve",
     description = "Run a remote signer until it is stopped. It dials its validator's node.",
     footer = "  adn signer serve --home signer1 --node NODE_KEY@10.0.0.5:4135")
-public final class SignerServe extends ContextCommand {
+public final class SignerServe extends AdnCommand {
   /** How often the settings are read, to find a key that {@code add-key} has added. */
   private static final Duration SETTINGS_POLL = Duration.ofMillis(250);
 
@@ -44,10 +43,6 @@ public final class SignerServe extends ContextCommand {
       description =
           "Node key in hex, and the node's adn.signer.port. Repeat it for each machine of a clustered validator.")
   private List<String> nodes = new ArrayList<>();
-
-  public SignerServe(CliContext context) {
-    super(context);
-  }
 
   @Override
   protected int run() throws Exception {

@@ -1,8 +1,7 @@
 package org.alphadelta.cli.signer;
 
 import java.util.Optional;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.signer.serve.Approvals;
@@ -17,17 +16,13 @@ import picocli.CommandLine.Parameters;
     description =
         "Withdraw an unused approval of a remote signer, or dismiss a request. A dismissed request returns if the node asks again. A dismissed Yes stays refused until you approve it, and the validator may vote No instead.",
     footer = "  adn signer withdraw ID --home signer1")
-public final class SignerWithdraw extends ContextCommand {
+public final class SignerWithdraw extends AdnCommand {
   @Mixin private final SignerHomeOption directory = new SignerHomeOption();
 
   @Parameters(
       paramLabel = "ID",
       description = "Id of an approval or a request, from 'adn signer approvals'.")
   private String id = "";
-
-  public SignerWithdraw(CliContext context) {
-    super(context);
-  }
 
   @Override
   protected int run() {

@@ -8,8 +8,7 @@ import java.util.function.Supplier;
 import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeJson;
 import org.alphadelta.api.json.ValidatorApi.SubmittedChangeJson;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.TimeInput;
 import org.alphadelta.cli.client.AdminFile;
@@ -30,7 +29,7 @@ import picocli.CommandLine.Option;
  * on one.
  */
 @Command
-public abstract class GovernanceCommand extends ContextCommand {
+public abstract class GovernanceCommand extends AdnCommand {
   static final String ADMIN = "/v1/admin/validators";
 
   @Option(
@@ -54,10 +53,6 @@ public abstract class GovernanceCommand extends ContextCommand {
           "Time limit for each wait (default: ${DEFAULT-VALUE}s). Exits with 4 if it is exceeded.")
   private int timeout = 120;
 
-  protected GovernanceCommand(CliContext context) {
-    super(context);
-  }
-
   protected final Path home() {
     return home;
   }
@@ -75,7 +70,7 @@ public abstract class GovernanceCommand extends ContextCommand {
   }
 
   protected final NodeHttpClient publicPort() throws IOException, ConfigException {
-    return NodeOption.publicPort(home, context);
+    return NodeOption.publicPort(home, context());
   }
 
   /**

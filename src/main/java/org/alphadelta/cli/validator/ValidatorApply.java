@@ -6,9 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.ValidatorApi.ApplicationJson;
-import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
-import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.ShortPeriods;
 import org.alphadelta.cli.client.AdminFile;
@@ -34,7 +33,7 @@ import picocli.CommandLine.Option;
       "  adn validator apply --name erin --home node5 --out application.json",
       "  adn validator apply --founding founding.txt --name alice --home node1 --out alice.json"
     })
-final class ValidatorApply extends ContextCommand {
+final class ValidatorApply extends AdnCommand {
   @Option(
       names = "--home",
       required = true,
@@ -70,10 +69,6 @@ final class ValidatorApply extends ContextCommand {
   private Optional<Path> out = Optional.empty();
 
   @Mixin private final ConfirmOption confirmation = new ConfirmOption();
-
-  ValidatorApply(CliContext context) {
-    super(context);
-  }
 
   @Override
   protected boolean showsNames() {
@@ -117,6 +112,6 @@ final class ValidatorApply extends ContextCommand {
     ShortPeriods.warning(Optional.empty(), file.chain())
         .filter(any -> file.restart().isEmpty())
         .ifPresent(warning -> confirmation.require(shell(), warning));
-    return new FounderApplication(file, home, context).sign(name, stopped);
+    return new FounderApplication(file, home, context()).sign(name, stopped);
   }
 }

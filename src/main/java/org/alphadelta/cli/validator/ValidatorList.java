@@ -2,8 +2,7 @@ package org.alphadelta.cli.validator;
 
 import java.io.IOException;
 import org.alphadelta.api.json.ValidatorApi.ValidatorsJson;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
@@ -19,7 +18,7 @@ import picocli.CommandLine.Option;
       "  adn validator list --home node1",
       "  adn validator list --parameters --node http://10.0.0.1:4180"
     })
-final class ValidatorList extends ContextCommand {
+final class ValidatorList extends AdnCommand {
   @Mixin private final NodeOption node = new NodeOption();
 
   @Option(
@@ -27,13 +26,9 @@ final class ValidatorList extends ContextCommand {
       description = "List the fees, periods and limits in force instead.")
   private boolean parameters;
 
-  ValidatorList(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected int run() throws IOException, ConfigException {
-    ValidatorsJson all = new ChangeLookup(node.publicPort(context)).validators();
+    ValidatorsJson all = new ChangeLookup(node.publicPort(context())).validators();
     print(parameters ? ValidatorText.parameters(all) : ValidatorText.validators(all, names()), all);
     return ExitCode.DONE;
   }

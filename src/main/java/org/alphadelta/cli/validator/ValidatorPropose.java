@@ -9,7 +9,6 @@ import org.alphadelta.api.json.ValidatorApi.ApplicationJson;
 import org.alphadelta.api.json.ValidatorApi.ChainValidatorsJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeRequestJson;
 import org.alphadelta.api.json.ValidatorApi.ParameterChangeJson;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.RationaleOptions;
 import org.alphadelta.cli.genesis.ApplicationFile;
@@ -21,7 +20,6 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.ChangeStatus;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,28 +28,21 @@ import picocli.CommandLine.Parameters;
 /** {@code adn validator propose}: a governor's proposals to change the committee. */
 @Command(
     name = "propose",
+    subcommands = {
+      ValidatorPropose.Add.class,
+      ValidatorPropose.Remove.class,
+      ValidatorPropose.Replace.class,
+      ValidatorPropose.SetRole.class,
+      ValidatorPropose.SetParameters.class
+    },
     description =
         "Propose a change of the validators or of the parameters to the governors. Proposing is not voting.",
     footer = "  adn validator propose add application.json --role governor --home node1")
 final class ValidatorPropose extends CommandGroup {
-  private ValidatorPropose() {}
-
-  static CommandLine tree(CliContext context) {
-    return new CommandLine(new ValidatorPropose())
-        .addSubcommand(new Add(context))
-        .addSubcommand(new Remove(context))
-        .addSubcommand(new Replace(context))
-        .addSubcommand(new SetRole(context))
-        .addSubcommand(new SetParameters(context));
-  }
 
   @Command
   private abstract static class Propose extends GovernanceCommand {
     @Mixin final RationaleOptions words = new RationaleOptions();
-
-    Propose(CliContext context) {
-      super(context);
-    }
 
     abstract ChangeRequestJson request() throws IOException, ConfigException;
 
@@ -77,10 +68,6 @@ final class ValidatorPropose extends CommandGroup {
         description = "The validator's name, or any address that it has had.")
     private String validator = "";
 
-    OfMember(CliContext context) {
-      super(context);
-    }
-
     final ChangeRequestJson about(
         String kind, Optional<ApplicationJson> application, Optional<Role> role) {
       return new ChangeRequestJson(
@@ -92,7 +79,7 @@ final class ValidatorPropose extends CommandGroup {
       name = "add",
       description = "Propose to admit the validator that has written an application.",
       footer = "  adn validator propose add application.json --role governor --home node1")
-  private static final class Add extends Propose {
+  static final class Add extends Propose {
     @Parameters(
         index = "0",
         paramLabel = "FILE",
@@ -105,10 +92,6 @@ final class ValidatorPropose extends CommandGroup {
         description =
             "The newcomer's role. Only governors decide on changes and upgrades. Required unless a terminal can ask for it.")
     private Optional<Role> role = Optional.empty();
-
-    Add(CliContext context) {
-      super(context);
-    }
 
     @Override
     ChangeRequestJson request() throws IOException {
@@ -138,11 +121,7 @@ final class ValidatorPropose extends CommandGroup {
       name = "remove",
       description = "Propose to remove a validator.",
       footer = "  adn validator propose remove dave --title Retired --home node1")
-  private static final class Remove extends OfMember {
-
-    Remove(CliContext context) {
-      super(context);
-    }
+  static final class Remove extends OfMember {
 
     @Override
     ChangeRequestJson request() {
@@ -155,17 +134,13 @@ final class ValidatorPropose extends CommandGroup {
       description =
           "Propose to replace a validator's lost or stolen key by the key in an application.",
       footer = "  adn validator propose replace dave application.json --home node1")
-  private static final class Replace extends OfMember {
+  static final class Replace extends OfMember {
 
     @Parameters(
         index = "1",
         paramLabel = "FILE",
         description = "Application written by 'adn validator apply', or - for standard input.")
     private Path file = Path.of("");
-
-    Replace(CliContext context) {
-      super(context);
-    }
 
     @Override
     ChangeRequestJson request() throws IOException {
@@ -177,14 +152,10 @@ final class ValidatorPropose extends CommandGroup {
       name = "role",
       description = "Propose to make a validator a governor or a public validator.",
       footer = "  adn validator propose role dave governor --home node1")
-  private static final class SetRole extends OfMember {
+  static final class SetRole extends OfMember {
 
     @Parameters(index = "1", paramLabel = "governor|public", description = "The new role.")
     private Role role = Role.PUBLIC;
-
-    SetRole(CliContext context) {
-      super(context);
-    }
 
     @Override
     ChangeRequestJson request() {
@@ -199,12 +170,8 @@ final class ValidatorPropose extends CommandGroup {
         "A value that you do not name stays as it is, and 'adn validator list --parameters' shows it.  After the vote, a notice period runs before the change is approved."
       },
       footer = "  adn validator propose parameters --transfer-fee 2 --home node1")
-  private static final class SetParameters extends Propose {
+  static final class SetParameters extends Propose {
     @Mixin private final ChainParameterOptions values = new ChainParameterOptions();
-
-    SetParameters(CliContext context) {
-      super(context);
-    }
 
     @Override
     ChangeRequestJson request() throws IOException, ConfigException {

@@ -8,7 +8,6 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.ValidatorApi.DepartureRequestJson;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.client.Deadline;
 import org.alphadelta.cli.client.NodeHttpClient;
@@ -39,10 +38,6 @@ final class ValidatorRequests {
     private static final Pattern APPROVE = Pattern.compile("adn signer approve [0-9a-f]+");
 
     @Mixin private final ConfirmOption confirmation = new ConfirmOption();
-
-    RotateKey(CliContext context) {
-      super(context);
-    }
 
     @Override
     protected int run() throws IOException, ConfigException, InterruptedException {
@@ -103,10 +98,6 @@ final class ValidatorRequests {
     private boolean force;
 
     @Mixin private final ConfirmOption confirmation = new ConfirmOption();
-
-    Leave(CliContext context) {
-      super(context);
-    }
 
     @Override
     protected int run() throws IOException, ConfigException, InterruptedException {

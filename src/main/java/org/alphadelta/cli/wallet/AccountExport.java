@@ -12,7 +12,6 @@ import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.ScratchFolder;
-import org.alphadelta.cli.Shell;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Quantities;
@@ -81,10 +80,6 @@ final class AccountExport extends AdnCommand {
   private final StringBuilder unwritten = new StringBuilder();
   private long count;
   private long supply;
-
-  AccountExport(Shell shell) {
-    super(shell);
-  }
 
   @Override
   protected int run() throws IOException {

@@ -24,8 +24,7 @@ import org.alphadelta.api.json.FeedApi.FeedJson;
 import org.alphadelta.api.json.FeedApi.TransferEntryJson;
 import org.alphadelta.api.json.FeedApi.UpgradeEntryJson;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeLink;
@@ -60,7 +59,7 @@ import picocli.CommandLine.Parameters;
           + Examples.NODE
           + " -f --cursor now --pins pins.json -o json"
     })
-final class AccountHistory extends ContextCommand {
+final class AccountHistory extends AdnCommand {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
   /** Lines that await their reconciliation move to a temporary file above this size. */
@@ -108,10 +107,6 @@ final class AccountHistory extends ContextCommand {
   /** A line that moves the cursor past blocks without an entry. */
   record PositionLine(String type, String cursor) {}
 
-  AccountHistory(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected boolean showsNames() {
     return false;
@@ -121,7 +116,7 @@ final class AccountHistory extends ContextCommand {
   protected int run() throws IOException, ConfigException, InterruptedException {
     checkOptions();
     cursor = start;
-    NodeLink link = new NodeLink(() -> node.publicPort(context));
+    NodeLink link = new NodeLink(() -> node.publicPort(context()));
     try {
       while (isOutputOpen) {
         if (!step(link)) {

@@ -12,8 +12,7 @@ import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
 import org.alphadelta.api.json.ChainApi.HeadJson;
 import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.Table;
 import org.alphadelta.cli.TimeInput;
 import org.alphadelta.cli.client.NodeHttpClient;
@@ -55,7 +54,7 @@ import picocli.CommandLine.Parameters;
       "  adn account show " + Examples.ADDRESS + Examples.NODE,
       "  adn account show " + Examples.ADDRESS + Examples.NODE + " --pins pins.json"
     })
-final class AccountShow extends ContextCommand {
+final class AccountShow extends AdnCommand {
   /** A block that is older than this gets a warning. */
   private static final long OLD_SECONDS = 300;
 
@@ -111,10 +110,6 @@ final class AccountShow extends ContextCommand {
       Optional<OnChain> alpha,
       Optional<OnChain> delta) {}
 
-  AccountShow(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected boolean showsNames() {
     return false;
@@ -134,7 +129,7 @@ final class AccountShow extends ContextCommand {
               + account
               + "' is neither a valid address nor a validator's name. Check it for typing errors.");
     }
-    NodeHttpClient client = node.publicPort(context);
+    NodeHttpClient client = node.publicPort(context());
     progress().busy("Asking the node");
     Optional<RemoteProofs> trusted =
         pins.isPresent()

@@ -11,9 +11,8 @@ import org.alphadelta.api.json.ChainApi.BlockJson;
 import org.alphadelta.api.json.ChainApi.TransactionJson;
 import org.alphadelta.api.json.ChainApi.TransferJson;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CommandGroup;
-import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.Table;
 import org.alphadelta.cli.client.NodeLink;
 import org.alphadelta.cli.client.NodeOption;
@@ -28,7 +27,6 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.ledger.CommittedBlock;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -37,14 +35,10 @@ import picocli.CommandLine.Parameters;
 /** {@code adn block}: reads blocks from a node, and drops old ones. */
 @Command(
     name = "block",
+    subcommands = BlockCommand.Show.class,
     description = "Show blocks, and drop those of chains that the node has left.",
     footer = "  adn block show" + Examples.NODE)
 public final class BlockCommand extends CommandGroup {
-  private BlockCommand() {}
-
-  public static CommandLine tree(CliContext context) {
-    return new CommandLine(new BlockCommand()).addSubcommand(new Show(context));
-  }
 
   @Command(
       name = "show",
@@ -54,7 +48,7 @@ public final class BlockCommand extends CommandGroup {
         "  adn block show" + Examples.NODE,
         "  adn block show 1 --chain delta --home node1 -o json"
       })
-  static final class Show extends ContextCommand {
+  static final class Show extends AdnCommand {
     @Parameters(
         paramLabel = "HEIGHT|HASH|latest",
         arity = "0..1",
@@ -78,17 +72,13 @@ public final class BlockCommand extends CommandGroup {
         description = "Verify the block from this pin file. Without it, the node is believed.")
     private Optional<Path> pins = Optional.empty();
 
-    Show(CliContext context) {
-      super(context);
-    }
-
     @Override
     protected int run() throws IOException, ConfigException {
       if (!block.matches("latest|[1-9][0-9]{0,17}|[0-9a-f]{64}")) {
         throw OperatorError.usage(
             "'" + block + "' names no block. Give a height from 1, a whole hash, or 'latest'.");
       }
-      NodeLink link = new NodeLink(() -> node.publicPort(context));
+      NodeLink link = new NodeLink(() -> node.publicPort(context()));
       String query = generation.map(number -> "?generation=" + number).orElse("");
       BlockJson claimed =
           link.client().get("/network/" + chain + "/block/" + block + query, BlockJson.class);

@@ -2,8 +2,7 @@ package org.alphadelta.cli.wallet;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.ProvenChains;
 import org.alphadelta.config.ConfigException;
@@ -22,7 +21,7 @@ import picocli.CommandLine.Parameters;
       "Sending a file again is safe: it is paid once. Exits with 3, and sends nothing, if the transaction can no longer count, or its sequence number or the balance does not fit."
     },
     footer = "  adn tx send pay.tx" + Examples.NODE + " --wait")
-final class TxSend extends ContextCommand {
+final class TxSend extends AdnCommand {
   @Parameters(
       paramLabel = "FILE",
       description = "File from 'adn tx sign', or - for standard input.")
@@ -31,15 +30,11 @@ final class TxSend extends ContextCommand {
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final SendOptions sending = new SendOptions();
 
-  TxSend(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
     SignedTransaction signed = SignedFile.read(file);
     progress().busy("Waiting for the node");
-    ProvenChains chains = sending.connect(node, context);
+    ProvenChains chains = sending.connect(node, context());
     TransactionReport report = send(chains, signed);
     print(report.text(chains.isPinned()), report.json(chains.isPinned()));
     return report.exitCode();

@@ -6,8 +6,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.cli.client.InclusionOption;
@@ -41,7 +40,7 @@ import picocli.CommandLine.Parameters;
       "  adn tx show " + Examples.TRANSACTION + Examples.NODE,
       "  adn tx show pay.tx" + Examples.NODE
     })
-final class TxShow extends ContextCommand {
+final class TxShow extends AdnCommand {
   @Parameters(
       paramLabel = "ID|FILE|HEX",
       description =
@@ -57,10 +56,6 @@ final class TxShow extends ContextCommand {
       description =
           "Verify the answer from this pin file. Exits with 4 unless the outcome is proven.")
   private Optional<Path> pins = Optional.empty();
-
-  TxShow(CliContext context) {
-    super(context);
-  }
 
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
@@ -83,7 +78,7 @@ final class TxShow extends ContextCommand {
       return show(TransactionReport.of(given.orElseThrow(), Optional.empty()));
     }
     progress().busy("Waiting for the node");
-    ProvenChains chains = new ProvenChains(new NodeLink(() -> node.publicPort(context)), pins);
+    ProvenChains chains = new ProvenChains(new NodeLink(() -> node.publicPort(context())), pins);
     TransactionLookup lookup = new TransactionLookup(chains);
     given.ifPresent(transaction -> lookup.requireRelated(transaction.chain()));
     TransactionLookup.Found found =

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.InputFile;
-import org.alphadelta.cli.Shell;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.crypto.KeyFileException;
@@ -53,10 +52,6 @@ final class TxSign extends AdnCommand {
   private long sequence;
 
   @Mixin private final TransferOptions transfer = new TransferOptions();
-
-  TxSign(Shell shell) {
-    super(shell);
-  }
 
   @Override
   protected int run() throws IOException, KeyFileException {

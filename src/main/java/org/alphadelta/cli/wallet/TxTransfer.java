@@ -8,8 +8,7 @@ import java.util.stream.Stream;
 import org.alphadelta.api.json.ChainApi.KeyJson;
 import org.alphadelta.api.json.ChainApi.MemberJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeLink;
@@ -42,7 +41,7 @@ import picocli.CommandLine.Option;
       "  adn tx transfer --home node1" + Examples.TRANSFER + " --wait",
       "  adn tx transfer" + Examples.KEY + Examples.NODE + Examples.TRANSFER + " --wait"
     })
-final class TxTransfer extends ContextCommand {
+final class TxTransfer extends AdnCommand {
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final KeyOption key = new KeyOption();
   @Mixin private final TransferOptions transfer = new TransferOptions();
@@ -62,10 +61,6 @@ final class TxTransfer extends ContextCommand {
 
   @Mixin private final SendOptions sending = new SendOptions();
 
-  TxTransfer(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException, KeyFileException {
     Payload.TransferPublic payload = transfer.payload(shell().random());
@@ -77,7 +72,7 @@ final class TxTransfer extends ContextCommand {
     }
     progress().busy("Waiting for the node");
     Function<ProvenChains, Payer> payer = key.isGiven() ? keyFile() : validator(payload);
-    ProvenChains chains = sending.connect(node, context);
+    ProvenChains chains = sending.connect(node, context());
     transfer.requireNetwork(chains.running(transfer.chain()), chains.node());
     Payment payment =
         new Payment(
@@ -100,7 +95,7 @@ final class TxTransfer extends ContextCommand {
     Optional<PublicKey> named =
         from.map(text -> parsed(text, status.network()))
             .or(() -> status.validator().map(KeyJson::key));
-    NodeConfig config = HomeFiles.config(HomeFiles.existing(node.home().orElseThrow()), context);
+    NodeConfig config = HomeFiles.config(HomeFiles.existing(node.home().orElseThrow()), context());
     List<PublicKey> own =
         named.isEmpty() || payload.idempotent() ? HomeFiles.publicKeys(config) : List.of();
     return chains -> {

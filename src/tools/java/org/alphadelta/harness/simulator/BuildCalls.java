@@ -6,7 +6,6 @@ import java.util.function.Predicate;
 import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.app.Upgrades;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.chain.NetworkId;
 
@@ -55,8 +54,8 @@ public final class BuildCalls {
   }
 
   @Replaces(Upgrades.class)
-  public static List<?> commands(CliContext context) {
-    return present() ? Upgrades.commands(context) : List.of();
+  public static List<?> commands() {
+    return present() ? Upgrades.commands() : List.of();
   }
 
   @Replaces(Upgrades.class)

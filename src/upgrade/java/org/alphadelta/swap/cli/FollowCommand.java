@@ -15,9 +15,8 @@ import org.alphadelta.api.json.NodeApi.ChainStatusJson;
 import org.alphadelta.api.json.NodeApi.ScheduledJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.api.json.NodeApi.UpgradeJson;
-import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
-import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.TimeInput;
@@ -62,7 +61,7 @@ import picocli.CommandLine.Option;
       "  adn upgrade follow --home node1",
       "  adn upgrade follow --node http://127.0.0.1:4180 --home node1"
     })
-final class FollowCommand extends ContextCommand {
+final class FollowCommand extends AdnCommand {
   private static final String BINARY = "application/octet-stream";
 
   /** The node's own retries grow rare, so it would notice a signer's approval late. */
@@ -101,10 +100,6 @@ final class FollowCommand extends ContextCommand {
 
   private record Report(PairJson pair, int followed, boolean handedOver) {}
 
-  FollowCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
     Home existing = home.existing();
@@ -120,13 +115,13 @@ final class FollowCommand extends ContextCommand {
                     new OperatorError(
                         ExitCode.UNREACHABLE,
                         "The node has not opened its chains yet. Try again when 'adn status' shows them."));
-    NodeConfig config = HomeFiles.config(existing, context);
+    NodeConfig config = HomeFiles.config(existing, context());
     List<UpgradeCertificate> missed = missed(config, current);
     if (missed.isEmpty()) {
       return nothingToFollow(status, current);
     }
     GenesisPairId last = UpgradeCertificates.successor(missed.getLast().terms());
-    SentryAdvice.forFollowing(config, last.network(), context::runs).ifPresent(shell()::say);
+    SentryAdvice.forFollowing(config, last.network(), context()::runs).ifPresent(shell()::say);
     warn(missed, status);
     for (UpgradeCertificate upgrade : missed) {
       try {

@@ -10,8 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
@@ -55,7 +54,7 @@ import picocli.CommandLine.Parameters;
       "  adn upgrade preflight --home node1",
       "  adn upgrade preflight 5f0c93ab --home node1"
     })
-final class PreflightCommand extends ContextCommand {
+final class PreflightCommand extends AdnCommand {
 
   @Parameters(
       arity = "0..1",
@@ -67,14 +66,10 @@ final class PreflightCommand extends ContextCommand {
 
   @Mixin private final HomeOption home = new HomeOption();
 
-  PreflightCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
     Home existing = home.existing();
-    NodeConfig config = HomeFiles.config(existing, context);
+    NodeConfig config = HomeFiles.config(existing, context());
     NodeEnvironment environment =
         new NodeEnvironment(
                 new FileDisk(),
@@ -83,9 +78,9 @@ final class PreflightCommand extends ContextCommand {
                 Optional.empty(),
                 HomeFiles.pins(config))
             .with(IpfsKeys.gateways(config.settings(), shell().environment()));
-    Journal journal = Journal.ofHome(existing.root(), context);
+    Journal journal = Journal.ofHome(existing.root(), context());
     Optional<NodeChecks> running =
-        NodeOption.ifRunning(existing, context)
+        NodeOption.ifRunning(existing, context())
             .map(node -> new NodeChecks(node, InstantSource.system()));
     Preflight preflight =
         new Preflight(
@@ -105,7 +100,7 @@ final class PreflightCommand extends ContextCommand {
               Answer.NOT_YET,
               "this node's journal has no proposal" + id.map(i -> " with id " + i).orElse("")));
     } else {
-      SentryAdvice.forLeaving(config, proposal.get().terms().targetNetwork(), context::runs)
+      SentryAdvice.forLeaving(config, proposal.get().terms().targetNetwork(), context()::runs)
           .ifPresent(shell()::say);
       checks.addAll(genesis(preflight, environment, proposal.get()));
       running.ifPresent(node -> checks.add(node.split(proposal.get().id())));
@@ -138,7 +133,7 @@ final class PreflightCommand extends ContextCommand {
     checks.add(
         new Check(
             "proposal", Answer.OK, "activates at height " + proposal.terms().activationHeight()));
-    checks.add(Preflight.build(context::runs, Launcher.ofProcess(), proposal.terms()));
+    checks.add(Preflight.build(context()::runs, Launcher.ofProcess(), proposal.terms()));
     checks.addAll(preflight.genesisChecks(source, proposal.terms()));
     return checks;
   }
@@ -151,7 +146,7 @@ final class PreflightCommand extends ContextCommand {
     List<Proposal> found = new ArrayList<>();
     Set<Hash> ended = new HashSet<>();
     for (GovernorEvent event :
-        journal.events(Streams.GOVERNOR, GovernorEvent.class, context.codecs())) {
+        journal.events(Streams.GOVERNOR, GovernorEvent.class, context().codecs())) {
       if (event instanceof GovernorEvent.ProposalRecorded recorded) {
         found.addFirst(recorded.proposal());
       } else if (event instanceof GovernorEvent.StatusRecorded status) {

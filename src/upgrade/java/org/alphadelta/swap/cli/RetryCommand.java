@@ -3,7 +3,6 @@ package org.alphadelta.swap.cli;
 import java.io.IOException;
 import java.util.Map;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.core.ExitCode;
@@ -20,10 +19,6 @@ import picocli.CommandLine.Mixin;
     footer = "  adn upgrade retry --home node1")
 final class RetryCommand extends AdnCommand {
   @Mixin private final HomeOption home = new HomeOption();
-
-  RetryCommand(CliContext context) {
-    super(context.shell());
-  }
 
   @Override
   protected int run() throws IOException {

@@ -1,15 +1,19 @@
 package org.alphadelta.swap.cli;
 
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.config.Setting;
 import org.alphadelta.config.ValueFormat;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** {@code adn upgrade}: checks, shows, retries and follows this node's upgrades. */
 @Command(
     name = "upgrade",
+    subcommands = {
+      PreflightCommand.class,
+      RetryCommand.class,
+      FollowCommand.class,
+      UpgradeStatusCommand.class
+    },
     description = "Prepare for, follow and review this node's upgrades.",
     footer = "  adn upgrade status --home node1")
 public final class UpgradeCommand extends CommandGroup {
@@ -20,14 +24,4 @@ public final class UpgradeCommand extends CommandGroup {
           ValueFormat.integer(1, 1_000_000),
           "Free disk space, in MiB, that 'adn upgrade preflight' requires in the home for "
               + "the new chains.");
-
-  private UpgradeCommand() {}
-
-  public static CommandLine tree(CliContext context) {
-    return new CommandLine(new UpgradeCommand())
-        .addSubcommand(new PreflightCommand(context))
-        .addSubcommand(new RetryCommand(context))
-        .addSubcommand(new FollowCommand(context))
-        .addSubcommand(new UpgradeStatusCommand(context));
-  }
 }

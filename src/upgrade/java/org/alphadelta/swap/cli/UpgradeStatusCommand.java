@@ -9,8 +9,7 @@ import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.NodeApi.UpgradeJson;
 import org.alphadelta.api.json.NodeApi.UpgradesJson;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.cli.Table;
@@ -43,34 +42,30 @@ import picocli.CommandLine.Option;
       "  adn upgrade status --home node1 --watch",
       "  adn upgrade status --node http://127.0.0.1:4180 -o json"
     })
-final class UpgradeStatusCommand extends ContextCommand {
+final class UpgradeStatusCommand extends AdnCommand {
 
   @Mixin private final NodeOption where = new NodeOption();
 
   @Option(names = "--watch", description = "Print each step until the upgrade is done.")
   private boolean watches;
 
-  UpgradeStatusCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
     Optional<Home> home = where.home().map(HomeFiles::existing);
     Optional<NodeHttpClient> node =
         home.isPresent()
-            ? NodeOption.ifRunning(home.get(), context)
-            : Optional.of(where.publicPort(context));
+            ? NodeOption.ifRunning(home.get(), context())
+            : Optional.of(where.publicPort(context()));
     // A machine of a cluster may not be the one that upgrades, so its database knows better.
     boolean readsJournal =
         home.isPresent()
-            && (node.isEmpty() || SharedRecords.shared(home.get(), context).isPresent());
+            && (node.isEmpty() || SharedRecords.shared(home.get(), context()).isPresent());
     Optional<Journal> journal =
-        readsJournal ? Optional.of(Journal.ofHome(home.get().root(), context)) : Optional.empty();
+        readsJournal ? Optional.of(Journal.ofHome(home.get().root(), context())) : Optional.empty();
     Supplier<UpgradesJson> upgrades =
         () ->
             journal
-                .map(found -> upgrades(found, context.codecs()))
+                .map(found -> upgrades(found, context().codecs()))
                 .orElseGet(() -> node.orElseThrow().get("/v1/upgrades", UpgradesJson.class));
     if (!watches) {
       UpgradesJson json = upgrades.get();

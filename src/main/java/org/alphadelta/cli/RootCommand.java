@@ -1,9 +1,8 @@
-package org.alphadelta.cli.root;
+package org.alphadelta.cli;
 
-import org.alphadelta.cli.CommandGroup;
 import picocli.CommandLine.Command;
 
-/** The top-level {@code adn} command. {@link Commands} adds its subcommands. */
+/** The top-level {@code adn} command. Every command below it takes its context from here. */
 @Command(
     name = "adn",
     description =
@@ -14,4 +13,10 @@ import picocli.CommandLine.Command;
       "  adn start --home node1",
       "  adn status --home node1"
     })
-final class RootCommand extends CommandGroup {}
+public final class RootCommand extends CommandGroup {
+  final CliContext context;
+
+  public RootCommand(CliContext context) {
+    this.context = context;
+  }
+}
