@@ -109,7 +109,7 @@ final class ClusteredNode {
     this.context = context;
     this.pins = pins;
     this.keys = keys;
-    this.home = HomeFiles.layout(config.home());
+    this.home = config.home();
     this.wiring = wiring;
     this.disk = wiring.disk();
     this.holding = config;

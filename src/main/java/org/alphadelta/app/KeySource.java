@@ -42,7 +42,7 @@ record KeySource(Optional<ValidatorKeys> keys, Optional<SignerLink> link) implem
         RemoteSignerKeys.PORT, host, port, new StartupWait(LogCode.NODE_WAITING::log));
     SignerLink link =
         new SignerLink(
-            HomeFiles.layout(config.home()),
+            config.home(),
             HomeFiles.remoteKeys(config),
             NodeTls.of(nodeKey),
             settings.get(RemoteSignerKeys.LINK_KEY).orElseThrow());

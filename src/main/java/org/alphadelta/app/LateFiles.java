@@ -10,7 +10,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.cluster.ClusterSettings;
 import org.alphadelta.config.ClusterKeys;
-import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -29,14 +28,14 @@ final class LateFiles {
   private LateFiles() {}
 
   /** Fails if the home or its configuration is absent, or if a link in the home leads nowhere. */
-  static void requireHome(Home home) throws IOException {
+  static void requireHome(HomeLayout home) throws IOException {
     boolean isSomethingElse =
         Files.isRegularFile(home.root())
             || (!entries(home.root()).isEmpty()
                 && !Files.exists(home.keys())
                 && !Files.isDirectory(home.configDirectory())
                 && !Files.isSymbolicLink(home.configDirectory()));
-    if (!isSomethingElse && Files.notExists(home.configFile())) {
+    if (!isSomethingElse && Files.notExists(home.config())) {
       throw notReady(
           home.root()
               + " is not a node's home: it has no config/adn.conf. Mount its volume, check the"
@@ -57,16 +56,15 @@ final class LateFiles {
 
   /** Fails if a key, a password or a certificate that the configuration needs is absent. */
   static void requireSecrets(NodeConfig config) {
-    Home home = config.home();
+    HomeLayout home = config.home();
     List<Path> secrets = new ArrayList<>(List.of(config.passphraseFile(), config.nodeKeyFile()));
     if (config.hasRemoteSigner()) {
       secrets.add(config.validatorFile());
     }
     if (config.clustered()) {
-      HomeLayout layout = new HomeLayout(home.root());
       // A handover that was interrupted while it left the cluster may have retired the key already.
-      if (Files.notExists(layout.retiredClusterKey())) {
-        secrets.add(layout.clusterKey());
+      if (Files.notExists(home.retiredClusterKey())) {
+        secrets.add(home.clusterKey());
       }
       if (config.settings().get(ClusterKeys.DATABASE_TLS)) {
         secrets.add(ClusterSettings.authority(home));

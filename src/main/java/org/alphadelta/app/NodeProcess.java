@@ -172,7 +172,7 @@ final class NodeProcess {
     this.validator = keys.validator();
     this.self = keys.self();
     this.freeSpace = FreeSpaceCheck.of(home, config.settings().get(ConfigKeys.DISK_WARN));
-    metrics.disk().watch(home.home(), freeSpace.folders());
+    metrics.disk().watch(home.root(), freeSpace.folders());
     this.anchor =
         new AnchorWriter(
             // The journal anchor file (the newest record hashes) is created this late so that a

@@ -23,7 +23,6 @@ import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.ConfigLoader;
-import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.NodeConfig.NodeRole;
 import org.alphadelta.core.ExitCode;
@@ -88,11 +87,12 @@ final class StartCommand extends AdnCommand {
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
     LogAppender.use(
-        ConfigLoader.peek(new Home(home.path()), shell().environment(), ConfigKeys.LOG_FORMAT));
+        ConfigLoader.peek(
+            new HomeLayout(home.path()), shell().environment(), ConfigKeys.LOG_FORMAT));
     HomeFiles.requireAccess(home.path());
     SigningHold.of(new HomeLayout(home.path())).requireWhole();
-    LateFiles.requireHome(new Home(home.path()));
-    HomeLayout layout = HomeFiles.layout(home.existing());
+    LateFiles.requireHome(new HomeLayout(home.path()));
+    HomeLayout layout = home.existing();
     LateFiles.awaitUnlocked(layout, LogCode.NODE_WAITING::log);
     try {
       return archive ? serve() : start();
@@ -124,17 +124,16 @@ final class StartCommand extends AdnCommand {
   }
 
   private int start() throws IOException, ConfigException, KeyFileException {
-    Home existing = home.existing();
-    HomeLayout layout = HomeFiles.layout(existing);
+    HomeLayout existing = home.existing();
     NodeConfig config = HomeFiles.config(existing, context());
-    Optional<GenesisPairId> handedOver = Takeover.handedOver(disk, layout);
+    Optional<GenesisPairId> handedOver = Takeover.handedOver(disk, existing);
     requireBuild(config, handedOver);
     if (config.role() == NodeRole.VALIDATOR) {
-      SigningHold.of(layout).requireNone(); // before the keys, which a retired home may have lost
+      SigningHold.of(existing).requireNone(); // before the keys, which a retired home may have lost
     }
     LateFiles.requireSecrets(config);
-    awaitSpace(config, layout);
-    if (config.clustered() && handedOver.filter(takeover(layout)::isDue).isPresent()) {
+    awaitSpace(config, existing);
+    if (config.clustered() && handedOver.filter(takeover(existing)::isDue).isPresent()) {
       leaveCluster(config);
     }
     return start(HomeFiles.config(existing, context()), handedOver);
@@ -149,18 +148,17 @@ final class StartCommand extends AdnCommand {
 
   private int start(NodeConfig config, Optional<GenesisPairId> handedOver)
       throws IOException, ConfigException, KeyFileException {
-    Home existing = config.home();
-    HomeLayout layout = HomeFiles.layout(existing);
+    HomeLayout existing = config.home();
     Pins pinned = HomeFiles.pins(config);
     try (HomeLock lock = HomeFiles.lock(existing)) {
       if (config.clustered()) {
 
         return startClustered(
-            config, handedOver.map(pair -> takeover(layout).pins(pinned, pair)).orElse(pinned));
+            config, handedOver.map(pair -> takeover(existing).pins(pinned, pair)).orElse(pinned));
       }
-      requireOnlyMachine(layout);
-      LateFiles.requireChains(layout);
-      List<String> recovered = check(layout);
+      requireOnlyMachine(existing);
+      LateFiles.requireChains(existing);
+      List<String> recovered = check(existing);
       HomeFiles.requireBuildRuns(
           handedOver.map(GenesisPairId::network).orElseGet(() -> HomeFiles.network(config)),
           context().build());
@@ -177,12 +175,13 @@ final class StartCommand extends AdnCommand {
                     pair ->
                         KeySource.whenSigned(
                             () ->
-                                takeover(layout).run(pinned, pair, source.keys(), retention, now)))
+                                takeover(existing)
+                                    .run(pinned, pair, source.keys(), retention, now)))
                 .orElse(pinned);
         return new NodeProcess(
                 new NodeProcess.Definition(context(), config, pins),
                 new NodeProcess.Keys(nodeKey, source.keys()),
-                NodeStorage.local(disk, layout),
+                NodeStorage.local(disk, existing),
                 wiring,
                 journaling -> Upgrades.succession(journaling, context()::runs))
             .run(recovered);
@@ -201,7 +200,7 @@ final class StartCommand extends AdnCommand {
           ExitCode.SAFETY_STOP,
           ClusterKeys.MACHINE.key()
               + " is not set, but "
-              + home.home()
+              + home.root()
               + " belongs to a clustered validator, and running it alone could sign twice. "
               + "Run 'adn cluster init' until it succeeds; see docs/tasks/run-a-clustered-validator.md.");
     }
@@ -258,8 +257,7 @@ final class StartCommand extends AdnCommand {
    * its peer connections.
    */
   private int serve() throws IOException, ConfigException {
-    Home existing = home.existing();
-    HomeLayout layout = HomeFiles.layout(existing);
+    HomeLayout existing = home.existing();
     NodeConfig config =
         HomeFiles.config(
             existing,
@@ -271,16 +269,16 @@ final class StartCommand extends AdnCommand {
             context());
     HomeFiles.requireBuildRuns(config.network(), context().build());
     Pins pinned = HomeFiles.pins(config);
-    awaitSpace(config, layout);
+    awaitSpace(config, existing);
     try (HomeLock lock = HomeFiles.lock(existing)) {
-      Takeover takeover = takeover(layout);
+      Takeover takeover = takeover(existing);
       Optional<GenesisPairId> served = takeover.archived();
       served.ifPresent(pair -> HomeFiles.requireBuildRuns(pair.network(), context().build()));
-      if (served.filter(pair -> disk.exists(layout.dropped(pair))).isPresent()) {
+      if (served.filter(pair -> disk.exists(existing.dropped(pair))).isPresent()) {
         throw OperatorError.usage(
             "The chains of this archive were dropped, so it has nothing to serve. Disable its service.");
       }
-      List<String> recovered = check(layout);
+      List<String> recovered = check(existing);
       PortCheck.requireFree(config, LogCode.NODE_WAITING::log);
       Pins proven = served.map(pair -> takeover.pins(pinned, pair)).orElse(pinned);
       Optional<GenesisPairId> earlier =
@@ -291,7 +289,7 @@ final class StartCommand extends AdnCommand {
       return new NodeProcess(
               new NodeProcess.Definition(context(), config, pins, new NodeMetrics(), true),
               new NodeProcess.Keys(KeyPair.generate(shell().random()), Optional.empty()),
-              NodeStorage.local(disk, layout),
+              NodeStorage.local(disk, existing),
               wiring,
               journaling -> (node, environment) -> earlier.map(first -> swappedTo(served, node)))
           .run(recovered);

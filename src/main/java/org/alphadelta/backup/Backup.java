@@ -58,10 +58,10 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
     SigningHold hold = new SigningHold(disk, home);
     if (origin.clustered()) {
       throw OperatorError.usage(
-          home.home() + " belongs to a clustered validator. Add a machine with 'adn cluster add'.");
+          home.root() + " belongs to a clustered validator. Add a machine with 'adn cluster add'.");
     }
     if (origin.validator().isEmpty()) {
-      throw OperatorError.usage(home.home() + " has no validator to move. Leave out --move-to.");
+      throw OperatorError.usage(home.root() + " has no validator to move. Leave out --move-to.");
     }
     if (origin.remoteSigner()) {
       throw OperatorError.usage(
@@ -101,17 +101,17 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
     room.require();
     try {
       cut(new HomeCut(home, copy, origin, reuse));
-      List<String> files = Contents.of(copy.home());
+      List<String> files = Contents.of(copy.root());
       var manifest =
           new BackupManifest(
               FormatFile.CURRENT, origin, chains(copy), files.size(), bytes(copy, files.stream()));
       long reused =
-          bytes(copy, files.stream().filter(path -> reuse.isReused(copy.home().resolve(path))));
+          bytes(copy, files.stream().filter(path -> reuse.isReused(copy.root().resolve(path))));
       Bytes json = Json.write(manifest);
       try (Writer out = Files.newBufferedWriter(unfinished.resolve(Checksums.NAME))) {
         Checksums.Sink<Checksums.Entry> lines = Checksums.write(out, Sha256.plain(json));
         for (String path : files) {
-          lines.accept(new Checksums.Entry(path, reuse.sha256(copy.home().resolve(path))));
+          lines.accept(new Checksums.Entry(path, reuse.sha256(copy.root().resolve(path))));
         }
       }
       // No node starts in the backup, or in a copy of it that is made by hand.
@@ -131,12 +131,12 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
   private long newBytes(FileReuse reuse) {
     return bytes(
         home,
-        Contents.of(home.home()).stream()
-            .filter(path -> !reuse.expects(path, home.home().resolve(path).toFile().length())));
+        Contents.of(home.root()).stream()
+            .filter(path -> !reuse.expects(path, home.root().resolve(path).toFile().length())));
   }
 
   private static long bytes(HomeLayout home, Stream<String> files) {
-    return files.mapToLong(path -> home.home().resolve(path).toFile().length()).sum();
+    return files.mapToLong(path -> home.root().resolve(path).toFile().length()).sum();
   }
 
   private static List<BackupManifest.Chain> chains(HomeLayout copy) {
@@ -182,11 +182,11 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
     }
     if (!findings.stream().allMatch(HomeCheck::isDoubt)) {
       Finding first = findings.getFirst();
-      boolean inCopy = first.file().filter(file -> file.startsWith(copy.home())).isPresent();
+      boolean inCopy = first.file().filter(file -> file.startsWith(copy.root())).isPresent();
       throw OperatorError.no(
           lenientFormat(
               "No backup was made, because %s fails its check (%s). Run 'adn journal verify'.",
-              home.home(), HomeCheck.sentence(first, inCopy ? copy : home)));
+              home.root(), HomeCheck.sentence(first, inCopy ? copy : home)));
     }
     new FileTree(new FileDisk(), copy.quarantine()).delete();
   }

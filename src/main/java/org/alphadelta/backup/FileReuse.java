@@ -90,7 +90,7 @@ final class FileReuse {
     byte[] content = Files.readAllBytes(file);
     Files.deleteIfExists(to);
     Optional<Path> linked =
-        candidates(copy.home().relativize(to).toString(), content.length)
+        candidates(copy.root().relativize(to).toString(), content.length)
             .filter(candidate -> links(candidate, to, file, content))
             .findFirst();
     if (linked.isEmpty()) {
@@ -101,7 +101,7 @@ final class FileReuse {
         to,
         new Stored(
             Sha256.plain(Bytes.of(content)),
-            linked.filter(candidate -> !candidate.startsWith(copy.home())).isPresent()));
+            linked.filter(candidate -> !candidate.startsWith(copy.root())).isPresent()));
   }
 
   /** Generations share tables under the same name, and a handover moves chains to the archive. */
@@ -111,9 +111,9 @@ final class FileReuse {
     Stream<Path> elsewhere =
         Stream.concat(earlier.stream(), Stream.of(copy))
             .flatMap(home -> Stream.of(home, home.archive()))
-            .flatMap(home -> ofChain ? chains(home) : Stream.of(home.home()))
+            .flatMap(home -> ofChain ? chains(home) : Stream.of(home.root()))
             .map(folder -> folder.resolve(parts.group("rest")));
-    return Stream.concat(earlier.map(home -> home.home().resolve(path)).stream(), elsewhere)
+    return Stream.concat(earlier.map(home -> home.root().resolve(path)).stream(), elsewhere)
         .distinct()
         .filter(
             file ->
@@ -135,7 +135,7 @@ final class FileReuse {
       }
       if (!Arrays.equals(Files.readAllBytes(candidate), content)) {
         earlier
-            .map(home -> home.home().resolve(copy.home().relativize(link)))
+            .map(home -> home.root().resolve(copy.root().relativize(link)))
             .filter(candidate::equals)
             .ifPresent(suspects::add);
         return false;

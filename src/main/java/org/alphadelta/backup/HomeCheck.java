@@ -56,7 +56,7 @@ public record HomeCheck(JournalVerifier verifier) {
   static String sentence(Finding finding, HomeLayout copy) {
     return finding
         .file()
-        .map(file -> copy.home().relativize(file) + ": " + finding.what())
+        .map(file -> copy.root().relativize(file) + ": " + finding.what())
         .orElseGet(finding::sentence);
   }
 

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.alphadelta.config.ConfigLoader;
-import org.alphadelta.config.Home;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.inspect.read.StoppedJournal;
@@ -108,11 +107,11 @@ record HomeCut(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, Fil
 
   /** Makes the plain files at or below a path equal to the home's. */
   private void copyFiles(String path) throws IOException {
-    Set<String> files = new LinkedHashSet<>(Contents.below(to.home(), path));
-    files.addAll(Contents.below(from.home(), path));
+    Set<String> files = new LinkedHashSet<>(Contents.below(to.root(), path));
+    files.addAll(Contents.below(from.root(), path));
     for (String file : files) {
-      Path source = from.home().resolve(file);
-      Path target = to.home().resolve(file);
+      Path source = from.root().resolve(file);
+      Path target = to.root().resolve(file);
       boolean copied =
           Contents.isImmutable(file)
               && Files.exists(source)
@@ -136,16 +135,16 @@ record HomeCut(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, Fil
 
   /** A file that the node's configuration does not include may hold another program's secrets. */
   private boolean isForeignSettings(String file) {
-    Path path = from.home().resolve(file);
+    Path path = from.root().resolve(file);
     return file.matches("config/.*\\.conf")
         && !file.equals(Contents.CONFIGURATION)
-        && !ConfigLoader.included(new Home(from.home())).contains(path);
+        && !ConfigLoader.included(from).contains(path);
   }
 
   private void copy(Path source, Path target) throws IOException {
     try (InputStream in = Files.newInputStream(source)) {
       Files.createDirectories(target.resolveSibling(".").normalize());
-      if (Contents.isImmutable(to.home().relativize(target).toString())) {
+      if (Contents.isImmutable(to.root().relativize(target).toString())) {
         reuse.copy(source, target);
       } else {
         Files.copy(in, target, StandardCopyOption.REPLACE_EXISTING);

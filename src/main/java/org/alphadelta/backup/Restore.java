@@ -124,7 +124,7 @@ public final class Restore {
     boolean repeated = isWriting();
     backup.forEach(
         entry -> {
-          Path path = home.home().resolve(entry.path());
+          Path path = home.root().resolve(entry.path());
           long size = Files.size(backup.file(entry));
           if (!isKept(entry.path()) && twin(entry).isEmpty()) {
             room.add(path, Math.max(0, size - (repeated ? path.toFile().length() : 0)));
@@ -142,7 +142,7 @@ public final class Restore {
     if (!entry.path().contains("/pages/") || !Contents.isImmutable(entry.path())) {
       return Optional.empty();
     }
-    Path path = home.home().resolve(entry.path());
+    Path path = home.root().resolve(entry.path());
     return Optional.of(pageTables.computeIfAbsent(entry.sha256(), hash -> path))
         .filter(first -> !first.equals(path) && Volumes.shareMount(first, path));
   }
@@ -172,7 +172,7 @@ public final class Restore {
   private List<Path> data() {
     HomeLayout follower = home.follower();
     return Stream.concat(
-            Contents.DATA.stream().map(home.home()::resolve),
+            Contents.DATA.stream().map(home.root()::resolve),
             Stream.of(
                 home.journalAnchor(),
                 follower.journal(),
@@ -185,7 +185,7 @@ public final class Restore {
 
   /** Returns whether the home has its own version of a file, which the backup does not replace. */
   private boolean isKept(String path) {
-    return isPermanent(path) && disk.exists(home.home().resolve(path));
+    return isPermanent(path) && disk.exists(home.root().resolve(path));
   }
 
   private static boolean isPermanent(String path) {
@@ -244,7 +244,7 @@ public final class Restore {
       backup.forEach(
           entry -> {
             if (entry.path().equals(Contents.CONFIGURATION) == last && !isKept(entry.path())) {
-              Path path = home.home().resolve(entry.path());
+              Path path = home.root().resolve(entry.path());
               write(entry, path);
               folders.add(path.resolveSibling(".").normalize());
             }

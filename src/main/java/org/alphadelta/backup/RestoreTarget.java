@@ -53,20 +53,20 @@ public record RestoreTarget(HomeLayout home, Optional<NetworkId> network, boolea
   public static void requireHomeOrNew(HomeLayout home) {
     Volumes.requireLinksResolve(home);
     Disk disk = new FileDisk();
-    if (Files.isRegularFile(home.home())) {
-      throw OperatorError.usage(home.home() + " is a file. Choose a new or empty directory.");
+    if (Files.isRegularFile(home.root())) {
+      throw OperatorError.usage(home.root() + " is a file. Choose a new or empty directory.");
     }
     new FormatFile(home).requireCurrent();
     boolean known =
         Files.exists(home.config())
             || Files.exists(home.journalAnchor())
             || SigningHold.of(home).restoring().isSet();
-    for (String name : disk.list(home.home())) {
-      Path entry = home.home().resolve(name);
+    for (String name : disk.list(home.root())) {
+      Path entry = home.root().resolve(name);
       boolean foreign = !BEFORE_DATA.contains(name) && !name.startsWith(".");
       if (!known && foreign && Files.isDirectory(entry) && new FileTree(disk, entry).holdsFile()) {
         throw OperatorError.usage(
-            home.home() + " holds " + name + ", and is no node's home. Choose an empty directory.");
+            home.root() + " holds " + name + ", and is no node's home. Choose an empty directory.");
       }
     }
   }
@@ -131,6 +131,6 @@ public record RestoreTarget(HomeLayout home, Optional<NetworkId> network, boolea
 
   private OperatorError misfit(String what) {
     return OperatorError.no(
-        home.home() + " " + what + ". Choose another backup, or restore into a new directory.");
+        home.root() + " " + what + ". Choose another backup, or restore into a new directory.");
   }
 }

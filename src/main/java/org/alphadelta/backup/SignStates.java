@@ -22,7 +22,7 @@ public final class SignStates {
     Map<Path, SignRecord> states = new TreeMap<>();
     new SigningFolder(home)
         .states()
-        .forEach(state -> states.put(home.home().relativize(state.path()), state.record()));
+        .forEach(state -> states.put(home.root().relativize(state.path()), state.record()));
     return states;
   }
 

@@ -133,7 +133,7 @@ public final class StoredBackup {
     forEach(
         entry -> {
           if (wanted.test(entry.path())) {
-            extract(entry, new FileDisk(), to.home().resolve(entry.path()));
+            extract(entry, new FileDisk(), to.root().resolve(entry.path()));
           }
         });
   }
@@ -150,7 +150,7 @@ public final class StoredBackup {
     HomeLayout copy = new HomeLayout(scratch);
     forEach(
         entry -> {
-          Path path = copy.home().resolve(entry.path());
+          Path path = copy.root().resolve(entry.path());
           if (Contents.isImmutable(entry.path())) {
             Files.createDirectories(path.resolveSibling(".").normalize());
             Files.createSymbolicLink(path, file(entry).toAbsolutePath());

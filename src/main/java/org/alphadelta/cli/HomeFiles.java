@@ -13,7 +13,6 @@ import java.util.Optional;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.ConfigLoader;
-import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.config.RemoteSignerKeys;
@@ -52,8 +51,8 @@ public final class HomeFiles {
    * Returns the node home directory at {@code root}. Fails with exit code 2 if {@code adn init} has
    * not created a home there, and with 11 if the home has another version's format.
    */
-  public static Home existing(Path root) {
-    Home home = new Home(root);
+  public static HomeLayout existing(Path root) {
+    HomeLayout home = new HomeLayout(root);
     requireAccess(root);
     if (!home.exists()) {
       throw OperatorError.usage(
@@ -61,7 +60,7 @@ public final class HomeFiles {
               + " is not a node's home: it has no config/adn.conf. Check the path, or create a "
               + "home with 'adn init'.");
     }
-    new FormatFile(layout(home)).requireCurrent();
+    new FormatFile(home).requireCurrent();
     return home;
   }
 
@@ -79,7 +78,8 @@ public final class HomeFiles {
       throw OperatorError.usage(root + " is a file. Choose a new or empty directory.");
     }
     if (new FileTree(new FileDisk(), root).holdsFile()) {
-      String found = new Home(root).exists() ? " is already a node's home." : " is not empty.";
+      String found =
+          new HomeLayout(root).exists() ? " is already a node's home." : " is not empty.";
       throw OperatorError.usage(root + found + " Choose a new or empty directory.");
     }
   }
@@ -94,11 +94,7 @@ public final class HomeFiles {
     }
   }
 
-  public static HomeLayout layout(Home home) {
-    return new HomeLayout(home.root());
-  }
-
-  public static NodeConfig config(Home home, CliContext context) throws ConfigException {
+  public static NodeConfig config(HomeLayout home, CliContext context) throws ConfigException {
     return config(home, Map.of(), context);
   }
 
@@ -107,7 +103,7 @@ public final class HomeFiles {
    *
    * @param options overrides from the command line, by full configuration key
    */
-  public static NodeConfig config(Home home, Map<String, String> options, CliContext context)
+  public static NodeConfig config(HomeLayout home, Map<String, String> options, CliContext context)
       throws ConfigException {
     return ConfigLoader.load(home, options, context.shell().environment(), context.settings());
   }
@@ -128,19 +124,19 @@ public final class HomeFiles {
    * Fails with exit code 2 if it is missing, or names another network than the configuration.
    */
   public static Pins pins(NodeConfig config) throws ConfigException {
-    if (Files.notExists(config.home().pinFile())) {
+    if (Files.notExists(config.home().pins())) {
       throw OperatorError.usage(
-          config.home().pinFile()
+          config.home().pins()
               + " is missing. Copy the network's pin file there. To found a network, run 'adn"
               + " genesis import' with --pins first.");
     }
-    Pins pins = PinFile.read(config.home().pinFile());
+    Pins pins = PinFile.read(config.home().pins());
     if (pins.network() != config.network()) {
       throw OperatorError.usage(
           lenientFormat(
               "%s is a pin file for %s, but this home is configured for %s. Replace the pin file,"
                   + " or correct adn.network.",
-              config.home().pinFile(), pins.network(), config.network()));
+              config.home().pins(), pins.network(), config.network()));
     }
     return pins;
   }
@@ -152,7 +148,7 @@ public final class HomeFiles {
    */
   public static NetworkId network(NodeConfig config) {
     try {
-      return new HomeView(layout(config.home()))
+      return new HomeView(config.home())
           .current()
           .map(GenesisPairId::network)
           .orElse(config.network());
@@ -165,10 +161,10 @@ public final class HomeFiles {
    * Locks a node's home directory so that a command can change it. Fails with exit code 10 if
    * another process holds the lock, or if a restore of the home is unfinished.
    */
-  public static HomeLock lock(Home home) {
-    HomeLock lock = HomeLock.require(layout(home));
+  public static HomeLock lock(HomeLayout home) {
+    HomeLock lock = HomeLock.require(home);
     try {
-      SigningHold.of(layout(home)).requireWhole();
+      SigningHold.of(home).requireWhole();
       return lock;
     } catch (OperatorError unfinished) {
       lock.close();
@@ -182,7 +178,7 @@ public final class HomeFiles {
 
   /** Returns the origin of the signing state, or empty unless this home is its owner. */
   public static Optional<SigningOrigin> origin(NodeConfig config) {
-    HomeLayout home = layout(config.home());
+    HomeLayout home = config.home();
     boolean owns =
         config.role() == NodeConfig.NodeRole.VALIDATOR
             && !config.hasRemoteSigner()
@@ -193,7 +189,7 @@ public final class HomeFiles {
   }
 
   private static void requireNoHold(NodeConfig config) {
-    SigningHold.of(layout(config.home())).requireNone();
+    SigningHold.of(config.home()).requireNone();
   }
 
   /**

@@ -1,7 +1,7 @@
 package org.alphadelta.cli;
 
 import java.nio.file.Path;
-import org.alphadelta.config.Home;
+import org.alphadelta.store.disk.HomeLayout;
 import picocli.CommandLine.Option;
 
 /** A picocli mixin for the required {@code --home} option. */
@@ -21,7 +21,7 @@ public final class HomeOption {
    * Returns the node home directory given by {@code --home}. Fails with exit code 2 if {@code adn
    * init} has not created a home there.
    */
-  public Home existing() {
+  public HomeLayout existing() {
     return HomeFiles.existing(home);
   }
 }

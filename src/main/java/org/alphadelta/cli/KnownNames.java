@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
@@ -31,7 +30,7 @@ public final class KnownNames {
   }
 
   static ValidatorNames of(CommandSpec command) {
-    Optional<Home> home = path(command, "--home").map(Home::new);
+    Optional<HomeLayout> home = path(command, "--home").map(HomeLayout::new);
     if (home.isPresent()) {
       return stored(home.get());
     }
@@ -56,13 +55,12 @@ public final class KnownNames {
   }
 
   /** Damage is ignored, so that a command can still inspect a broken home. */
-  private static ValidatorNames stored(Home home) {
+  private static ValidatorNames stored(HomeLayout home) {
     ValidatorNames names = ValidatorNames.NONE.withOwn(ownKeys(home));
     try {
-      HomeLayout layout = HomeFiles.layout(home);
-      for (GenesisSummary pair : GenesisFiles.read(new ReadOnlyDisk(), layout).pairs()) {
+      for (GenesisSummary pair : GenesisFiles.read(new ReadOnlyDisk(), home).pairs()) {
         names = names.following(List.of(pair.committee()));
-        Path blocks = layout.blocks(pair.pair(), ChainKind.ALPHA);
+        Path blocks = home.blocks(pair.pair(), ChainKind.ALPHA);
         if (Files.isDirectory(blocks)) {
           names = names.following(StoredBlocks.committees(blocks, pair.committee()).from(0));
         }
@@ -73,7 +71,7 @@ public final class KnownNames {
     }
   }
 
-  private static List<PublicKey> ownKeys(Home home) {
+  private static List<PublicKey> ownKeys(HomeLayout home) {
     try {
       return new ValidatorKeyFiles(home.validatorKey()).publicKeys();
     } catch (UncheckedIOException unreadable) {

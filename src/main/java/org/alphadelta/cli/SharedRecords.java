@@ -6,7 +6,6 @@ import java.nio.file.LinkOption;
 import java.util.Optional;
 import org.alphadelta.cluster.DatabaseRecords;
 import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -23,8 +22,8 @@ public final class SharedRecords {
    * Returns the node's configuration if the node is one machine of a clustered validator, and empty
    * otherwise.
    */
-  public static Optional<NodeConfig> shared(Home home, CliContext context) {
-    if (!Files.exists(HomeFiles.layout(home).follower().records())) {
+  public static Optional<NodeConfig> shared(HomeLayout home, CliContext context) {
+    if (!Files.exists(home.follower().records())) {
       return Optional.empty();
     }
     try {
@@ -51,7 +50,7 @@ public final class SharedRecords {
   public static void requireNone(HomeLayout home) {
     if (isMachine(home)) {
       throw OperatorError.usage(
-          home.home()
+          home.root()
               + " belongs to a clustered validator, whose records are in the database. This "
               + "command only works for a validator on a single machine.");
     }
@@ -70,11 +69,11 @@ public final class SharedRecords {
    * If the validator runs on several machines, the state is in their shared database, and {@code
    * reader} gets a temporary copy.
    */
-  public static <T> T readSigning(Home home, CliContext context, SigningReader<T> reader)
+  public static <T> T readSigning(HomeLayout home, CliContext context, SigningReader<T> reader)
       throws IOException {
     Optional<NodeConfig> config = shared(home, context);
     if (config.isEmpty()) {
-      return reader.read(HomeFiles.layout(home));
+      return reader.read(home);
     }
     try (ScratchFolder scratch = new ScratchFolder(Files.createTempDirectory("adn"))) {
       HomeLayout copies = new HomeLayout(home.root(), scratch.path());

@@ -30,7 +30,7 @@ public final class ClusterKey {
    * @throws OperatorError with exit code 2 if the file is missing
    */
   public static KeyPair read(NodeConfig config) throws KeyFileException {
-    Path file = new HomeLayout(config.home().root()).clusterKey();
+    Path file = config.home().clusterKey();
     if (!Files.exists(file)) {
       throw OperatorError.usage(
           file
@@ -46,7 +46,7 @@ public final class ClusterKey {
    */
   public static void ensure(NodeConfig config, Database database, SecureRandom random)
       throws KeyFileException {
-    HomeLayout home = new HomeLayout(config.home().root());
+    HomeLayout home = config.home();
     try (Connection session = database.watch()) {
       Seat seat = Database.seat(session);
       boolean isNew =

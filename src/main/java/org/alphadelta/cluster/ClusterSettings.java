@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.alphadelta.actor.machine.MembershipSettings;
 import org.alphadelta.config.ClusterKeys;
-import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.Settings;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.wire.ListenAddress;
 
 /**
@@ -83,7 +83,7 @@ public record ClusterSettings(
         config.hasRemoteSigner());
   }
 
-  public static Path authority(Home home) {
+  public static Path authority(HomeLayout home) {
     return home.configDirectory().resolve("database-ca.pem");
   }
 

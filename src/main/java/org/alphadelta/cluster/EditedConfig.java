@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
 
 /** Edits keys in a home's configuration file and leaves all other lines unchanged. */
 public final class EditedConfig {
@@ -27,19 +27,19 @@ public final class EditedConfig {
    *
    * @throws OperatorError with exit code 2 if the file cannot be written; it lists the edits
    */
-  public static void write(Home home, UnaryOperator<String> change) throws IOException {
-    String text = Files.readString(home.configFile());
+  public static void write(HomeLayout home, UnaryOperator<String> change) throws IOException {
+    String text = Files.readString(home.config());
     String changed = change.apply(text);
     Set<String> before = Set.copyOf(text.lines().toList());
     if (changed.lines().toList().equals(text.lines().toList())) {
       return;
     }
     try {
-      new AtomicFile(new FileDisk(), home.configFile()).replace(Bytes.utf8(changed));
+      new AtomicFile(new FileDisk(), home.config()).replace(Bytes.utf8(changed));
     } catch (DiskFailure failure) {
       throw OperatorError.usage(
           "Cannot write "
-              + home.configFile()
+              + home.config()
               + " ("
               + failure.reason()
               + "). Change these lines yourself, and run the command again: "

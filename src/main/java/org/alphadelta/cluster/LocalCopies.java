@@ -111,7 +111,7 @@ record LocalCopies(Disk disk, HomeLayout home) {
    * to the home directory.
    */
   String name(Path file) {
-    return home.home().relativize(file).toString();
+    return home.root().relativize(file).toString();
   }
 
   private Stream<Path> logs() {

@@ -5,7 +5,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.config.ClusterKeys;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -35,14 +34,14 @@ public final class Migration {
   private static final int RECEIPT_BYTES = 256;
 
   private final Disk disk = new FileDisk();
-  private final Home stopped;
+  private final HomeLayout stopped;
   private final HomeLayout home;
   private final Database database;
   private final ValidatorId validator;
 
-  public Migration(Home stopped, Database database, ValidatorId validator) {
+  public Migration(HomeLayout stopped, Database database, ValidatorId validator) {
     this.stopped = stopped;
-    this.home = new HomeLayout(stopped.root());
+    this.home = stopped;
     this.database = database;
     this.validator = validator;
   }
@@ -75,7 +74,7 @@ public final class Migration {
         throw new OperatorError(
             ExitCode.SAFETY_STOP,
             "The database is empty, but "
-                + home.home()
+                + home.root()
                 + " already belongs to a cluster and may lack the latest signatures. Check the"
                 + " database's address and name, or restore it from a backup; see docs/tasks/run-a-clustered-validator.md.");
       }
@@ -181,7 +180,7 @@ public final class Migration {
       // Without the cluster key and the follower directory, this home starts on its own again.
       if (disk.exists(home.clusterKey())) {
         disk.rename(home.clusterKey(), home.retiredClusterKey());
-        disk.syncDirectory(home.home().resolve("keys"));
+        disk.syncDirectory(home.root().resolve("keys"));
       }
       if (disk.exists(home.follower().records())) {
         new Quarantine(disk, home).take(home.follower().records());
@@ -243,7 +242,7 @@ public final class Migration {
     if (!shared.hasBlocks(SharedHome::storedHeight, false)) {
       seat.giveUp();
       throw OperatorError.no(
-          home.home()
+          home.root()
               + " lacks blocks that the validator has decided. Run this machine until it has caught up.");
     }
     shared.putFollowedAside(validator);

@@ -6,7 +6,6 @@ import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.store.disk.DiskFailure;
-import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.Recovery;
 import org.alphadelta.store.signing.SigningOrigin;
 
@@ -21,7 +20,7 @@ public record PausedDatabase(Database database, SeatPoll seen) {
     Database database = Database.ofValidator(machine);
     try {
       database.requireInUse();
-      return Optional.of(database.lookOrPause(new HomeLayout(machine.home().root())))
+      return Optional.of(database.lookOrPause(machine.home()))
           .filter(look -> look.seat().doubt().exists())
           .map(look -> new PausedDatabase(database, look));
     } catch (SQLException e) {

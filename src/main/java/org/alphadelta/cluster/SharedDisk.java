@@ -68,7 +68,7 @@ public final class SharedDisk implements Disk {
 
   private void write(Path file, SharedStore.Change change) {
     try {
-      files.write(home.home().relativize(file).toString(), change);
+      files.write(home.root().relativize(file).toString(), change);
     } catch (SeatLost lost) {
       throw new DiskFailure("write", file, new IOException(lost.getMessage(), lost));
     }

@@ -142,7 +142,7 @@ public final class SharedHome {
   }
 
   private void download(String name, SharedStore.Entry entry) {
-    new AtomicFile(local, home.home().resolve(name)).replace(store.read(name, entry));
+    new AtomicFile(local, home.root().resolve(name)).replace(store.read(name, entry));
   }
 
   private boolean isAhead(Path signState, Map<String, SharedStore.Entry> entries) {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * Loads a node's configuration and reports all errors at once. A command-line option overrides an
@@ -52,14 +53,14 @@ public final class ConfigLoader {
    * @throws ConfigException with all errors that were found
    */
   public static NodeConfig load(
-      Home home,
+      HomeLayout home,
       Map<String, String> options,
       Map<String, String> environment,
       List<Setting<?>> extra)
       throws ConfigException {
     ConfigLoader loader = new ConfigLoader(extra);
     Map<String, Raw> raw = new TreeMap<>();
-    loader.fromFile(home.configFile(), raw);
+    loader.fromFile(home.config(), raw);
     return loader.config(home, raw, options, environment);
   }
 
@@ -69,7 +70,7 @@ public final class ConfigLoader {
    *
    * @throws ConfigException with all errors that were found
    */
-  public static NodeConfig check(Home home, String text, List<Setting<?>> extra)
+  public static NodeConfig check(HomeLayout home, String text, List<Setting<?>> extra)
       throws ConfigException {
     ConfigLoader loader = new ConfigLoader(extra);
     Map<String, Raw> raw = new TreeMap<>();
@@ -83,10 +84,10 @@ public final class ConfigLoader {
    *
    * @throws java.util.NoSuchElementException if the setting has no default
    */
-  public static <T> T peek(Home home, Map<String, String> environment, Setting<T> setting) {
+  public static <T> T peek(HomeLayout home, Map<String, String> environment, Setting<T> setting) {
     ConfigLoader loader = new ConfigLoader(List.of());
     Map<String, Raw> raw = new TreeMap<>();
-    loader.fromFile(home.configFile(), raw);
+    loader.fromFile(home.config(), raw);
     loader.fromEnvironment(environment, raw);
     return Optional.ofNullable(raw.get(setting.key()))
         .flatMap(given -> setting.format().read(given.value()))
@@ -95,12 +96,15 @@ public final class ConfigLoader {
   }
 
   /** Returns the absolute paths of the files that a home's configuration file includes. */
-  public static List<Path> included(Home home) {
-    return ConfigFile.included(home.configFile());
+  public static List<Path> included(HomeLayout home) {
+    return ConfigFile.included(home.config());
   }
 
   private NodeConfig config(
-      Home home, Map<String, Raw> raw, Map<String, String> options, Map<String, String> environment)
+      HomeLayout home,
+      Map<String, Raw> raw,
+      Map<String, String> options,
+      Map<String, String> environment)
       throws ConfigException {
     if (unreadable) {
       throw new ConfigException(problems); // without a parsed file, missing keys cannot be detected
@@ -109,7 +113,7 @@ public final class ConfigLoader {
     fromOptions(options, raw);
     Map<String, Settings.Entry> entries = new LinkedHashMap<>();
     for (Setting<?> setting : known) {
-      read(setting, home.configFile(), Optional.ofNullable(raw.get(setting.key())))
+      read(setting, home.config(), Optional.ofNullable(raw.get(setting.key())))
           .ifPresent(entry -> entries.put(setting.key(), entry));
     }
     Settings settings = new Settings(entries);

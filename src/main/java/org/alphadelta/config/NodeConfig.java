@@ -8,10 +8,11 @@ import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.PublicKeyFile;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.wire.ListenAddress;
 
 /** The configuration of one node, validated and typed. */
-public record NodeConfig(Home home, Settings settings) {
+public record NodeConfig(HomeLayout home, Settings settings) {
   public NetworkId network() {
     return settings.get(ConfigKeys.NETWORK);
   }

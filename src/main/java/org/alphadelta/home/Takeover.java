@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.config.ConfigLoader;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.ExitCode;
@@ -250,7 +249,7 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
     if (disk.exists(archive.current())) {
       return Optional.of(
           OperatorError.usage(
-              archive.home() + " already holds an archive. Move its content somewhere else."));
+              archive.root() + " already holds an archive. Move its content somewhere else."));
     }
     long chains =
         pairs.stream()
@@ -268,7 +267,7 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
                 lenientFormat(
                     "the disk of %s has %s MiB free, but archiving the old chains needs %s MiB."
                         + " Free some space, or make that directory a link to a larger volume.",
-                    archive.home(), freeMib, neededMib)));
+                    archive.root(), freeMib, neededMib)));
   }
 
   private void requireRoom(List<GenesisPair> earlier) {
@@ -288,9 +287,9 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
     HomeLayout archive = home.archive();
     List<GenesisPair> archived = earlier(now, archive);
     if (!archived.isEmpty()) {
-      ConfigLoader.included(new Home(home.home())).stream()
+      ConfigLoader.included(home).stream()
           .filter(file -> file.startsWith(home.config().resolveSibling(".").normalize()))
-          .forEach(file -> copy(file, archive.home().resolve(home.home().relativize(file))));
+          .forEach(file -> copy(file, archive.root().resolve(home.root().relativize(file))));
       copy(home.config(), archive.config());
       new ChainPointer(disk, archive).pointAt(archived.getLast().id());
     }

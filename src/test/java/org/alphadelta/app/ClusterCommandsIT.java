@@ -25,7 +25,6 @@ import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.cluster.DatabaseRecords;
 import org.alphadelta.cluster.Schema;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.crypto.KeyFile;
@@ -398,7 +397,7 @@ class ClusterCommandsIT extends OnClusterHome {
             at(home, "cluster init --machine m1 --no-tls --database 127.0.0.1:2 --database " + list)
                 .exitCode())
         .isZero();
-    assertThat(Files.readString(new Home(home).configFile())).contains("127.0.0.1:2,", list);
+    assertThat(Files.readString(new HomeLayout(home).config())).contains("127.0.0.1:2,", list);
   }
 
   @Test

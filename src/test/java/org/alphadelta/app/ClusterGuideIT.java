@@ -16,11 +16,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.cluster.EditedConfig;
-import org.alphadelta.config.Home;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.Launch;
 import org.alphadelta.harness.Postgres;
 import org.alphadelta.harness.SystemCommand;
+import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,7 +98,7 @@ class ClusterGuideIT {
             .home();
     home = Files.move(home, first.resolve("node1"));
     EditedConfig.write(
-        new Home(home),
+        new HomeLayout(home),
         text -> EditedConfig.with(text, Map.of("adn.p2p.host", "0.0.0.0", "adn.p2p.port", "4130")));
 
     type(script());

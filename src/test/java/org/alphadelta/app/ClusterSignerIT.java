@@ -13,13 +13,13 @@ import java.util.Map;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.cluster.OnPostgres;
-import org.alphadelta.config.Home;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.Launch;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.Relay;
 import org.alphadelta.harness.SignerSetup;
+import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,7 +41,7 @@ class ClusterSignerIT extends OnPostgres {
   void theSeatFollowsTheSignerAndARollbackAwaitsNoMachine() throws IOException {
     SignerSetup signer = new SignerSetup(directory.resolve("signer"), OperatorCommands::json);
     List<String> nodes = List.of(found(signer), add(2), add(3));
-    assertThat(new Home(home(2)).validatorKey()).doesNotExist();
+    assertThat(new HomeLayout(home(2)).validatorKey()).doesNotExist();
     try (Relay first = Relay.to(ports.get(4));
         Relay second = Relay.to(ports.get(5))) {
       String dialled =

@@ -216,7 +216,7 @@ class HandoverIT {
             Records.with(real, "activation", other),
             "commit",
             TestChains.commit(other, validator.orElseThrow()));
-    SoleValidator asked = SoleValidator.of(home.home());
+    SoleValidator asked = SoleValidator.of(home.root());
 
     GenesisPeer.Conduct lying =
         (message, node) -> {
@@ -232,7 +232,7 @@ class HandoverIT {
           home.config(),
           "\nadn.p2p.peers = [\"" + liar.address() + "\"]\n",
           StandardOpenOption.APPEND);
-      try (Adn.RunningNode node = run(mainnet, home.home(), "rival")) {
+      try (Adn.RunningNode node = run(mainnet, home.root(), "rival")) {
         await()
             .atMost(SoleValidator.PATIENCE)
             .untilAsserted(() -> assertThat(node.log()).contains(Trust.OWN_CONTRADICTED));
@@ -242,7 +242,7 @@ class HandoverIT {
     assertThat(inUse.all()).containsExactly(real);
 
     inUse.keep(rival); // as if it had arrived before the node reached the activation block
-    try (Adn.RunningNode again = asked.started(run(mainnet, home.home(), "rival-again"))) {
+    try (Adn.RunningNode again = asked.started(run(mainnet, home.root(), "rival-again"))) {
       asked.awaitAlphaBlocks(2);
       assertThat(asked.get(again, "/network/genesis/certificate").body().path("upgrades"))
           .singleElement()
@@ -301,12 +301,12 @@ class HandoverIT {
       boolean finished = false;
       for (int last = 0; !finished; last++) {
         HomeLayout home = new HomeLayout(directory.resolve("heir-" + last));
-        Directories.copy(sole.home(), home.home());
+        Directories.copy(sole.home(), home.root());
         try {
-          takeOver(new EndingDisk(last).disk, home.home(), key);
+          takeOver(new EndingDisk(last).disk, home.root(), key);
           finished = true;
         } catch (DiskFailure ended) {
-          takeOver(new FileDisk(), home.home(), key);
+          takeOver(new FileDisk(), home.root(), key);
         }
         GenesisPairId pair = Takeover.handedOver(new FileDisk(), home).orElseThrow();
         assertThat(ChainKind.values())
@@ -336,19 +336,19 @@ class HandoverIT {
       }
       volumes.bind(home.resolve("config"), "ro");
       try (TestVolumes small = new TestVolumes()) {
-        small.mount(layout.archive().home(), "size=1m");
+        small.mount(layout.archive().root(), "size=1m");
         assertThatThrownBy(() -> takeOver(new FileDisk(), home))
             .isInstanceOfSatisfying(
                 OperatorError.class,
                 error -> assertThat(error.exitCode()).isEqualTo(ExitCode.NO_ROOM));
       }
-      volumes.mount(layout.archive().home(), "size=2g");
+      volumes.mount(layout.archive().root(), "size=2g");
 
       SoleValidator asked = SoleValidator.of(home);
       try (Adn.RunningNode node = run(mainnet, home, "volumes")) {
         asked.until(node, "/mainnet/alpha/height/latest", a -> a.status() == 200);
       }
-      try (Adn.RunningNode node = testnet(layout.archive().home(), "volumes-old", "--archive")) {
+      try (Adn.RunningNode node = testnet(layout.archive().root(), "volumes-old", "--archive")) {
         asked.until(node, "/testnet/alpha/block/" + activation, a -> a.status() == 200);
       }
     }
@@ -380,7 +380,7 @@ class HandoverIT {
         new Takeover(new FileDisk(), home, Ed25519.verifier()).archived().orElseThrow();
     TestVolumes.link(home.journal(), directory.resolve(name + "-journal"));
     TestVolumes.link(home.blocks(old, ChainKind.ALPHA), directory.resolve(name + "-blocks"));
-    return home.home();
+    return home.root();
   }
 
   @Test
@@ -449,7 +449,7 @@ class HandoverIT {
     HomeLayout home = new HomeLayout(copy("includes"));
     Files.writeString(home.config().resolveSibling("local.conf"), "adn.rest.port = 0");
     Files.writeString(home.config(), "include file(\"local.conf\")", StandardOpenOption.APPEND);
-    takeOver(new FileDisk(), home.home());
+    takeOver(new FileDisk(), home.root());
     assertThat(home.archive().config().resolveSibling("local.conf")).exists();
   }
 

@@ -12,7 +12,6 @@ import java.util.Optional;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -23,6 +22,7 @@ import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.Simulated;
+import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,7 +64,7 @@ class LeftBehindIT {
           "--node",
           moved.node(),
           "--pins",
-          new Home(stayed.home()).pinFile());
+          new HomeLayout(stayed.home()).pins());
 
       assertThat(follow(stayed, "--yes", "--node", moved.node().toString())).isZero();
 

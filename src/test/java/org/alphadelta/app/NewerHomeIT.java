@@ -46,15 +46,15 @@ class NewerHomeIT {
   }
 
   private String refused(String command, int exitCode) {
-    HomeTree before = HomeTree.of(home.home());
+    HomeTree before = HomeTree.of(home.root());
     Adn.Outcome outcome = type(command);
     assertThat(outcome.exitCode()).as(command + "\n" + outcome.err()).isEqualTo(exitCode);
     assertThat(outcome.err().lines()).hasSize(1);
-    assertThat(HomeTree.of(home.home())).isEqualTo(before);
+    assertThat(HomeTree.of(home.root())).isEqualTo(before);
     return outcome.err();
   }
 
   private Adn.Outcome type(String command) {
-    return Adn.run(Typed.words(command + " --home %s", home.home()));
+    return Adn.run(Typed.words(command + " --home %s", home.root()));
   }
 }

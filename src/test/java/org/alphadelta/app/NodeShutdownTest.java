@@ -24,9 +24,9 @@ import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.Typed;
-import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Named;
@@ -43,11 +43,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 @Isolated("lists the threads of the JVM")
 class NodeShutdownTest {
-  private Home home;
+  private HomeLayout home;
 
   @BeforeEach
   void found(@TempDir Path directory) {
-    home = new Home(SoleValidator.found(directory).home());
+    home = new HomeLayout(SoleValidator.found(directory).home());
   }
 
   static Stream<Arguments> ends() {
@@ -109,18 +109,18 @@ class NodeShutdownTest {
   }
 
   /** Runs a node, and ends its actor system when the ports are open. */
-  private static int exitCodeAfter(Home home, Consumer<ActorSystem<?>> end) throws Exception {
+  private static int exitCodeAfter(HomeLayout home, Consumer<ActorSystem<?>> end) throws Exception {
     CompletableFuture<ActorSystem<?>> system = new CompletableFuture<>();
     CompletableFuture<Integer> ended = new CompletableFuture<>();
     NodeProcess node = node(home, system);
     Thread.ofPlatform().start(() -> ended.completeAsync(() -> run(node), Runnable::run));
-    await().atMost(SoleValidator.PATIENCE).until(() -> Files.exists(home.adminFile()));
+    await().atMost(SoleValidator.PATIENCE).until(() -> Files.exists(home.admin()));
     end.accept(system.join());
     return ended.get(SoleValidator.PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
   /** The upgrade actor's factory gives the test access to the actor system. */
-  private static NodeProcess node(Home home, CompletableFuture<ActorSystem<?>> system)
+  private static NodeProcess node(HomeLayout home, CompletableFuture<ActorSystem<?>> system)
       throws Exception {
     return node(
         home,
@@ -133,13 +133,14 @@ class NodeShutdownTest {
                     })));
   }
 
-  private static NodeProcess node(Home home, UpgradeProtocol.Upgrades upgrades) throws Exception {
+  private static NodeProcess node(HomeLayout home, UpgradeProtocol.Upgrades upgrades)
+      throws Exception {
     CliContext context = Main.context(new Typed().shell());
     NodeConfig config = HomeFiles.config(home, context);
     return new NodeProcess(
         new NodeProcess.Definition(context, config, HomeFiles.pins(config)),
         new NodeProcess.Keys(HomeFiles.nodeKey(config), Optional.empty()),
-        NodeStorage.local(new FileDisk(), HomeFiles.layout(home)),
+        NodeStorage.local(new FileDisk(), home),
         NodeWiring.standard(),
         journaling -> upgrades);
   }

@@ -65,21 +65,21 @@ class OtherLevelDbIT {
       HomeLayout home = new HomeLayout(sole.home());
       Files.writeString(
           home.config(), "\nadn.journal.native = " + isNative + "\n", StandardOpenOption.APPEND);
-      SecondVerifier.Judgement before = SecondVerifier.first(home.home());
-      String export = Adn.run("journal", "export", "--home", home.home().toString()).out();
+      SecondVerifier.Judgement before = SecondVerifier.first(home.root());
+      String export = Adn.run("journal", "export", "--home", home.root().toString()).out();
       List<Path> databases = databases(home);
       assertThat(databases).hasSize(5);
 
       close(open(action, databases));
 
-      Map<String, Hash> files = TestFiles.contents(home.home());
+      Map<String, Hash> files = TestFiles.contents(home.root());
       assertThat(home.journal()).isDirectoryContaining("glob:**.ldb");
       assertThat(before.verdict()).isEqualTo("ok");
-      assertThat(SecondVerifier.first(home.home())).isEqualTo(before);
-      assertThat(SecondVerifier.second(home.home())).isEqualTo(before);
-      assertThat(Adn.run("journal", "export", "--home", home.home().toString()).out())
+      assertThat(SecondVerifier.first(home.root())).isEqualTo(before);
+      assertThat(SecondVerifier.second(home.root())).isEqualTo(before);
+      assertThat(Adn.run("journal", "export", "--home", home.root().toString()).out())
           .isEqualTo(export);
-      assertThat(TestFiles.contents(home.home())).isEqualTo(files);
+      assertThat(TestFiles.contents(home.root())).isEqualTo(files);
 
       sole.start();
       sole.awaitAlphaBlocks(1);
@@ -87,7 +87,7 @@ class OtherLevelDbIT {
       assertThat(sole.get("/v1/journal/streams/governor/events").body().toString())
           .contains("governor.tally-recorded");
       sole.stop();
-      assertThat(SecondVerifier.first(home.home()).verdict()).isEqualTo("ok");
+      assertThat(SecondVerifier.first(home.root()).verdict()).isEqualTo("ok");
     }
   }
 
@@ -139,7 +139,7 @@ class OtherLevelDbIT {
   }
 
   private static List<Path> databases(HomeLayout home) throws IOException {
-    try (Stream<Path> files = Files.walk(home.home())) {
+    try (Stream<Path> files = Files.walk(home.root())) {
       return files.filter(file -> file.endsWith("CURRENT")).map(Path::getParent).sorted().toList();
     }
   }

@@ -18,8 +18,8 @@ import org.alphadelta.cli.Typed;
 import org.alphadelta.cluster.EditedConfig;
 import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.ConfigKeys;
-import org.alphadelta.config.Home;
 import org.alphadelta.harness.Ports;
+import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -81,7 +81,7 @@ class PatroniIT {
   private void formCluster(Path home, String servers) throws IOException {
     List<Integer> ports = Ports.free(4, 17 * (int) ProcessHandle.current().pid());
     EditedConfig.write(
-        new Home(home),
+        new HomeLayout(home),
         text ->
             EditedConfig.with(
                 text,

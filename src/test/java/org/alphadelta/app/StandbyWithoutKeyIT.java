@@ -12,10 +12,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
-import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.Typed;
-import org.alphadelta.config.Home;
 import org.alphadelta.harness.Ports;
+import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +28,7 @@ class StandbyWithoutKeyIT extends OnClusterHome {
   void reportsItAndHoldsTheSeatOnlyWhileNoOtherMachineRuns() throws IOException {
     Path second = directory.resolve("m2");
     Files.writeString(
-        new Home(home).configFile(),
+        new HomeLayout(home).config(),
         "\nadn.p2p.port = " + ports.get(1) + "\n",
         StandardOpenOption.APPEND);
     assertThat(init(home, "m1", "--listen", "127.0.0.1:" + ports.getFirst()).exitCode()).isZero();
@@ -39,8 +38,8 @@ class StandbyWithoutKeyIT extends OnClusterHome {
             + " --out %s --home %s",
         second,
         home);
-    Home own = new Home(home);
-    String identity = HomeFiles.layout(own).validatorId().orElseThrow().hex();
+    HomeLayout own = new HomeLayout(home);
+    String identity = own.validatorId().orElseThrow().hex();
     run(
         "keys generate %s --passphrase-file %s",
         own.validatorKey().resolveSibling("validator-" + identity.substring(0, 8) + "-1.key"),

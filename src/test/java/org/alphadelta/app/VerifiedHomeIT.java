@@ -93,7 +93,7 @@ class VerifiedHomeIT {
     SignStates.of(rebuilt)
         .values()
         .forEach(state -> FileSignState.overwrite(new FileDisk(), rebuilt, state.atSigner()));
-    assertThat(verify(rebuilt.home())).isEqualTo(new Said(OK, "", ""));
+    assertThat(verify(rebuilt.root())).isEqualTo(new Said(OK, "", ""));
   }
 
   private void showsWhatCanStillBeRead(Path home) throws IOException {
@@ -155,7 +155,7 @@ class VerifiedHomeIT {
         record -> Stream.of(manifests).anyMatch(m -> record.manifest().startsWith(m));
     return home -> {
       Forgery.rewrite(home.journal(), records -> records.removeIf(wanted));
-      assertThat(run(Stream.of("journal", "anchor", "--accept", "--yes"), home.home()).exitCode())
+      assertThat(run(Stream.of("journal", "anchor", "--accept", "--yes"), home.root()).exitCode())
           .isZero();
     };
   }

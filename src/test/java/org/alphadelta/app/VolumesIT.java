@@ -84,9 +84,9 @@ class VolumesIT {
   void initAcceptsMountPointsAndLinksButNoFiles() throws IOException {
     HomeLayout home = new HomeLayout(volumes.mount(directory.resolve("home"), "size=10m"));
     volumes.mount(home.chains(), "size=10m");
-    TestVolumes.link(home.home().resolve("keys"), directory.resolve("secrets"));
+    TestVolumes.link(home.root().resolve("keys"), directory.resolve("secrets"));
     Path stray = Files.createFile(home.current());
-    String[] init = {"init", "--network", "devnet", "--home", home.home().toString()};
+    String[] init = {"init", "--network", "devnet", "--home", home.root().toString()};
 
     assertThat(Adn.run(init).exitCode()).isEqualTo(2);
     Files.delete(stray);

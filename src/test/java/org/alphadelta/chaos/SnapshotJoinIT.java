@@ -71,7 +71,7 @@ class SnapshotJoinIT {
 
   @BeforeEach
   void makeAHome() throws IOException {
-    Files.createDirectory(home().home());
+    Files.createDirectory(home().root());
   }
 
   @AfterEach
@@ -152,7 +152,7 @@ class SnapshotJoinIT {
   private void join() {
     try (SocketJoiner joiner =
         new SocketJoiner(
-            home().home(),
+            home().root(),
             Pairs.pins(PAIR),
             peers.stream().map(GenesisPeer::address).toList(),
             true)) {

@@ -21,7 +21,6 @@ import org.alphadelta.api.json.NodeApi.ChainStatusJson;
 import org.alphadelta.api.json.NodeApi.ConditionJson;
 import org.alphadelta.api.json.NodeApi.ConditionsJson;
 import org.alphadelta.config.ConfigKeys;
-import org.alphadelta.config.Home;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.Pins;
@@ -33,6 +32,7 @@ import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.Waiting;
+import org.alphadelta.store.disk.HomeLayout;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -101,7 +101,7 @@ class StandstillIT {
   private static LiveMember startWithWrongPins(LiveNetwork network) throws IOException {
     LiveMember joiner = network.newcomer("joiner", List.of("--observer"));
     Pins other = new Pins(network.pair().network(), 0, new TreeSet<>(List.of(Actors.v(1))));
-    Files.writeString(new Home(joiner.home()).pinFile(), PinFile.text(other));
+    Files.writeString(new HomeLayout(joiner.home()).pins(), PinFile.text(other));
     network.start(joiner);
     return joiner;
   }

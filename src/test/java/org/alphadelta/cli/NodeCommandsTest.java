@@ -41,7 +41,6 @@ import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.cli.proposal.SentryAdvice;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.ConfigLoader;
-import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -176,7 +175,7 @@ class NodeCommandsTest {
 
     assertThat(cli.run("proposal", "vote", ID, "no", "--home", home).exitsWith(0).err())
         .contains("adn.genesis.follow = chain");
-    NodeConfig loaded = ConfigLoader.load(new Home(home), Map.of(), Map.of(), List.of());
+    NodeConfig loaded = ConfigLoader.load(new HomeLayout(home), Map.of(), Map.of(), List.of());
     assertThat(SentryAdvice.forLeaving(loaded, NetworkId.MAINNET, NetworkId.TESTNET::equals))
         .isPresent();
     assertThat(SentryAdvice.forLeaving(loaded, NetworkId.TESTNET, NetworkId.TESTNET::equals))

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,11 +24,11 @@ class ConfigLoaderTest {
   private static final String HEX = "a".repeat(64);
 
   @TempDir Path directory;
-  private Home home;
+  private HomeLayout home;
 
   @BeforeEach
   void makesTheDirectory() throws Exception {
-    home = new Home(directory);
+    home = new HomeLayout(directory);
     Files.createDirectories(home.configDirectory());
   }
 
@@ -286,7 +287,7 @@ class ConfigLoaderTest {
             ConfigException.class,
             () ->
                 ConfigLoader.load(
-                    new Home(directory.resolve("no")), Map.of(), Map.of(), List.of()));
+                    new HomeLayout(directory.resolve("no")), Map.of(), Map.of(), List.of()));
 
     assertThat(thrown.lines().get(0)).contains("no readable file").contains("adn init");
   }
@@ -368,12 +369,12 @@ class ConfigLoaderTest {
   }
 
   private void write(String text) throws Exception {
-    Files.writeString(home.configFile(), text);
+    Files.writeString(home.config(), text);
   }
 
   @Test
   void machinesThatShareAKeysDirectoryEachHaveANodeKey() throws ConfigException {
-    Home pod = new Home(Path.of("/var/lib/adn"));
+    HomeLayout pod = new HomeLayout(Path.of("/var/lib/adn"));
     String text = "adn.network = devnet\nadn.keys.node-key-file = keys/adn-1.key";
 
     assertThat(ConfigLoader.check(pod, text, List.of()).nodeKeyFile())

@@ -6,13 +6,15 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class IpfsKeysTest {
   private static Settings settings(String line) throws ConfigException {
-    return ConfigLoader.check(new Home(Path.of("h")), "adn.network = devnet\n" + line, List.of())
+    return ConfigLoader.check(
+            new HomeLayout(Path.of("h")), "adn.network = devnet\n" + line, List.of())
         .settings();
   }
 

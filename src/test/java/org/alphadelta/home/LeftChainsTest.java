@@ -215,13 +215,13 @@ class LeftChainsTest {
   }
 
   private HomeLayout copy(String name) {
-    new FileTree(DISK, home.home()).copyTo(folder.resolve(name));
+    new FileTree(DISK, home.root()).copyTo(folder.resolve(name));
     return new HomeLayout(folder.resolve(name));
   }
 
   private static List<Path> files(HomeLayout of) throws IOException {
-    try (Stream<Path> all = Files.walk(of.home())) {
-      return all.filter(Files::isRegularFile).map(of.home()::relativize).sorted().toList();
+    try (Stream<Path> all = Files.walk(of.root())) {
+      return all.filter(Files::isRegularFile).map(of.root()::relativize).sorted().toList();
     }
   }
 }

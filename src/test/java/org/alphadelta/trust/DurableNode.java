@@ -115,7 +115,7 @@ final class DurableNode {
 
   /** Copies the files to a real directory, for code that needs one. */
   HomeLayout export(Path directory) {
-    export(HOME.home(), directory);
+    export(HOME.root(), directory);
     return new HomeLayout(directory);
   }
 

@@ -20,7 +20,6 @@ import org.alphadelta.api.json.NodeApi.UpgradeJson;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.ConfigLoader;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
@@ -29,6 +28,7 @@ import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
+import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * One validator of a {@link LiveNetwork} as seen from outside: its home directory, ports and
@@ -43,7 +43,7 @@ public record LiveMember(
 
   /** Returns the node of an existing home, with the ports of its configuration and no address. */
   public static LiveMember in(Path path) {
-    Home home = new Home(path);
+    HomeLayout home = new HomeLayout(path);
     return of(
         String.valueOf(path.getFileName()),
         path,

@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.app.Main;
 import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
@@ -26,6 +25,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.harness.simulator.SimulatedProcess;
+import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * A network of real node processes on this machine. This class creates the nodes' home directories
@@ -208,7 +208,7 @@ public final class LiveNetwork implements AutoCloseable {
     try (Stream<Path> entries = Files.list(directory.toAbsolutePath())) {
       members =
           entries
-              .filter(entry -> new Home(entry).exists())
+              .filter(entry -> new HomeLayout(entry).exists())
               .map(LiveMember::in)
               .sorted(
                   Comparator.comparing((LiveMember one) -> !one.name().equals("v1"))

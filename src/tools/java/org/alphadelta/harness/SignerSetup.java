@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.ConfigLoader;
-import org.alphadelta.config.Home;
 import org.alphadelta.config.RemoteSignerKeys;
+import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * Connects nodes to a remote signer with the same commands as an operator.
@@ -54,11 +54,11 @@ public record SignerSetup(Path directory, Function<List<String>, JsonNode> adn) 
    * --node} for it. The node's private validator key must already be gone.
    */
   public String connect(Path node) throws IOException {
-    Home home = new Home(node);
+    HomeLayout home = new HomeLayout(node);
     String host = ConfigLoader.peek(home, Map.of(), ConfigKeys.P2P_HOST);
     int port = Ports.free(1, ConfigLoader.peek(home, Map.of(), ConfigKeys.P2P_PORT)).getFirst();
     Files.write(
-        home.configFile(),
+        home.config(),
         List.of(
             RemoteSignerKeys.LINK_KEY.key()
                 + " = \""

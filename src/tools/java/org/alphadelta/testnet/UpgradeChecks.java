@@ -193,7 +193,7 @@ record UpgradeChecks(Inspector check, Scene scene, Stage voted, Hash proposal, l
             .terminal()
             .type(
                 "proposal submit %s --yes --params %s --home %s",
-                files.resolve("upgrade.terms"), files, home(no().getFirst()).home());
+                files.resolve("upgrade.terms"), files, home(no().getFirst()).root());
     scene.inspected(
         "split.once",
         second.exitCode() == ExitCode.NO && second.err().contains("upgrade-approved"),
@@ -300,6 +300,6 @@ record UpgradeChecks(Inspector check, Scene scene, Stage voted, Hash proposal, l
   /** Returns the home that has a node's first journal, which a handover moves to the archive. */
   private Path journal(String node) {
     HomeLayout home = home(node);
-    return (Files.exists(home.upgradeInfo()) ? home.archive() : home).home();
+    return (Files.exists(home.upgradeInfo()) ? home.archive() : home).root();
   }
 }

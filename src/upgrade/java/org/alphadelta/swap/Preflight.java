@@ -63,7 +63,7 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, boolean i
       long free = Volumes.freeBytes(volume) / MIB;
       checks.add(
           new Check(
-              volume.equals(home.home()) ? "disk" : "disk of " + home.home().relativize(volume),
+              volume.equals(home.root()) ? "disk" : "disk of " + home.root().relativize(volume),
               free >= freeSpaceMib ? Answer.OK : Answer.FAILS,
               "found " + free + " MiB free, expected at least " + freeSpaceMib));
     }
@@ -85,7 +85,7 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, boolean i
     try {
       probe.clear();
       probe.run(1);
-      return new Check("home", Answer.OK, "every folder of " + home.home() + " can be written");
+      return new Check("home", Answer.OK, "every folder of " + home.root() + " can be written");
     } catch (DiskFailure failure) {
       return new Check("home", Answer.FAILS, Obstacle.disk(failure).sentence());
     }

@@ -51,9 +51,9 @@ record WriteProbe(Disk disk, HomeLayout home, String name) {
   private List<Path> folders() {
     Stream<Path> always =
         Stream.of(
-            home.home(), home.chains(), home.signing(), home.certificates(), home.parameters());
+            home.root(), home.chains(), home.signing(), home.certificates(), home.parameters());
     Stream<Path> apart =
-        Stream.of(home.state(), home.archive().home(), home.archive().chains())
+        Stream.of(home.state(), home.archive().root(), home.archive().chains())
             .filter(folder -> Files.isSymbolicLink(folder) || Files.isDirectory(folder));
     return Stream.concat(always, apart).toList();
   }

@@ -84,10 +84,10 @@ public final class BackupCommand extends CommandGroup {
     @Override
     protected int run() throws IOException {
       HomeLayout layout = new HomeLayout(home.path());
-      HomeFiles.requireAccess(layout.home());
+      HomeFiles.requireAccess(layout.root());
       RestoreTarget.requireHomeOrNew(layout);
       SharedRecords.requireNone(layout);
-      SyncedFiles.privateDirectory(layout.home());
+      SyncedFiles.privateDirectory(layout.root());
       try (HomeLock lock = HomeLock.require(layout)) {
         record Report(String ticket) {}
         String ticket = MoveTicket.issue(layout, shell().random()).text();

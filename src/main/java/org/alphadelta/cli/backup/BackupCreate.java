@@ -22,7 +22,6 @@ import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.ScratchFolder;
 import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -65,21 +64,20 @@ final class BackupCreate extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException {
-    Home existing = home.existing();
-    HomeLayout layout = HomeFiles.layout(existing);
-    Volumes.requireLinksResolve(layout);
-    SigningHold.of(layout).requireWhole();
+    HomeLayout existing = home.existing();
+    Volumes.requireLinksResolve(existing);
+    SigningHold.of(existing).requireWhole();
     requireNewDirectory();
     NodeConfig config = HomeFiles.config(existing, context());
     var origin =
         new BackupManifest.Origin(
             Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
             config.network(),
-            SignStates.validator(layout),
-            SharedRecords.isMachine(layout),
+            SignStates.validator(existing),
+            SharedRecords.isMachine(existing),
             config.hasRemoteSigner(),
             moveTo.map(MoveTicket::parse).map(MoveTicket::text));
-    Backup backup = new Backup(new FileDisk(), layout, origin, BackupCommand.check(context()));
+    Backup backup = new Backup(new FileDisk(), existing, origin, BackupCommand.check(context()));
     if (moveTo.isEmpty()) {
       write(
           backup,

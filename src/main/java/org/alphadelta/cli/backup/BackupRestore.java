@@ -17,7 +17,6 @@ import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.ScratchFolder;
 import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.crypto.SyncedFiles;
@@ -47,16 +46,16 @@ final class BackupRestore extends AdnCommand {
   @Override
   protected int run() throws IOException, ConfigException {
     HomeLayout layout = new HomeLayout(home.path());
-    HomeFiles.requireAccess(layout.home());
+    HomeFiles.requireAccess(layout.root());
     RestoreTarget.requireHomeOrNew(layout);
     Optional<HomeLock.InUse> running =
         HomeLock.heldBy(layout).or(() -> HomeLock.heldBy(layout.archive()));
     if (running.isPresent()) {
       throw OperatorError.of(ExitCode.SAFETY_STOP, running.get());
     }
-    if (layout.home().startsWith(directory.toAbsolutePath().normalize())) {
+    if (layout.root().startsWith(directory.toAbsolutePath().normalize())) {
       throw OperatorError.usage(
-          layout.home() + " is part of the backup. Choose another directory.");
+          layout.root() + " is part of the backup. Choose another directory.");
     }
     progress().busy("Checking");
     StoredBackup backup = StoredBackup.open(directory);
@@ -67,7 +66,7 @@ final class BackupRestore extends AdnCommand {
           shell(),
           "The chains and the journal that are there will move to " + layout.quarantine() + ".");
     }
-    SyncedFiles.privateDirectory(layout.home());
+    SyncedFiles.privateDirectory(layout.root());
     try (HomeLock lock = HomeLock.require(layout)) {
       restore(backup, layout);
     }
@@ -93,16 +92,15 @@ final class BackupRestore extends AdnCommand {
                             + why
                             + ". Make sure that no other home runs this validator."));
     BackupReport report = BackupReport.of(directory, backup.manifest(), next(restore, layout));
-    print(report.lines("restored " + layout.home()), report);
+    print(report.lines("restored " + layout.root()), report);
   }
 
   private Restore plan(StoredBackup backup, HomeLayout layout) throws IOException, ConfigException {
-    Home existing = new Home(layout.home());
     var to =
         new RestoreTarget(
             layout,
-            existing.exists()
-                ? Optional.of(HomeFiles.config(existing, context()).network())
+            layout.exists()
+                ? Optional.of(HomeFiles.config(layout, context()).network())
                 : Optional.empty(),
             SharedRecords.isMachine(layout));
     try (ScratchFolder scratch = new ScratchFolder(Files.createTempDirectory("adn"))) {
@@ -120,7 +118,7 @@ final class BackupRestore extends AdnCommand {
           lenientFormat(
               "The validator signs nothing yet. %srun 'adn signer recover --home %s --node"
                   + " URL'.",
-              first, layout.home());
+              first, layout.root());
     };
   }
 }

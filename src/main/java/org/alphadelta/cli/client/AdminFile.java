@@ -10,12 +10,12 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.store.disk.AtomicFile;
+import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * The content of {@code run/admin.json}, which tells commands how to reach a running node. The file
@@ -59,15 +59,15 @@ public record AdminFile(
    * Returns empty if the file is missing or was copied from another home, or if the node's process
    * has exited.
    */
-  public static Optional<AdminFile> ofRunning(Home home) throws IOException {
+  public static Optional<AdminFile> ofRunning(HomeLayout home) throws IOException {
     return of(home).filter(admin -> ProcessHandle.of(admin.pid()).isPresent());
   }
 
   /** Like {@link #ofRunning}, but also for a process that has exited or is in a container. */
-  static Optional<AdminFile> of(Home home) throws IOException {
+  static Optional<AdminFile> of(HomeLayout home) throws IOException {
     try {
-      AdminFile admin = read(home.adminFile());
-      FolderId here = homeOf(home.adminFile());
+      AdminFile admin = read(home.admin());
+      FolderId here = homeOf(home.admin());
       return admin.home.stream().allMatch(here::isSame) ? Optional.of(admin) : Optional.empty();
     } catch (NoSuchFileException stopped) {
       return Optional.empty();
@@ -78,7 +78,7 @@ public record AdminFile(
    * Returns a client for the admin port of the node that runs in the directory {@code home}. Fails
    * with exit code 5 if the node is not running.
    */
-  public static NodeHttpClient node(Home home) throws IOException {
+  public static NodeHttpClient node(HomeLayout home) throws IOException {
     AdminFile admin = ofRunning(home).orElseThrow(() -> notRunning(home));
     return NodeHttpClient.admin(admin.port(), admin.token());
   }
@@ -93,7 +93,7 @@ public record AdminFile(
                     .orElseGet(() -> NodeHttpClient.at(url)));
   }
 
-  static OperatorError notRunning(Home home) {
+  static OperatorError notRunning(HomeLayout home) {
     return new OperatorError(
         ExitCode.UNREACHABLE,
         lenientFormat(

@@ -10,10 +10,10 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.KnownNames;
 import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import picocli.CommandLine.Option;
 
@@ -60,12 +60,10 @@ public final class NodeOption implements KnownNames.Node {
    */
   public static NodeHttpClient publicPort(Path home, CliContext context)
       throws ConfigException, IOException {
-    Home existing = HomeFiles.existing(home);
+    HomeLayout existing = HomeFiles.existing(home);
     NodeConfig config = HomeFiles.config(existing, context);
     int port = config.rest().port();
-    if (port == 0
-        || Files.isReadable(existing.adminFile())
-        || Files.notExists(existing.adminFile())) {
+    if (port == 0 || Files.isReadable(existing.admin()) || Files.notExists(existing.admin())) {
       Optional<NodeHttpClient> running =
           AdminFile.ofRunning(existing).flatMap(AdminFile::publicPort);
       if (running.isPresent()) {
@@ -112,9 +110,9 @@ public final class NodeOption implements KnownNames.Node {
   }
 
   /** Returns a client for the public port of a home's node, or empty if the node is stopped. */
-  public static Optional<NodeHttpClient> ifRunning(Home home, CliContext context)
+  public static Optional<NodeHttpClient> ifRunning(HomeLayout home, CliContext context)
       throws ConfigException, IOException {
-    return HomeLock.heldBy(HomeFiles.layout(home)).isPresent()
+    return HomeLock.heldBy(home).isPresent()
         ? Optional.of(publicPort(home.root(), context))
         : Optional.empty();
   }

@@ -22,7 +22,6 @@ import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.ConfigLoader;
-import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.RemoteSignerKeys;
 import org.alphadelta.config.Setting;
@@ -38,6 +37,7 @@ import org.alphadelta.crypto.SyncedFiles;
 import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FormatFile;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.wire.ListenAddress;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -87,8 +87,8 @@ final class AddCommand extends AdnCommand {
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
     NodeConfig config = HomeFiles.config(home.existing(), context());
-    Home own = config.home();
-    Home created = new Home(out.orElseGet(() -> Path.of(machine)));
+    HomeLayout own = config.home();
+    HomeLayout created = new HomeLayout(out.orElseGet(() -> Path.of(machine)));
     HomeFiles.requireFree(created.root());
     ValidatorId validator = HomeFiles.validatorIdentity(config);
     Database database = Database.ofValidator(config);
@@ -99,8 +99,8 @@ final class AddCommand extends AdnCommand {
         new ArrayList<>(
             List.of(
                 config.validatorFile(),
-                HomeFiles.layout(own).clusterKey(),
-                own.pinFile(),
+                own.clusterKey(),
+                own.pins(),
                 ClusterSettings.authority(own)));
     ValidatorKeyFiles keys = new ValidatorKeyFiles(own.validatorKey());
     Stream.concat(keys.rotated().stream(), Stream.of(keys.listFile().toAbsolutePath().normalize()))
@@ -125,11 +125,11 @@ final class AddCommand extends AdnCommand {
       chosen.putAll(signerAddress(config.settings()));
     }
     chosen.putAll(others);
-    String text = EditedConfig.with(Files.readString(own.configFile()), chosen);
+    String text = EditedConfig.with(Files.readString(own.config()), chosen);
     NodeConfig added = ConfigLoader.check(created, text, context().settings());
 
     SyncedFiles.privateDirectory(created.root());
-    new FormatFile(HomeFiles.layout(created)).write(new FileDisk());
+    new FormatFile(created).write(new FileDisk());
     Migration migration = new Migration(created, database, validator);
     migration.mark();
     for (Path file : files.stream().filter(Files::exists).distinct().toList()) {
@@ -144,7 +144,7 @@ final class AddCommand extends AdnCommand {
         shell().random());
     migration.join(machine);
     // Write the configuration last, because this file marks the directory as a complete home.
-    HomeFiles.write(created.configFile(), text, false);
+    HomeFiles.write(created.config(), text, false);
 
     lines.add(
         "It holds the "

@@ -20,7 +20,6 @@ import org.alphadelta.cluster.EditedConfig;
 import org.alphadelta.cluster.Migration;
 import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
@@ -29,6 +28,7 @@ import org.alphadelta.core.ValidatorId;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.wire.ListenAddress;
 import picocli.CommandLine.Command;
@@ -113,7 +113,7 @@ final class ClusterInitCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
-    Home existing = home.existing();
+    HomeLayout existing = home.existing();
     NodeConfig config = HomeFiles.config(existing, chosen(), context());
     ValidatorId validator = HomeFiles.validatorIdentity(config);
     boolean first;

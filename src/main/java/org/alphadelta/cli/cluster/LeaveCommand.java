@@ -9,11 +9,11 @@ import org.alphadelta.cluster.ClusterSettings;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.Migration;
 import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.store.disk.HomeLayout;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -32,7 +32,7 @@ final class LeaveCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
-    Home existing = home.existing();
+    HomeLayout existing = home.existing();
     NodeConfig config = HomeFiles.config(existing, context());
     Database database = new Database(ClusterSettings.of(config));
     ValidatorId validator = HomeFiles.validatorIdentity(config);

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.Overview;
 import org.alphadelta.cluster.PositionText;
@@ -54,7 +53,7 @@ final class RecoverCommand extends DatabaseCommand {
   @Override
   int run(Database database, NodeConfig config) throws SQLException {
     database.requireInUse();
-    HomeLayout home = HomeFiles.layout(config.home());
+    HomeLayout home = config.home();
     if (restored) {
       database.pause(home, "an operator has restored the database");
     }

@@ -71,7 +71,7 @@ record DeadNetwork(List<GenesisPair> pairs, DeadChain alpha, DeadChain delta) {
       throw OperatorError.usage(
           lenientFormat(
               "%s has %s, but the founding file is for %s. A restart keeps the network's name.",
-              home.home(), pair.id(), network));
+              home.root(), pair.id(), network));
     }
     ScratchFolder scratch = ScratchFolder.onTheDiskOf(out);
     closer.register(scratch::close);

@@ -153,7 +153,7 @@ final class GenesisFound extends AdnCommand {
     }
     try (Closer closer = Closer.create()) {
       progress().busy("Reading the old chains");
-      HomeLayout layout = HomeFiles.layout(HomeFiles.existing(oldHome.get()));
+      HomeLayout layout = HomeFiles.existing(oldHome.get());
       DeadNetwork old = DeadNetwork.open(layout, founding.network(), out, closer);
       reports.forEach(old::show);
       old.requireEndAt(founding.restart().orElseThrow(), shell());

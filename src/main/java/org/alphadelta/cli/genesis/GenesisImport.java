@@ -15,7 +15,6 @@ import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.cli.WrongPins;
 import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.ExitCode;
@@ -93,7 +92,7 @@ final class GenesisImport extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
-    Home existing = home.existing();
+    HomeLayout existing = home.existing();
     NodeConfig config = HomeFiles.config(existing, context());
     HomeFiles.requireBuildRuns(config.network(), context().build());
     Pins pins = pins(config);
@@ -104,7 +103,7 @@ final class GenesisImport extends AdnCommand {
               "%s is a genesis of %s, but this home is configured for %s.",
               file, pair.id().network(), config.network()));
     }
-    WrongPins.requireMatch(file, pair, pins, givenPins.orElse(existing.pinFile()));
+    WrongPins.requireMatch(file, pair, pins, givenPins.orElse(existing.pins()));
     Optional<Rejection> unknown = pair.checkRulesKnown();
     if (unknown.isPresent()) {
       throw new OperatorError(ExitCode.WRONG_BUILD, file + ": " + unknown.get().message());
@@ -115,16 +114,15 @@ final class GenesisImport extends AdnCommand {
             : Optional.of(HomeFiles.validatorIdentity(config));
     HomeLock lock = HomeFiles.lock(existing);
     try {
-      HomeLayout layout = HomeFiles.layout(existing);
-      requireNoOther(layout, pair, pins);
+      requireNoOther(existing, pair, pins);
       List<AccountsRoot> missing =
           GenesisAccounts.of(pair, GenesisAccounts.beside(file), shell())
-              .check(Optional.of(new StateFiles(disk, layout.state())));
-      if (!Files.exists(existing.pinFile())) {
-        HomeFiles.write(existing.pinFile(), PinFile.text(pins.withGenesis(pair.id())), false);
+              .check(Optional.of(new StateFiles(disk, existing.state())));
+      if (!Files.exists(existing.pins())) {
+        HomeFiles.write(existing.pins(), PinFile.text(pins.withGenesis(pair.id())), false);
       }
       // Only the database knows what a clustered validator has signed.
-      Optional<ValidatorId> signer = validator.filter(key -> !SharedRecords.isMachine(layout));
+      Optional<ValidatorId> signer = validator.filter(key -> !SharedRecords.isMachine(existing));
       if (signer.isPresent() && !signStates(config, pair.id(), signer.get())) {
         signer = Optional.empty();
       }
@@ -133,14 +131,14 @@ final class GenesisImport extends AdnCommand {
             .say(
                 "note: the node will use this genesis once its peers prove the upgrade. A governor attests it then.");
       }
-      Optional<Role> role = validator.flatMap(id -> role(layout, pair, id));
+      Optional<Role> role = validator.flatMap(id -> role(existing, pair, id));
       boolean attests =
           !isOfUpgrade(pair) && signer.isPresent() && role.equals(Optional.of(Role.GOVERNOR));
       Optional<SignedAttestation> attestation =
           attests && !config.hasRemoteSigner()
               ? HomeFiles.readKeys(config)
                   .in(pair.committee())
-                  .flatMap(key -> attest(layout, pair, key))
+                  .flatMap(key -> attest(existing, pair, key))
               : Optional.empty();
       if (attests && config.hasRemoteSigner()) {
         shell()
@@ -154,7 +152,7 @@ final class GenesisImport extends AdnCommand {
                       "note: the state directory next to the genesis file does not contain "
                           + one
                           + ". The node will download them from its peers."));
-      new GenesisCache(disk, layout, cached -> Optional.empty())
+      new GenesisCache(disk, existing, cached -> Optional.empty())
           .write(new CachedGenesis(pair, List.of()));
       printResult(pair, role.map(Role::label).orElse("observer"), attestation);
     } finally {
@@ -165,7 +163,7 @@ final class GenesisImport extends AdnCommand {
 
   /** Returns the home's pins or, if it has none, those of {@code --pins}. */
   private Pins pins(NodeConfig config) throws ConfigException {
-    Path own = config.home().pinFile();
+    Path own = config.home().pins();
     if (!Files.exists(own)) {
       return PinFile.read(
           givenPins.orElseThrow(
@@ -230,13 +228,13 @@ final class GenesisImport extends AdnCommand {
       throw OperatorError.no(
           lenientFormat(
               "%s has the earlier genesis %s. To follow the upgrade to %s, keep the home's old pin file, start the node, and run 'adn upgrade follow'.",
-              layout.home(), other.get(), pair.id()));
+              layout.root(), other.get(), pair.id()));
     }
     if (other.isPresent()) {
       throw OperatorError.no(
           lenientFormat(
               "%s already has the genesis %s. To import %s, use a new home.",
-              layout.home(), other.get(), pair.id()));
+              layout.root(), other.get(), pair.id()));
     }
   }
 
@@ -256,7 +254,7 @@ final class GenesisImport extends AdnCommand {
    * first.
    */
   private boolean signStates(NodeConfig config, GenesisPairId pair, ValidatorId validator) {
-    HomeLayout layout = HomeFiles.layout(config.home());
+    HomeLayout layout = config.home();
     SigningOrigin origin = new SigningOrigin(disk, layout, validator);
     if (!config.hasRemoteSigner() && !origin.isKnown() && !disk.exists(layout.genesisCache())) {
       shell().say("note: " + origin.advice());

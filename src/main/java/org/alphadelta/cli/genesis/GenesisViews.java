@@ -15,7 +15,6 @@ import org.alphadelta.cli.WrongPins;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
@@ -48,10 +47,10 @@ public final class GenesisViews {
    * Returns the genesis blocks of Alpha and Delta that are stored in a node's home directory. Fails
    * with exit code 3 if there are none.
    */
-  public static GenesisPair held(Home home, CliContext context)
+  public static GenesisPair held(HomeLayout home, CliContext context)
       throws IOException, ConfigException {
     Pins pins = HomeFiles.pins(HomeFiles.config(home, context));
-    return held(HomeFiles.layout(home), pins)
+    return held(home, pins)
         .orElseThrow(
             () ->
                 OperatorError.no(
@@ -146,15 +145,14 @@ public final class GenesisViews {
 
     @Override
     protected int run() throws IOException, ConfigException {
-      Optional<Home> home = node.home().map(HomeFiles::existing);
+      Optional<HomeLayout> home = node.home().map(HomeFiles::existing);
       if (home.isPresent() && pins.isPresent()) {
         throw OperatorError.usage("--pins needs --node. A home has its own pin file.");
       }
       GenesisPair pair = home.isPresent() ? held(home.get(), context()) : download();
       HomeFiles.write(file, pair.canonical().toArray(), false);
       if (home.isPresent()) {
-        GenesisAccounts.of(
-                pair, new StateFiles(new FileDisk(), HomeFiles.layout(home.get()).state()), shell())
+        GenesisAccounts.of(pair, new StateFiles(new FileDisk(), home.get().state()), shell())
             .check(Optional.of(GenesisAccounts.beside(file)))
             .forEach(
                 one ->

@@ -15,13 +15,13 @@ import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Progression;
+import org.alphadelta.store.disk.HomeLayout;
 import picocli.CommandLine.Option;
 
 /** A picocli mixin for the network and generation of a genesis, and the chains that it replaces. */
@@ -106,10 +106,10 @@ final class LineageOptions {
     if (from.get().matches("[^/]+:[0-9]+/?") && !Files.exists(home)) {
       throw OperatorError.usage("--from: a URL must begin with http:// or https://.");
     }
-    Home existing = HomeFiles.existing(home);
+    HomeLayout existing = HomeFiles.existing(home);
     GenesisPair pair = GenesisViews.held(existing, context);
     Optional<NodeHttpClient> node = running(home, context);
-    return after(SourcePair.in(HomeFiles.layout(existing), pair), node);
+    return after(SourcePair.in(existing, pair), node);
   }
 
   private Lineage after(SourcePair source, Optional<NodeHttpClient> node) {

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.InputFile;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.crypto.Ed25519;
@@ -14,6 +13,7 @@ import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.verify.Checkpoint;
 import org.alphadelta.inspect.verify.SignedNote;
+import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * Reads a file written by {@code adn journal checkpoint}, which holds a signed hash of each journal
@@ -28,7 +28,7 @@ final class CheckpointFile {
    * Returns the key that must have signed a journal checkpoint. This is {@code --node-key} if
    * given, and otherwise the node key in the home directory.
    */
-  static PublicKey key(Optional<String> named, Optional<Home> of) {
+  static PublicKey key(Optional<String> named, Optional<HomeLayout> of) {
     try {
       return named
           .map(text -> text.contains("+") ? SignedNote.publicKey(text) : PublicKey.ofHex(text))

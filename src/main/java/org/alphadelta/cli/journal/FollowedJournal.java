@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.alphadelta.cli.client.AdminFile;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * Reads a journal again for each poll of {@code adn journal show -f}. It reuses the connection to a
@@ -30,7 +30,7 @@ final class FollowedJournal {
   boolean read(Predicate<RecordSource> reader) throws IOException {
     Optional<Journal> known = previous;
     previous = Optional.empty();
-    Optional<Home> home = known.flatMap(Journal::home);
+    Optional<HomeLayout> home = known.flatMap(Journal::home);
     boolean isStopped = home.isPresent() && AdminFile.ofRunning(home.get()).isEmpty();
     if (isStopped && !known.orElseThrow().running()) {
       previous = known;

@@ -15,7 +15,6 @@ import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cluster.DatabaseRecords;
-import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -41,7 +40,7 @@ import org.alphadelta.store.disk.HomeLayout;
  * @param running whether the records come from a running node or a database
  */
 public record Journal(
-    RecordSource source, List<Finding> findings, Optional<Home> home, boolean running) {
+    RecordSource source, List<Finding> findings, Optional<HomeLayout> home, boolean running) {
   public Journal {
     findings = List.copyOf(findings);
   }
@@ -136,7 +135,7 @@ public record Journal(
    * machines, the journal is read from their shared database.
    */
   public static Journal ofHome(Path directory, CliContext context) throws IOException {
-    Home home = HomeFiles.existing(directory);
+    HomeLayout home = HomeFiles.existing(directory);
     Optional<NodeConfig> config = SharedRecords.shared(home, context);
     if (config.isPresent()) {
       AnchorFindings.Comparison anchor =
@@ -144,12 +143,11 @@ public record Journal(
       RecordSource source = DatabaseRecords.journal(config.get());
       return new Journal(source, anchor.with(source), Optional.empty(), true);
     }
-    HomeLayout layout = HomeFiles.layout(home);
-    return switch (StoppedJournal.read(layout)) {
+    return switch (StoppedJournal.read(home)) {
       case StoppedJournal.Read(StoppedJournal journal) ->
-          new Journal(journal.source(), journal.findings(layout), Optional.of(home), false);
-      case StoppedJournal.InUse inUse -> ofRunning(home, layout);
-      case StoppedJournal.Missing missing -> ofNothing(home, layout, missing);
+          new Journal(journal.source(), journal.findings(home), Optional.of(home), false);
+      case StoppedJournal.InUse inUse -> ofRunning(home, home);
+      case StoppedJournal.Missing missing -> ofNothing(home, home, missing);
     };
   }
 
@@ -158,7 +156,7 @@ public record Journal(
    * anchor file, which holds the newest record hashes. That file is read first, so that it cannot
    * name records that are newer than those read.
    */
-  private static Journal ofRunning(Home home, HomeLayout layout) throws IOException {
+  private static Journal ofRunning(HomeLayout home, HomeLayout layout) throws IOException {
     AnchorFindings.Comparison anchor = AnchorFindings.begin(layout);
     RecordSource source = RemoteRecords.of(AdminFile.node(home), /* isAdminPort= */ true);
     return new Journal(source, anchor.with(source), Optional.of(home), true);
@@ -169,7 +167,8 @@ public record Journal(
    * {@code signing/} keeps the newest record hashes outside the journal. If it shows that records
    * once existed, the journal was lost and is reported as damaged.
    */
-  private static Journal ofNothing(Home home, HomeLayout layout, StoppedJournal.Missing missing) {
+  private static Journal ofNothing(
+      HomeLayout home, HomeLayout layout, StoppedJournal.Missing missing) {
     RecordSource nothing = RecordSource.of(List.of());
     Journal journal =
         new Journal(nothing, AnchorFindings.begin(layout).with(nothing), Optional.of(home), false);

@@ -6,7 +6,6 @@ import java.util.List;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
@@ -15,6 +14,7 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.inspect.verify.Checkpoint;
 import org.alphadelta.inspect.verify.SignedNote;
 import org.alphadelta.journal.Streams;
+import org.alphadelta.store.disk.HomeLayout;
 import picocli.CommandLine.Command;
 
 /**
@@ -35,7 +35,7 @@ final class JournalCheckpoint extends JournalVerb {
 
   @Override
   protected int show(Journal journal) throws IOException, ConfigException, KeyFileException {
-    Home home =
+    HomeLayout home =
         home()
             .orElseThrow(
                 () ->

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
@@ -61,7 +60,7 @@ final class JournalExplain extends JournalVerb {
     Optional<String> id = words.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", words));
     Question question =
         new Question(topic, topic == Question.Topic.VALIDATOR ? id.map(this::key) : id);
-    BlockTimes times = home().map(HomeFiles::layout).map(BlockTimes::of).orElse(BlockTimes.UNKNOWN);
+    BlockTimes times = home().map(BlockTimes::of).orElse(BlockTimes.UNKNOWN);
     Story story = question.answer(journal.source(), codecs(), times);
     if (story.sentences().isEmpty()) {
       throw OperatorError.no(

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.client.NodeHttpClient;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.store.disk.HomeLayout;
 import picocli.CommandLine.Option;
 
 /**
@@ -54,7 +54,7 @@ final class JournalReader {
    * Returns the node directory given with {@code --home}, if any. It is returned even if the node
    * keeps its journal in a database instead of that directory.
    */
-  Optional<Home> home() {
+  Optional<HomeLayout> home() {
     return home.map(HomeFiles::existing);
   }
 }

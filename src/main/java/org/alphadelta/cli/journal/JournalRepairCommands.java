@@ -63,7 +63,7 @@ final class JournalRepairCommands {
 
     @Override
     protected int run() {
-      HomeLayout layout = HomeFiles.layout(home.existing());
+      HomeLayout layout = home.existing();
       SharedRecords.requireNone(layout);
       JournalAnchor anchor = accept ? accepted(layout) : present(layout);
       Map<String, List<Link>> json = Map.of("streams", json(anchor.newest()));
@@ -113,7 +113,7 @@ final class JournalRepairCommands {
 
     @Override
     protected int run() {
-      HomeLayout layout = HomeFiles.layout(home.existing());
+      HomeLayout layout = home.existing();
       SharedRecords.requireNone(layout);
       try (HomeLock lock = HomeFiles.lock(home.existing())) {
         confirmation.require(

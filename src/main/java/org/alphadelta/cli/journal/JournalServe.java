@@ -11,12 +11,11 @@ import org.alphadelta.api.JournalServer;
 import org.alphadelta.api.http.BindFailure;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.StoppedJournal;
+import org.alphadelta.store.disk.HomeLayout;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -63,7 +62,7 @@ final class JournalServe extends AdnCommand {
   }
 
   private OpenedJournal open() throws IOException {
-    Optional<Home> home = reader.home();
+    Optional<HomeLayout> home = reader.home();
     try {
       Journal journal = reader.read(context());
       if (journal.running()) {
@@ -79,8 +78,8 @@ final class JournalServe extends AdnCommand {
   }
 
   /** Reads the files of a home whose node or database does not respond, despite any lock. */
-  private static Journal ofFiles(Home home, OperatorError failure) {
-    Path directory = StoppedJournal.directory(HomeFiles.layout(home));
+  private static Journal ofFiles(HomeLayout home, OperatorError failure) {
+    Path directory = StoppedJournal.directory(home);
     if (!Files.exists(directory.resolve("CURRENT"))) {
       throw failure;
     }
@@ -94,7 +93,7 @@ final class JournalServe extends AdnCommand {
             Optional.empty(),
             0,
             why + String.join(" ", failure.lines())));
-    findings.addAll(files.findings(HomeFiles.layout(home)));
+    findings.addAll(files.findings(home));
     return new Journal(files.source(), findings, Optional.of(home), true);
   }
 }

@@ -3,10 +3,10 @@ package org.alphadelta.cli.journal;
 import java.io.IOException;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.inspect.explain.Story;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.store.disk.HomeLayout;
 import picocli.CommandLine.Mixin;
 
 /**
@@ -31,7 +31,7 @@ abstract class JournalVerb extends AdnCommand {
     return codecs.orElseThrow();
   }
 
-  protected final Optional<Home> home() {
+  protected final Optional<HomeLayout> home() {
     return reader.home();
   }
 

@@ -11,10 +11,8 @@ import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.Home;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.genesis.Pins;
@@ -123,8 +121,8 @@ final class JournalVerify extends AdnCommand {
    * files that the machine uses as a non-signing follower are checked. Its local copies of the
    * signing state are skipped, because they may be out of date.
    */
-  private static List<Finding> ofMachine(Home machine) {
-    HomeLayout own = HomeFiles.layout(machine).follower();
+  private static List<Finding> ofMachine(HomeLayout machine) {
+    HomeLayout own = machine.follower();
     return switch (StoppedJournal.read(own)) {
       case StoppedJournal.InUse running -> FileCheck.ofRunning(own);
       case StoppedJournal.Missing none -> FileCheck.ofStopped(own);
@@ -150,7 +148,7 @@ final class JournalVerify extends AdnCommand {
    * @param named the home that the operator has named, even if its journal is in a database
    */
   static VerificationReport verify(
-      Journal journal, List<Finding> more, Optional<Home> named, CliContext context) {
+      Journal journal, List<Finding> more, Optional<HomeLayout> named, CliContext context) {
     var verifier = new JournalVerifier(context.codecs(), Ed25519.verifier(), context.checks());
     List<Finding> known = new ArrayList<>(journal.findings());
     known.addAll(more);
@@ -158,26 +156,25 @@ final class JournalVerify extends AdnCommand {
       named.ifPresent(machine -> known.addAll(ofMachine(machine)));
       return verifier.verify(journal.source(), known);
     }
-    Home home = journal.home().get();
-    HomeLayout layout = HomeFiles.layout(home);
+    HomeLayout home = journal.home().get();
     List<Finding> findings = new ArrayList<>(known);
-    findings.addAll(journal.running() ? FileCheck.ofRunning(layout) : FileCheck.ofStopped(layout));
+    findings.addAll(journal.running() ? FileCheck.ofRunning(home) : FileCheck.ofStopped(home));
     Optional<Pins> pins = Optional.empty();
-    if (Files.exists(home.pinFile())) {
+    if (Files.exists(home.pins())) {
       try {
-        pins = Optional.of(PinFile.read(home.pinFile()));
+        pins = Optional.of(PinFile.read(home.pins()));
       } catch (ConfigException e) {
         findings.add(
-            Finding.of(Finding.Kind.DAMAGED, home.pinFile(), 0, String.join("; ", e.lines())));
+            Finding.of(Finding.Kind.DAMAGED, home.pins(), 0, String.join("; ", e.lines())));
       }
     } else {
       findings.add(
           Finding.of(
               Finding.Kind.UNKNOWN,
-              home.pinFile(),
+              home.pins(),
               0,
               "the pin file is missing, so the genesis cannot be verified"));
     }
-    return verifier.verify(journal.source(), findings, layout, pins);
+    return verifier.verify(journal.source(), findings, home, pins);
   }
 }

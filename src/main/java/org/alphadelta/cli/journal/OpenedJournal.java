@@ -8,24 +8,23 @@ import java.util.TreeMap;
 import org.alphadelta.api.journal.ServedJournal;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.config.Home;
 import org.alphadelta.inspect.explain.BlockTimes;
 import org.alphadelta.inspect.explain.Story;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.VerificationReport;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.store.disk.HomeLayout;
 
 /** The journal of {@code adn journal serve}, as it was when the command opened it. */
 final class OpenedJournal implements ServedJournal {
   private final Journal journal;
-  private final Optional<Home> home;
+  private final Optional<HomeLayout> home;
   private final CliContext context;
   private final EventCodecs codecs;
   private final SortedMap<String, Long> ends = new TreeMap<>();
 
-  OpenedJournal(Journal journal, Optional<Home> home, CliContext context) {
+  OpenedJournal(Journal journal, Optional<HomeLayout> home, CliContext context) {
     this.journal = journal;
     this.home = home;
     this.context = context;
@@ -72,6 +71,6 @@ final class OpenedJournal implements ServedJournal {
 
   @Override
   public BlockTimes blockTimes() {
-    return home.map(HomeFiles::layout).map(BlockTimes::of).orElse(BlockTimes.UNKNOWN);
+    return home.map(BlockTimes::of).orElse(BlockTimes.UNKNOWN);
   }
 }

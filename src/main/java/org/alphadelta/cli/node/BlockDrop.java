@@ -13,7 +13,6 @@ import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.journal.UnclosedSources;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
@@ -62,9 +61,8 @@ public final class BlockDrop extends AdnCommand {
 
   @Override
   protected int run() throws IOException {
-    Home existing = home.existing();
-    HomeLayout layout = HomeFiles.layout(existing);
-    LeftChains chains = new LeftChains(new FileDisk(), layout);
+    HomeLayout existing = home.existing();
+    LeftChains chains = new LeftChains(new FileDisk(), existing);
     HomeFiles.lock(existing).close(); // a running node is refused before anything else
     // The journal cannot be read under the lock. A source that has closed stays closed.
     List<Stored> chosen = chosen(chains);
@@ -78,10 +76,10 @@ public final class BlockDrop extends AdnCommand {
               lenientFormat("Cannot drop %s, because %s.", name(pair), obstacle.get()));
         }
       }
-      if (chosen.stream().allMatch(pair -> pair.place().equals(layout))) {
+      if (chosen.stream().allMatch(pair -> pair.place().equals(existing))) {
         return drop(chains, chosen);
       }
-      try (HomeLock archive = HomeLock.require(layout.archive())) {
+      try (HomeLock archive = HomeLock.require(existing.archive())) {
         return drop(chains, chosen);
       }
     }

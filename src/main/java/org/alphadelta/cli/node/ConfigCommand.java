@@ -81,10 +81,9 @@ public final class ConfigCommand extends CommandGroup {
       NodeConfig config = HomeFiles.config(home.existing(), context());
       List<PublicKey> remote = config.hasRemoteSigner() ? HomeFiles.remoteKeys(config) : List.of();
       Pins pins = HomeFiles.pins(config);
-      for (GenesisSummary held :
-          GenesisFiles.read(new FileDisk(), HomeFiles.layout(config.home())).pairs()) {
+      for (GenesisSummary held : GenesisFiles.read(new FileDisk(), config.home()).pairs()) {
         Optional<String> wrong =
-            WrongPins.explain(held.pair(), held.committee(), pins, config.home().pinFile());
+            WrongPins.explain(held.pair(), held.committee(), pins, config.home().pins());
         if (pins.areOf(held.pair()) && wrong.isPresent()) {
           throw OperatorError.usage("The genesis in " + config.home() + ": " + wrong.get());
         }

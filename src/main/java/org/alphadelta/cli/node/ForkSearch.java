@@ -141,7 +141,7 @@ final class ForkSearch {
   }
 
   private static Source ofHome(Path directory, GenesisPair pair, ChainKind kind) {
-    HomeLayout home = HomeFiles.layout(HomeFiles.existing(directory));
+    HomeLayout home = HomeFiles.existing(directory);
     return Stream.of(home, home.archive())
         .map(layout -> layout.blocks(pair.id(), kind))
         .filter(Files::isDirectory)

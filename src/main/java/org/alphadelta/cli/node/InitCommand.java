@@ -19,7 +19,6 @@ import org.alphadelta.cli.Table;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.ConfigLoader;
-import org.alphadelta.config.Home;
 import org.alphadelta.config.NearestKey;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.PinFile;
@@ -42,6 +41,7 @@ import org.alphadelta.crypto.SyncedFiles;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FormatFile;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.SigningOrigin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -186,7 +186,7 @@ public final class InitCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
-    Home created = new Home(home);
+    HomeLayout created = new HomeLayout(home);
     HomeFiles.requireFree(created.root());
     String text = ReferenceConf.text(settings(), chosen());
     NodeConfig config = ConfigLoader.check(created, text, context().settings());
@@ -204,7 +204,7 @@ public final class InitCommand extends AdnCommand {
                   context().build().kind(), network.id()));
     }
     SyncedFiles.privateDirectory(created.root());
-    new FormatFile(HomeFiles.layout(created)).write(new FileDisk());
+    new FormatFile(created).write(new FileDisk());
     SyncedFiles.privateDirectory(created.keys());
     SyncedFiles.privateDirectory(created.configDirectory());
     Passphrase passphrase = given.isPresent() ? given.get() : newPassphrase(created);
@@ -217,14 +217,13 @@ public final class InitCommand extends AdnCommand {
       HomeFiles.write(config.validatorFile(), PublicKeyFile.text(List.of(remote.get())), false);
     }
     if (validator.isPresent() && remote.isEmpty()) {
-      new SigningOrigin(new FileDisk(), HomeFiles.layout(created), new ValidatorId(validator.get()))
-          .declareNew();
+      new SigningOrigin(new FileDisk(), created, new ValidatorId(validator.get())).declareNew();
     }
     if (pinned.isPresent()) {
-      HomeFiles.write(created.pinFile(), PinFile.text(pinned.get()), false);
+      HomeFiles.write(created.pins(), PinFile.text(pinned.get()), false);
     }
     // Write the configuration last, because this file marks the directory as a complete home.
-    HomeFiles.write(created.configFile(), text, false);
+    HomeFiles.write(created.config(), text, false);
     printResult(config, nodeKey, validator, pinned);
     return ExitCode.DONE;
   }
@@ -316,7 +315,7 @@ public final class InitCommand extends AdnCommand {
     return Optional.of(read);
   }
 
-  private Passphrase newPassphrase(Home created) throws IOException {
+  private Passphrase newPassphrase(HomeLayout created) throws IOException {
     Passphrase.Generated generated = Passphrase.generate(shell().random());
     HomeFiles.write(created.passphrase(), generated.line(), true);
     return generated.passphrase();
@@ -330,7 +329,7 @@ public final class InitCommand extends AdnCommand {
 
   private void printResult(
       NodeConfig config, PublicKey nodeKey, Optional<PublicKey> validator, Optional<Pins> pinned) {
-    Home created = config.home();
+    HomeLayout created = config.home();
     Optional<Address> address = validator.map(key -> new Address(network.id(), key));
     record Report(
         String home,
@@ -346,9 +345,9 @@ public final class InitCommand extends AdnCommand {
             network.id(),
             nodeKey,
             validator.map(key -> KeyJson.of(network.id(), key)),
-            created.configFile().toString(),
+            created.config().toString(),
             config.passphraseFile().toString(),
-            pinned.map(p -> created.pinFile().toString()));
+            pinned.map(p -> created.pins().toString()));
     print(
         new Table()
             .row("home", created)
@@ -361,7 +360,7 @@ public final class InitCommand extends AdnCommand {
       shell()
           .say(
               "note: this home has no pin file yet. To join a network, copy its pin file to "
-                  + created.pinFile()
+                  + created.pins()
                   + ". To found one, run 'adn validator apply --founding' next.");
     }
   }

@@ -53,7 +53,7 @@ final class KeysNewValidator extends AdnCommand {
           present.getLast()
               + " exists. To change a key that you still have, run 'adn validator rotate-key'. To give it up, move the file away first.");
     }
-    HomeLayout layout = HomeFiles.layout(config.home());
+    HomeLayout layout = config.home();
     Passphrase passphrase = Passphrase.read(config.passphraseFile());
     KeyPair key = KeyPair.generate(shell().random());
     try (HomeLock lock = HomeFiles.lock(config.home())) {

@@ -84,7 +84,7 @@ public final class SignerCommand extends CommandGroup {
       }
       record Report(String owner, @JsonUnwrapped Record signed) {}
       NodeConfig config = HomeFiles.config(home.existing(), context());
-      HomeLayout layout = HomeFiles.layout(config.home());
+      HomeLayout layout = config.home();
       SigningReport report =
           new SigningReport(
               SharedRecords.readSigning(config.home(), context(), SignerCommand::seen));

@@ -112,7 +112,7 @@ final class SignerStop extends AdnCommand {
   }
 
   private int stop(NodeConfig config) throws IOException, KeyFileException {
-    HomeLayout layout = HomeFiles.layout(config.home());
+    HomeLayout layout = config.home();
     if (SharedRecords.isMachine(layout)) {
       throw OperatorError.usage(
           "Other machines of this cluster could still sign. Stop them all, run 'adn cluster leave' here, and repeat this command.");
@@ -128,7 +128,7 @@ final class SignerStop extends AdnCommand {
               REPORTED_PAIRS);
       if (pairs.isEmpty()) {
         throw OperatorError.no(
-            layout.home() + " has no chains. Give the home of the old network's node.");
+            layout.root() + " has no chains. Give the home of the old network's node.");
       }
       Optional<SigningOrigin> origin = HomeFiles.origin(config);
       List<Signer> keys =
@@ -180,7 +180,7 @@ final class SignerStop extends AdnCommand {
     List<SignRecord> states = List.copyOf(SignStates.of(layout).values());
     confirmation.require(
         shell(),
-        layout.home() + " will never sign a block of this network again. This cannot be undone.");
+        layout.root() + " will never sign a block of this network again. This cannot be undone.");
     SigningHold.of(layout).stopped().set(List.of());
     states.forEach(state -> FileSignState.overwrite(new FileDisk(), layout, state.stoppedAfter(0)));
     return states;

@@ -14,7 +14,6 @@ import org.alphadelta.cli.ScratchFolder;
 import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.cluster.DatabaseRecords;
 import org.alphadelta.cluster.PausedDatabase;
-import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
@@ -116,12 +115,11 @@ sealed interface StateOwner extends Closeable {
         signer.origin(), signer.settings().publicKeys(), HomeLock.require(signer.layout()));
   }
 
-  static StateOwner of(Home home) {
-    HomeLayout layout = HomeFiles.layout(home);
-    SharedRecords.requireNone(layout);
-    SigningHold.of(layout).requireNotRetired();
+  static StateOwner of(HomeLayout home) {
+    SharedRecords.requireNone(home);
+    SigningHold.of(home).requireNotRetired();
     return new InHome(
-        new SigningOrigin(new FileDisk(), layout, validator(home)),
+        new SigningOrigin(new FileDisk(), home, validator(home)),
         keysIn(home),
         HomeFiles.lock(home));
   }
@@ -138,9 +136,8 @@ sealed interface StateOwner extends Closeable {
         scratch);
   }
 
-  private static ValidatorId validator(Home home) {
-    return HomeFiles.layout(home)
-        .validatorId()
+  private static ValidatorId validator(HomeLayout home) {
+    return home.validatorId()
         .orElseThrow(
             () ->
                 OperatorError.usage(
@@ -148,7 +145,7 @@ sealed interface StateOwner extends Closeable {
                         + " is missing or unreadable. Restore it from your backup first."));
   }
 
-  private static List<PublicKey> keysIn(Home home) {
+  private static List<PublicKey> keysIn(HomeLayout home) {
     return new ValidatorKeyFiles(home.validatorKey()).publicKeys();
   }
 

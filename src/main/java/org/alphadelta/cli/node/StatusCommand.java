@@ -22,7 +22,6 @@ import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.Watch;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.ConfigKeys;
-import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -30,6 +29,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FreeSpaceCheck;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.disk.StoreDamage;
 import picocli.CommandLine.Command;
@@ -73,22 +73,21 @@ public final class StatusCommand extends AdnCommand {
           }
           print(
               StatusText.of(status),
-              JsonShape.of(StatusJson.class, status, homeKeys(nodeOption.home().map(Home::new))));
+              JsonShape.of(
+                  StatusJson.class, status, homeKeys(nodeOption.home().map(HomeLayout::new))));
         });
     return ExitCode.DONE;
   }
 
   /** Returns the keys that only a home can fill: its path, and the directory of its chains. */
-  private static Record homeKeys(Optional<Home> home) {
+  private static Record homeKeys(Optional<HomeLayout> home) {
     record HomeKeys(Optional<String> home, Optional<String> pair) {}
-    return new HomeKeys(home.map(Home::toString), home.flatMap(StatusCommand::pairOf));
+    return new HomeKeys(home.map(HomeLayout::toString), home.flatMap(StatusCommand::pairOf));
   }
 
-  private static Optional<String> pairOf(Home home) {
+  private static Optional<String> pairOf(HomeLayout home) {
     try {
-      return new ChainPointer(new FileDisk(), HomeFiles.layout(home))
-          .read()
-          .map(GenesisPairId::directory);
+      return new ChainPointer(new FileDisk(), home).read().map(GenesisPairId::directory);
     } catch (StoreDamage damage) {
       // A running node does not need the file, and repairs it at its next start.
       return Optional.empty();
@@ -99,10 +98,10 @@ public final class StatusCommand extends AdnCommand {
     return AdminFile.ofRunning(HomeFiles.existing(home)).isPresent();
   }
 
-  private int stopped(Home home) throws ConfigException {
+  private int stopped(HomeLayout home) throws ConfigException {
     NodeConfig config = HomeFiles.config(home, context());
-    Optional<HomeLock.InUse> use = HomeLock.heldBy(HomeFiles.layout(home));
-    Optional<GenesisPairId> pair = new ChainPointer(new FileDisk(), HomeFiles.layout(home)).read();
+    Optional<HomeLock.InUse> use = HomeLock.heldBy(home);
+    Optional<GenesisPairId> pair = new ChainPointer(new FileDisk(), home).read();
     NetworkId network = pair.map(GenesisPairId::network).orElse(config.network());
     String phase = use.isPresent() ? "starting or offline work" : "stopped";
     List<ConditionJson> conditions = disks(home, config, network);
@@ -120,17 +119,17 @@ public final class StatusCommand extends AdnCommand {
     return ExitCode.DONE;
   }
 
-  private static String noChains(Home home) {
-    return Files.exists(HomeFiles.layout(home).genesisCache())
+  private static String noChains(HomeLayout home) {
+    return Files.exists(home.genesisCache())
         ? "none yet; 'adn start' opens them from the stored genesis"
         : "none yet";
   }
 
   /** Checks the disks of a stopped node, because a full one may be why it has stopped. */
-  private static List<ConditionJson> disks(Home home, NodeConfig config, NetworkId network) {
+  private static List<ConditionJson> disks(HomeLayout home, NodeConfig config, NetworkId network) {
     int warnBelowMib = config.settings().get(ConfigKeys.DISK_WARN);
     long now = InstantSource.system().millis();
-    return MachineGauges.volumes(FreeSpaceCheck.of(HomeFiles.layout(home), warnBelowMib)).stream()
+    return MachineGauges.volumes(FreeSpaceCheck.of(home, warnBelowMib)).stream()
         .flatMap(volume -> MachineRules.disk(volume, false, now).stream())
         .map(found -> ConditionJson.of(network, found))
         .toList();

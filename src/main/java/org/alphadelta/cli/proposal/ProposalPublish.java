@@ -148,8 +148,7 @@ final class ProposalPublish extends AdnCommand {
                             "unknown-proposal: the journal of %s has no proposal %s. A new"
                                 + " proposal appears with the next block.",
                             root, typed)));
-    Path directory =
-        params.orElseGet(() -> HomeFiles.layout(HomeFiles.existing(root)).parameters());
+    Path directory = params.orElseGet(() -> HomeFiles.existing(root).parameters());
     List<GenesisParameters> files = new ArrayList<>();
     for (Cid cid : proposal.terms().parameterFiles()) {
       files.add(ParameterFiles.parameters(directory, cid));

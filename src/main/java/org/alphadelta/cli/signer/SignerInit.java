@@ -126,7 +126,7 @@ public final class SignerInit extends AdnCommand {
    */
   private void move(SignerHome home, KeyLoader loader, Optional<HeldKey> given, NodeConfig node)
       throws IOException, KeyFileException {
-    HomeLayout layout = HomeFiles.layout(node.home());
+    HomeLayout layout = node.home();
     try (HomeLock lock = HomeFiles.lock(node.home())) {
       List<Signer> pairs = HomeFiles.readKeys(node).all();
       List<SigningFolder.Entry> signed = movable(node, layout);
@@ -138,12 +138,12 @@ public final class SignerInit extends AdnCommand {
         throw OperatorError.usage(
             KeyLoader.describe(given.get().source()),
             "the key " + given.get().publicKey().hex(),
-            "a key of " + layout.home());
+            "a key of " + layout.root());
       }
       confirmation.require(
           shell(),
           "The validator's private keys will be deleted from "
-              + layout.home()
+              + layout.root()
               + ". From then on, only this signer can sign for it.");
       create(home);
       List<HeldKey> keys = new ArrayList<>();
@@ -198,14 +198,14 @@ public final class SignerInit extends AdnCommand {
   private List<SigningFolder.Entry> movable(NodeConfig node, HomeLayout layout) {
     if (SharedRecords.isMachine(layout)) {
       throw OperatorError.usage(
-          layout.home()
+          layout.root()
               + " belongs to a clustered validator, whose signing state is in the database. Run 'adn cluster leave' first.");
     }
     if (HomeFiles.network(node) != network.id()) {
       throw OperatorError.usage(
           "--network",
           network.id().label(),
-          HomeFiles.network(node) + ", which " + layout.home() + " runs");
+          HomeFiles.network(node) + ", which " + layout.root() + " runs");
     }
     SigningFolder folder = new SigningFolder(layout);
     List<SigningFolder.Entry> entries =

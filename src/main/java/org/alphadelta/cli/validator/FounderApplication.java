@@ -14,7 +14,6 @@ import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.genesis.FoundingFile;
 import org.alphadelta.cli.keyload.KeyLoader;
 import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Signer;
@@ -25,6 +24,7 @@ import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.genesis.StopReport;
 import org.alphadelta.governance.Application;
 import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * Signs a founder's application. No node can run yet, so the command loads the key itself, on the
@@ -74,7 +74,7 @@ record FounderApplication(FoundingFile founding, Path home, CliContext context) 
     return new KeyLoader(signer, context.shell()).checked(signer.settings().keys().getFirst());
   }
 
-  private Signer keyOf(Home node) throws ConfigException, KeyFileException {
+  private Signer keyOf(HomeLayout node) throws ConfigException, KeyFileException {
     NodeConfig config = HomeFiles.config(node, context);
     if (config.role() == NodeConfig.NodeRole.OBSERVER) {
       throw OperatorError.usage(home + " has no validator key. Create a home without --observer.");
@@ -85,7 +85,7 @@ record FounderApplication(FoundingFile founding, Path home, CliContext context) 
               + home
               + " is in a remote signer. Run this on the signer's host, with its directory as --home.");
     }
-    requireNew(config.network(), Files.exists(node.pinFile()));
+    requireNew(config.network(), Files.exists(node.pins()));
     return HomeFiles.readKeys(config).all().getFirst();
   }
 

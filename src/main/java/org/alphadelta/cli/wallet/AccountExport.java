@@ -8,7 +8,6 @@ import java.util.Optional;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.ScratchFolder;
@@ -83,7 +82,7 @@ final class AccountExport extends AdnCommand {
 
   @Override
   protected int run() throws IOException {
-    HomeView view = new HomeView(HomeFiles.layout(home.existing()));
+    HomeView view = new HomeView(home.existing());
     GenesisPair pair = pair(view);
     if (view.isDropped(pair.id())) {
       throw OperatorError.no(

@@ -14,12 +14,12 @@ import org.alphadelta.cli.client.NodeLink;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.ProvenChains;
 import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.ledger.Transaction;
+import org.alphadelta.store.disk.HomeLayout;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -176,6 +176,7 @@ final class TxShow extends AdnCommand {
   /** A home may come from ADN_HOME, on a machine that only signs. Its node need not run. */
   private boolean hasNode() throws IOException {
     return node.isGiven()
-        && (node.home().isEmpty() || AdminFile.ofRunning(new Home(node.home().get())).isPresent());
+        && (node.home().isEmpty()
+            || AdminFile.ofRunning(new HomeLayout(node.home().get())).isPresent());
   }
 }

@@ -36,7 +36,7 @@ public record FormatFile(HomeLayout home) {
   public void requireCurrent() {
     // A node that starts meanwhile writes the file before its data, so look for the file again.
     if (Files.notExists(home.format()) && holdsData() && Files.notExists(home.format())) {
-      throw otherVersion(home.home(), "an older", "it has data but no file 'format'");
+      throw otherVersion(home.root(), "an older", "it has data but no file 'format'");
     }
     Optional<Bytes> content = new ReadOnlyDisk().read(home.format(), MAX_BYTES);
     if (content.isPresent()) {
@@ -44,7 +44,7 @@ public record FormatFile(HomeLayout home) {
       if (!text.matches("[1-9][0-9]{0,8}")) {
         throw new StoreDamage(home.format(), 0, "the file does not hold a format number");
       }
-      requireCurrent(home.home(), Digits.toLong(text));
+      requireCurrent(home.root(), Digits.toLong(text));
     }
   }
 
@@ -73,7 +73,7 @@ public record FormatFile(HomeLayout home) {
 
   /** Returns the error (exit code 11) for a directory with other signs of a newer version. */
   public OperatorError newer(String evidence) {
-    return otherVersion(home.home(), "a newer", evidence);
+    return otherVersion(home.root(), "a newer", evidence);
   }
 
   private boolean holdsData() {

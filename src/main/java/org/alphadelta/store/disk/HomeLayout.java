@@ -1,5 +1,6 @@
 package org.alphadelta.store.disk;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -15,18 +16,18 @@ import org.alphadelta.crypto.ValidatorKeyFiles;
  * The paths of a node's files in its home directory.
  *
  * @param records the directory that holds the validator key, signing states, consensus logs and
- *     journal. This is normally {@code home}. A standby machine of a validator that runs on several
+ *     journal. This is normally {@code root}. A standby machine of a validator that runs on several
  *     machines uses a subdirectory instead (see {@link #follower}).
  */
-public record HomeLayout(Path home, Path records) {
+public record HomeLayout(Path root, Path records) {
 
   public HomeLayout {
-    home = home.toAbsolutePath().normalize();
+    root = root.toAbsolutePath().normalize();
     records = records.toAbsolutePath().normalize();
   }
 
-  public HomeLayout(Path home) {
-    this(home, home);
+  public HomeLayout(Path root) {
+    this(root, root);
   }
 
   /**
@@ -35,37 +36,54 @@ public record HomeLayout(Path home, Path records) {
    * block stores, but has a separate journal and no validator key.
    */
   public HomeLayout follower() {
-    return new HomeLayout(home, home.resolve("follower"));
+    return new HomeLayout(root, root.resolve("follower"));
+  }
+
+  /** Returns whether {@code adn init} has initialized this directory. */
+  public boolean exists() {
+    return Files.exists(config());
   }
 
   public Path lock() {
-    return home.resolve("lock");
+    return root.resolve("lock");
   }
 
   public Path format() {
-    return home.resolve("format");
+    return root.resolve("format");
+  }
+
+  public Path configDirectory() {
+    return root.resolve("config");
   }
 
   public Path config() {
-    return home.resolve("config").resolve("adn.conf");
+    return configDirectory().resolve("adn.conf");
   }
 
   public Path pins() {
-    return home.resolve("config").resolve("pins.json");
+    return configDirectory().resolve("pins.json");
+  }
+
+  public Path keys() {
+    return root.resolve("keys");
+  }
+
+  public Path passphrase() {
+    return keys().resolve("passphrase");
   }
 
   public Path nodeKey() {
-    return home.resolve("keys").resolve("node.key");
+    return keys().resolve("node.key");
   }
 
   /** Returns the key that the machines of a clustered validator share. Only their homes have it. */
   public Path clusterKey() {
-    return home.resolve("keys").resolve("cluster.key");
+    return keys().resolve("cluster.key");
   }
 
   /** Returns where the cluster key is kept after the validator has left its cluster. */
   public Path retiredClusterKey() {
-    return home.resolve("keys").resolve("cluster.key.retired");
+    return keys().resolve("cluster.key.retired");
   }
 
   public Path validatorKey() {
@@ -78,7 +96,7 @@ public record HomeLayout(Path home, Path records) {
   }
 
   public Path chains() {
-    return home.resolve("chains");
+    return root.resolve("chains");
   }
 
   /**
@@ -131,7 +149,7 @@ public record HomeLayout(Path home, Path records) {
 
   /** Returns the mainnet node's copy of an archived chain's LevelDB. Each start replaces it. */
   public Path readerCopy(GenesisPairId pair, ChainKind kind) {
-    return home.resolve("reader").resolve(pair.directory() + "-" + kind.label());
+    return root.resolve("reader").resolve(pair.directory() + "-" + kind.label());
   }
 
   public Path consensusLog(GenesisPairId pair, ChainKind kind) {
@@ -143,7 +161,7 @@ public record HomeLayout(Path home, Path records) {
   }
 
   public Path mempools() {
-    return home.resolve("mempool");
+    return root.resolve("mempool");
   }
 
   /** Returns the log of the transactions that clients submitted to this node for one chain. */
@@ -250,7 +268,7 @@ public record HomeLayout(Path home, Path records) {
   }
 
   public Path genesisCache() {
-    return home.resolve("genesis.cache");
+    return root.resolve("genesis.cache");
   }
 
   /**
@@ -265,11 +283,11 @@ public record HomeLayout(Path home, Path records) {
   }
 
   public Path quarantine() {
-    return home.resolve("quarantine");
+    return root.resolve("quarantine");
   }
 
   public Path parameters() {
-    return home.resolve("params");
+    return root.resolve("params");
   }
 
   public Path parameters(Cid cid) {
@@ -278,19 +296,20 @@ public record HomeLayout(Path home, Path records) {
 
   /** Returns the directory for the chunks of genesis accounts and state snapshots. */
   public Path state() {
-    return home.resolve("state");
+    return root.resolve("state");
   }
 
+  /** Returns the file with the running node's admin port, token and process id (mode 0600). */
   public Path admin() {
-    return home.resolve("run").resolve("admin.json");
+    return root.resolve("run").resolve("admin.json");
   }
 
   public Path temporary() {
-    return home.resolve("run").resolve("tmp");
+    return root.resolve("run").resolve("tmp");
   }
 
   public Path upgradeInfo() {
-    return home.resolve("upgrade-info.json");
+    return root.resolve("upgrade-info.json");
   }
 
   /**
@@ -299,6 +318,11 @@ public record HomeLayout(Path home, Path records) {
    * but has no keys.
    */
   public HomeLayout archive() {
-    return new HomeLayout(home.resolve("archive"));
+    return new HomeLayout(root.resolve("archive"));
+  }
+
+  @Override
+  public String toString() {
+    return root.toString();
   }
 }

@@ -81,12 +81,12 @@ public final class HomeLock implements AutoCloseable {
     try {
       Path file = realPath(home);
       if (!HELD.get().add(file)) {
-        return new InUse(home.home(), OptionalLong.of(ProcessHandle.current().pid()));
+        return new InUse(home.root(), OptionalLong.of(ProcessHandle.current().pid()));
       }
       Optional<FileChannel> channel = lock(file);
       if (channel.isEmpty()) {
         HELD.get().remove(file);
-        return new InUse(home.home(), holder(file));
+        return new InUse(home.root(), holder(file));
       }
       return new Taken(new HomeLock(file, channel.get()));
     } catch (IOException e) {
@@ -129,12 +129,12 @@ public final class HomeLock implements AutoCloseable {
     try {
       Path file = realPath(home);
       if (HELD.get().contains(file)) {
-        return Optional.of(new InUse(home.home(), OptionalLong.of(ProcessHandle.current().pid())));
+        return Optional.of(new InUse(home.root(), OptionalLong.of(ProcessHandle.current().pid())));
       }
       try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ);
           FileLock shared = channel.tryLock(0, Long.MAX_VALUE, true)) {
         return shared == null
-            ? Optional.of(new InUse(home.home(), holder(file)))
+            ? Optional.of(new InUse(home.root(), holder(file)))
             : Optional.empty();
       }
     } catch (IOException e) {
@@ -153,7 +153,7 @@ public final class HomeLock implements AutoCloseable {
   }
 
   private static Path realPath(HomeLayout home) throws IOException {
-    return home.home().toRealPath().resolve(home.lock().getFileName());
+    return home.root().toRealPath().resolve(home.lock().getFileName());
   }
 
   private static Optional<FileChannel> lock(Path file) throws IOException {

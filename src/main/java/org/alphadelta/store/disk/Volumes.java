@@ -40,7 +40,7 @@ public final class Volumes {
    * Returns the directories in which a running node stores data, parents first. Some may not exist.
    */
   public static List<Path> dataFolders(HomeLayout home) {
-    List<Path> folders = new ArrayList<>(List.of(home.home(), home.chains()));
+    List<Path> folders = new ArrayList<>(List.of(home.root(), home.chains()));
     for (String pair : home.pairNames(new FileDisk())) {
       Path directory = home.chains().resolve(pair);
       if (Files.isDirectory(directory)) {
@@ -52,7 +52,7 @@ public final class Volumes {
     }
     folders.addAll(List.of(home.mempools(), home.parameters(), home.state(), home.quarantine()));
 
-    for (HomeLayout own : List.of(new HomeLayout(home.home()), home.follower())) {
+    for (HomeLayout own : List.of(new HomeLayout(home.root()), home.follower())) {
       folders.addAll(List.of(own.records(), own.signing(), own.certificates(), own.journal()));
     }
     return folders.stream().distinct().toList();

@@ -54,7 +54,7 @@ public record SigningHold(Disk disk, HomeLayout home) {
 
   /** Returns the marker that is set from the first write of a restore to its last. */
   public Marker restoring() {
-    return new Marker(disk, home.home().resolve("restoring"));
+    return new Marker(disk, home.root().resolve("restoring"));
   }
 
   /** Returns the marker of a home whose validator has moved away. Its line is the move's ticket. */
@@ -121,7 +121,7 @@ public record SigningHold(Disk disk, HomeLayout home) {
   }
 
   private Optional<String> when(Marker marker, String what) {
-    return marker.isSet() ? Optional.of(home.home() + " " + what) : Optional.empty();
+    return marker.isSet() ? Optional.of(home.root() + " " + what) : Optional.empty();
   }
 
   private static void refuse(Optional<String> reason) {

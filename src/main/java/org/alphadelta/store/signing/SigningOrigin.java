@@ -140,7 +140,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
 
   /** Returns one line for the operator of a directory that may not sign. */
   public String advice() {
-    return home.home()
+    return home.root()
         + " does not know what its validator has signed. Run 'adn signer recover' first; see docs/runbooks/lost-disk.md.";
   }
 
@@ -148,7 +148,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
   public String advice(GenesisPairId pair) {
     return lenientFormat(
         "This validator may have signed on %s, and %s does not know how far. Stop the node, and run 'adn signer recover' with a node of those chains; see docs/runbooks/lost-disk.md.",
-        pair, home.home());
+        pair, home.root());
   }
 
   /** Returns whether {@link #start} would succeed on both chains, and changes nothing. */

@@ -37,7 +37,7 @@ class ChaosJoinCommandTest {
   @BeforeEach
   void copy(@TempDir Path directory) {
     home = new HomeLayout(directory.resolve("home"));
-    Directories.copy(founded.resolve("v1"), home.home());
+    Directories.copy(founded.resolve("v1"), home.root());
   }
 
   @Test
@@ -96,9 +96,9 @@ class ChaosJoinCommandTest {
   }
 
   private String refused(int exitCode, String scenario, String... options) throws IOException {
-    Joining joining = Joining.join(home.home(), scenario, options);
+    Joining joining = Joining.join(home.root(), scenario, options);
     assertThat(joining.exitCode()).as(joining.err()).isEqualTo(exitCode);
-    assertThat(home.home().resolveSibling("run")).doesNotExist();
+    assertThat(home.root().resolveSibling("run")).doesNotExist();
     return joining.err();
   }
 }

@@ -55,7 +55,7 @@ class FollowedJournalTest {
         new HomeLayout(JournalHome.of(directory.resolve("node1"), ratifier.subList(0, 1)));
     Files.createDirectories(home.admin().getParent());
     Typed cli = new Typed();
-    String[] follow = {"journal", "show", "-f", "--home", home.home().toString()};
+    String[] follow = {"journal", "show", "-f", "--home", home.root().toString()};
     Thread tail =
         Thread.startVirtualThread(
             () -> new Cli().root(cli.shell().out(), cli.shell().err()).execute(follow));

@@ -77,7 +77,7 @@ class ForkSearchTest {
   /** Stores the chains as a node does that has caught up in batches of this size. */
   private Path home(String name, TestChains chains, int batch) throws IOException {
     HomeLayout home = new HomeLayout(directory.resolve(name));
-    Cli.init(home.home(), "testnet");
+    Cli.init(home.root(), "testnet");
     try (LevelBlockStore store =
         LevelBlockStore.open(Files.createDirectories(home.blocks(PAIR.id(), ChainKind.ALPHA)))) {
       store.initialize(chains.alpha.origin());
@@ -94,7 +94,7 @@ class ForkSearchTest {
       store.initialize(chains.delta.origin());
       store.append(chains.deltaBlocks.getFirst(), chains.delta.committee(), chains.delta.state());
     }
-    return home.home();
+    return home.root();
   }
 
   private Cli.Outcome compare(Object... words) throws IOException {

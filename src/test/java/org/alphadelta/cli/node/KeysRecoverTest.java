@@ -9,13 +9,13 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.SigningOrigin;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -42,7 +42,7 @@ class KeysRecoverTest {
   void aValidatorsKeyIsRecoveredButDoesNotCountAsNew() throws IOException {
     Path fresh = directory.resolve("fresh");
     Cli.Outcome made = keys("generate --account 3 -o json", key, fresh);
-    Home home = new Home(directory.resolve("home"));
+    HomeLayout home = new HomeLayout(directory.resolve("home"));
     Cli.init(home.root(), "devnet");
     Files.delete(home.validatorKey());
 
@@ -53,7 +53,7 @@ class KeysRecoverTest {
     assertThat(Files.readString(fresh).split(" ")).hasSize(24);
     assertThat(made + " " + recovered).doesNotContain(Files.readString(fresh).substring(0, 20));
     ValidatorId id = new ValidatorId(KeyFile.publicKey(home.validatorKey()).orElseThrow());
-    assertThat(new SigningOrigin(new FileDisk(), HomeFiles.layout(home), id).isKnown()).isFalse();
+    assertThat(new SigningOrigin(new FileDisk(), home, id).isKnown()).isFalse();
   }
 
   @Test

@@ -89,12 +89,12 @@ class SignerStopTest {
   /** A crash has kept the precommit out of the log. */
   private HomeLayout node() throws IOException {
     HomeLayout home = new HomeLayout(directory.resolve("node"));
-    Cli.init(home.home(), "testnet");
+    Cli.init(home.root(), "testnet");
     try {
       QuickKeys.write(
           home.validatorKey(),
           Actors.pair(1),
-          Passphrase.read(home.home().resolve("keys/passphrase")));
+          Passphrase.read(home.root().resolve("keys/passphrase")));
     } catch (KeyFileException e) {
       throw new IOException(e);
     }
@@ -141,7 +141,7 @@ class SignerStopTest {
   @Test
   void theReportHasTheLastBlockAndEveryLaterPrecommitWithItsBlockAndPolka() throws IOException {
     HomeLayout home = node();
-    assertThat(stop(home.home(), "one.stop", "--yes").exitsWith(0).out())
+    assertThat(stop(home.root(), "one.stop", "--yes").exitsWith(0).out())
         .contains(
             "restart.alpha = 4 " + chains.alpha.hash(), "restart.delta = 0 " + PAIR.id().delta());
     ChainEnd end = alphaIn("one.stop");
@@ -156,17 +156,17 @@ class SignerStopTest {
             vote(VoteType.PRECOMMIT, 1, 2));
     assertThat(end.stoppedKeys(TestChains.VERIFIER)).containsExactly(Actors.v(1));
 
-    stop(home.home(), "one.stop", "--yes").isRefused(2, "exists");
-    stop(home.home(), "again.stop", "--yes").exitsWith(0);
+    stop(home.root(), "one.stop", "--yes").isRefused(2, "exists");
+    stop(home.root(), "again.stop", "--yes").exitsWith(0);
     assertThat(alphaIn("again.stop")).isEqualTo(end);
   }
 
   @Test
   void neitherARecoveryNorAnUpgradeLetsTheValidatorSignAgain() throws IOException {
     HomeLayout home = node();
-    stop(home.home(), "one.stop", "--yes").exitsWith(0);
+    stop(home.root(), "one.stop", "--yes").exitsWith(0);
     new Cli()
-        .type("signer recover --home %s --accept-double-signing --yes", home.home())
+        .type("signer recover --home %s --accept-double-signing --yes", home.root())
         .isRefused(3, "lost-quorum.md");
     SigningOrigin origin = new SigningOrigin(disk, home, SELF);
     origin.recover(Recovery.beforeAnyUpgrade(Map.of(ALPHA, new Position(9, 0, SigningStep.NONE))));
@@ -174,18 +174,18 @@ class SignerStopTest {
     assertSignsNothing(home, 4);
 
     // The recovery has forgotten what was signed up to height 9.
-    stop(home.home(), "again.stop", "--yes").exitsWith(0);
+    stop(home.root(), "again.stop", "--yes").exitsWith(0);
     assertThat(alphaIn("again.stop").stopped()).isEmpty();
   }
 
   @Test
   void nothingChangesBesideARunningNodeOrWithoutConsent() throws IOException {
     HomeLayout home = node();
-    stop(home.home(), "one.stop", "").exitsWith(6);
-    stop(home.home(), "missing/one.stop", "--yes").isRefused(2, "--out");
+    stop(home.root(), "one.stop", "").exitsWith(6);
+    stop(home.root(), "missing/one.stop", "--yes").isRefused(2, "--out");
     HomeLock running = HomeLock.require(home);
     try (running) {
-      stop(home.home(), "one.stop", "--yes").exitsWith(10);
+      stop(home.root(), "one.stop", "--yes").exitsWith(10);
     }
     assertThat(SignStates.of(home).values()).contains(precommitted());
     assertThat(directory.resolve("one.stop")).doesNotExist();

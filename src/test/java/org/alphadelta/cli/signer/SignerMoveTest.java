@@ -45,7 +45,7 @@ class SignerMoveTest {
       throws Exception {
     HomeLayout node = new HomeLayout(directory.resolve("node"));
     SignerHome signer = SignerHome.of(directory.resolve("signer"));
-    Cli.init(node.home(), "devnet");
+    Cli.init(node.root(), "devnet");
     ValidatorKeyFiles files = new ValidatorKeyFiles(node.validatorKey());
     Signer next =
         files
@@ -61,12 +61,12 @@ class SignerMoveTest {
     FileSignState.overwrite(new FileDisk(), node, record);
 
     String move = "signer init --home %s --network devnet --from %s";
-    cli.type(move, signer.root(), node.home()).exitsWith(ExitCode.NOT_CONFIRMED);
+    cli.type(move, signer.root(), node.root()).exitsWith(ExitCode.NOT_CONFIRMED);
     assertThat(node.validatorKey()).exists();
     if (firstKeyIsGone) {
       Files.delete(node.validatorKey());
     }
-    cli.type(move + " --yes", signer.root(), node.home()).exitsWith(ExitCode.DONE);
+    cli.type(move + " --yes", signer.root(), node.root()).exitsWith(ExitCode.DONE);
 
     assertThat(signer.settings().publicKeys()).isEqualTo(keys).endsWith(next.publicKey());
     assertThat(files.publicKeys()).isEqualTo(keys);

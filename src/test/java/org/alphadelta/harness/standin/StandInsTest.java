@@ -204,14 +204,14 @@ class StandInsTest {
         store.initialize(GenesisGenerator.origin(SOURCE.of(kind)));
       }
     }
-    Map<Path, String> before = Fixture.contents(home.home());
+    Map<Path, String> before = Fixture.contents(home.root());
 
-    try (HomeState state = HomeState.read(home.home(), new Headroom(directory, () -> false))) {
+    try (HomeState state = HomeState.read(home.root(), new Headroom(directory, () -> false))) {
       assertThat(state.copy(ChainKind.ALPHA, List.of(), directory).supply()).isEqualTo(5);
       assertThat(state.copy(ChainKind.DELTA, List.of(), directory).supply()).isEqualTo(6);
     }
 
-    assertThat(Fixture.contents(home.home())).isEqualTo(before);
+    assertThat(Fixture.contents(home.root())).isEqualTo(before);
   }
 
   @Test

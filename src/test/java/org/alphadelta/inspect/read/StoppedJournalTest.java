@@ -91,9 +91,9 @@ class StoppedJournalTest {
 
   @Test
   void readsWhatTheActorsPersisted() throws IOException {
-    Map<String, Object> before = contents(written.home());
+    Map<String, Object> before = contents(written.root());
     StoppedJournal copy = read(written);
-    assertThat(contents(written.home())).isEqualTo(before);
+    assertThat(contents(written.root())).isEqualTo(before);
     assertThat(copy.files().damages()).isEmpty();
     assertThat(copy.source().streams())
         .containsExactly("evidence-alpha", "genesis", "governor", "ratifier");

@@ -71,7 +71,7 @@ class HomeComparisonTest {
   @BeforeEach
   void copyTheHome(@TempDir Path folder) throws IOException {
     home = new HomeLayout(folder.resolve("home"));
-    Directories.copy(original, home.home());
+    Directories.copy(original, home.root());
   }
 
   @BeforeAll

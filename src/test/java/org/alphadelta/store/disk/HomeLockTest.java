@@ -19,8 +19,8 @@ class HomeLockTest {
     HomeLock.Outcome first = HomeLock.take(home);
     assertThat(first).isInstanceOf(HomeLock.Taken.class);
     OptionalLong self = OptionalLong.of(ProcessHandle.current().pid());
-    assertThat(HomeLock.take(home)).isEqualTo(new HomeLock.InUse(home.home(), self));
-    assertThat(HomeLock.heldBy(home)).contains(new HomeLock.InUse(home.home(), self));
+    assertThat(HomeLock.take(home)).isEqualTo(new HomeLock.InUse(home.root(), self));
+    assertThat(HomeLock.heldBy(home)).contains(new HomeLock.InUse(home.root(), self));
     ((HomeLock.Taken) first).lock().close();
     assertThat(HomeLock.heldBy(home)).isEmpty();
   }
@@ -33,7 +33,7 @@ class HomeLockTest {
     Process holder = java.redirectError(ProcessBuilder.Redirect.INHERIT).start();
     try (BufferedReader says = holder.inputReader(StandardCharsets.UTF_8)) {
       assertThat(says.readLine()).isEqualTo("taken");
-      HomeLock.InUse inUse = new HomeLock.InUse(home.home(), OptionalLong.of(holder.pid()));
+      HomeLock.InUse inUse = new HomeLock.InUse(home.root(), OptionalLong.of(holder.pid()));
       assertThat(HomeLock.take(home)).isEqualTo(inUse);
       assertThat(HomeLock.heldBy(home)).contains(inUse);
       assertThat(inUse.sentence()).contains("process " + holder.pid());

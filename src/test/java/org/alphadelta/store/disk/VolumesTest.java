@@ -123,14 +123,14 @@ class VolumesTest {
   @Test
   void watchesAndNamesEveryVolumeThatTheNodeWrites() throws IOException {
     HomeLayout home = new HomeLayout(volumes.mount(directory.resolve("home"), "size=2g"));
-    volumes.mount(home.home().resolve("keys"), "size=1m");
+    volumes.mount(home.root().resolve("keys"), "size=1m");
     Path blocks = volumes.mount(home.blocks("pair", ChainKind.DELTA), "size=1m");
-    Path mempool = volumes.mount(home.home().resolve("mempool"), "size=2g");
+    Path mempool = volumes.mount(home.root().resolve("mempool"), "size=2g");
     Path other = volumes.mount(directory.resolve("other"), "size=100m");
     TestVolumes.link(home.journal(), other.resolve("journal"));
     FreeSpaceCheck check = FreeSpaceCheck.of(home, 1024);
 
-    assertThat(check.folders()).containsExactly(home.home(), blocks, mempool, home.journal());
+    assertThat(check.folders()).containsExactly(home.root(), blocks, mempool, home.journal());
     assertThat(check.freeBytes()).isLessThanOrEqualTo(1 << 20);
     assertThat(check.warning().orElseThrow()).contains(blocks + " ", home.journal() + " ");
     assertThat(check.shortage().orElseThrow()).contains(blocks + " ").doesNotContain("journal");

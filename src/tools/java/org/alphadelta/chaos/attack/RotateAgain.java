@@ -10,9 +10,9 @@ import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.cli.client.NodeHttpClient;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.store.disk.HomeLayout;
 
 /** Asks the honest node inside for one rotation after another, through its admin port. */
 final class RotateAgain extends Attack {
@@ -39,7 +39,7 @@ final class RotateAgain extends Attack {
   private void ask(ProcessHost host, Context context) {
     try {
       if (admin.isEmpty()) {
-        admin = Optional.of(AdminFile.node(new Home(host.home())));
+        admin = Optional.of(AdminFile.node(new HomeLayout(host.home())));
       }
       admin.orElseThrow().post("/v1/admin/validators/rotation", "application/json", Bytes.EMPTY);
       host.execute(() -> context.fired("asks for a new key"));

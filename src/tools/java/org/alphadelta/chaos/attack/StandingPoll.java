@@ -15,13 +15,13 @@ import org.alphadelta.chaos.behavior.Context;
 import org.alphadelta.chaos.behavior.ProcessHost;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.cli.client.NodeHttpClient;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.ledger.Mappings;
+import org.alphadelta.store.disk.HomeLayout;
 
 /** Reads the {@link Standing} from the public port of the honest node inside, in the background. */
 final class StandingPoll implements Standing.Source {
@@ -35,7 +35,7 @@ final class StandingPoll implements Standing.Source {
   @Override
   public void refresh(Context context) {
     if (context.host() instanceof ProcessHost host && reading.compareAndSet(false, true)) {
-      Home home = new Home(host.home());
+      HomeLayout home = new HomeLayout(host.home());
       PublicKey key = host.signer().publicKey();
       Thread.ofVirtual().name("standing-poll").start(() -> read(home, key));
     }
@@ -53,7 +53,7 @@ final class StandingPoll implements Standing.Source {
         : 0;
   }
 
-  private void read(Home home, PublicKey key) {
+  private void read(HomeLayout home, PublicKey key) {
     try {
       if (client.isEmpty()) {
         client = AdminFile.ofRunning(home).flatMap(AdminFile::publicPort);

@@ -73,7 +73,7 @@ public final class ChaosJoinCommand extends ChaosCommand {
   }
 
   private static ObjectNode json(JoinPlan.Joined joined, OwnValidator validator) {
-    ObjectNode json = joined.outcome().json().put(HOME, validator.layout().home().toString());
+    ObjectNode json = joined.outcome().json().put(HOME, validator.layout().root().toString());
     ArrayNode raised = json.putArray("raised_watermarks");
     for (SignRecord record : joined.raised()) {
       raised

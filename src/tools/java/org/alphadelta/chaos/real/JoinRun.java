@@ -112,7 +112,7 @@ public final class JoinRun {
     Path log = Files.createDirectories(options.directory().resolve("logs")).resolve(name + ".log");
     List<Contact> contacts = options.probesPeers() ? contacts() : List.of();
     ChaosNodeSetup setup =
-        new ChaosNodeSetup(name, validator.layout().home(), scenario, contacts, options.jars());
+        new ChaosNodeSetup(name, validator.layout().root(), scenario, contacts, options.jars());
     List<SignRecord> raised = List.of();
     try (NodeAgent agent = NodeAgent.openGuest(setup, e -> loop.execute(() -> reported(e)))) {
       history.timeBy(loop);

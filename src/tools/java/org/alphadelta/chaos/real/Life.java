@@ -324,7 +324,7 @@ final class Life {
         HomeLayout archive = machine.layout().archive();
         Stream.concat(
                 Stream.of(machine.path()),
-                Stream.of(archive.home()).filter(any -> Files.exists(archive.current())))
+                Stream.of(archive.root()).filter(any -> Files.exists(archive.current())))
             .map(home -> run.terminal().type("journal verify --home %s", home))
             .filter(outcome -> outcome.exitCode() != ExitCode.DONE)
             .findFirst()

@@ -9,7 +9,6 @@ import org.alphadelta.chaos.behavior.ProcessHost;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.ConfigLoader;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyFile;
@@ -30,7 +29,7 @@ record NodeHome(Roster.Node node, LiveMember member) {
 
   /** Reads the node key, which changes when the node is rebuilt. */
   PublicKey nodeKey() {
-    return KeyFile.publicKey(new Home(path()).nodeKey()).orElseThrow();
+    return KeyFile.publicKey(new HomeLayout(path()).nodeKey()).orElseThrow();
   }
 
   /**
@@ -39,7 +38,7 @@ record NodeHome(Roster.Node node, LiveMember member) {
   NetworkId build() {
     return Files.exists(layout().upgradeInfo())
         ? NetworkId.MAINNET
-        : ConfigLoader.peek(new Home(path()), Map.of(), ConfigKeys.NETWORK);
+        : ConfigLoader.peek(new HomeLayout(path()), Map.of(), ConfigKeys.NETWORK);
   }
 
   /** Returns a path beside the home for other files of this node, such as "saved-keys". */

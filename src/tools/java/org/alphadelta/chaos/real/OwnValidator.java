@@ -15,7 +15,6 @@ import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
@@ -47,26 +46,25 @@ public record OwnValidator(NodeConfig config, PublicKey key, GenesisPair genesis
    * @throws OperatorError with exit code 2 if the home is of mainnet, of a clustered validator or
    *     of no committee member, and with 10 if its node is running or must not sign
    */
-  public static OwnValidator of(Home home, Shell shell) throws ConfigException {
+  public static OwnValidator of(HomeLayout home, Shell shell) throws ConfigException {
     NodeConfig config = HomeFiles.config(home, Main.context(shell));
-    HomeLayout layout = HomeFiles.layout(home);
     refuseMainnet(home, config.network());
     refuseMainnet(home, HomeFiles.network(config));
-    Takeover.handedOver(new FileDisk(), layout)
+    Takeover.handedOver(new FileDisk(), home)
         .ifPresent(pair -> refuseMainnet(home, pair.network()));
-    if (config.clustered() || SharedRecords.isMachine(layout)) {
+    if (config.clustered() || SharedRecords.isMachine(home)) {
       throw refusal(
           home,
           "belongs to a clustered validator, whose other machines would not know what it signs."
               + " Use a validator that runs on one machine.");
     }
-    SigningHold.of(layout).requireNone();
+    SigningHold.of(home).requireNone();
     Optional<PublicKey> key = KeyFile.publicKey(home.validatorKey());
     if (config.role() != NodeConfig.NodeRole.VALIDATOR || key.isEmpty()) {
       throw refusal(home, "is not a validator's home. Give the home of a committee member.");
     }
     try (HomeLock lock = HomeFiles.lock(home)) {
-      GenesisPair genesis = genesis(home, layout);
+      GenesisPair genesis = genesis(home, home);
       refuseMainnet(home, genesis.id().network());
       OwnValidator validator = new OwnValidator(config, key.get(), genesis);
       if (!genesis.committee().contains(validator.key())) {
@@ -81,18 +79,18 @@ public record OwnValidator(NodeConfig config, PublicKey key, GenesisPair genesis
     }
   }
 
-  private static void refuseMainnet(Home home, NetworkId network) {
+  private static void refuseMainnet(HomeLayout home, NetworkId network) {
     if (network == NetworkId.MAINNET) {
       throw refusal(
           home, "belongs to mainnet, which adn never attacks. Give a home of a test network.");
     }
   }
 
-  private static OperatorError refusal(Home home, String predicate) {
+  private static OperatorError refusal(HomeLayout home, String predicate) {
     return OperatorError.usage(home.root() + " " + predicate);
   }
 
-  private static GenesisPair genesis(Home home, HomeLayout layout) {
+  private static GenesisPair genesis(HomeLayout home, HomeLayout layout) {
     Disk disk = new FileDisk();
     Optional<GenesisPairId> current = new ChainPointer(disk, layout).read();
     GenesisCache imported =
@@ -113,7 +111,7 @@ public record OwnValidator(NodeConfig config, PublicKey key, GenesisPair genesis
   }
 
   public HomeLayout layout() {
-    return HomeFiles.layout(config.home());
+    return config.home();
   }
 
   public Address address(PublicKey validator) {

@@ -89,7 +89,7 @@ final class Services implements AutoCloseable {
    * archives with all chains run.
    */
   synchronized void serveArchive(NodeHome node) {
-    Path home = node.layout().archive().home();
+    Path home = node.layout().archive().root();
     if (archives.containsKey(node.name())
         || !Files.exists(home.resolve("chains/current"))
         || archives.keySet().stream().filter(this::hasFirstChains).count()

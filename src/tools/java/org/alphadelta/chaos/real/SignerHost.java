@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.crypto.TokenUri;
 import org.alphadelta.harness.Ports;
@@ -19,6 +18,7 @@ import org.alphadelta.harness.Relay;
 import org.alphadelta.harness.SignerSetup;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.SigningOrigin;
 
 /**
@@ -81,7 +81,7 @@ final class SignerHost {
   }
 
   private List<String> createToken() {
-    Home node = new Home(validator.path());
+    HomeLayout node = new HomeLayout(validator.path());
     run.terminal()
         .shell(
             "(umask 077; mkdir %s; cd %<s; echo %s >pin; echo directories.tokendir = \"$PWD\" >softhsm2.conf)",

@@ -88,7 +88,7 @@ record StoppedChain(ChainName chain, long height, Optional<OwnMessage> lastSigne
       return Optional.empty();
     } finally {
       state.close();
-      Directories.delete(copy.home());
+      Directories.delete(copy.root());
     }
   }
 }

@@ -131,7 +131,7 @@ public record JoinPlan(OwnValidator validator, Scenario scenario, ChaosCatalog c
           new JoinRun.Options(directory.path(), catalog.jars(), opensSockets(), stop, say);
       raised = new JoinRun(validator, scenario, history, options).run();
     }
-    List<String> again = List.of("join", "--home", validator.layout().home().toString(), file);
+    List<String> again = List.of("join", "--home", validator.layout().root().toString(), file);
     Outcome outcome =
         new Outcome(
             scenario,

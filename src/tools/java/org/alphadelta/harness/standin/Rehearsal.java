@@ -182,7 +182,7 @@ public final class Rehearsal {
 
   private void compareBalances(RealUpgrade real, RehearsalPlan plan, HomeLayout home)
       throws IOException {
-    try (HomeState after = HomeState.read(home.home(), room)) {
+    try (HomeState after = HomeState.read(home.root(), room)) {
       for (ChainKind kind : ChainKind.values()) {
         Hash expected =
             real.inherits()

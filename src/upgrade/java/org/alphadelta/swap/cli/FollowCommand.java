@@ -27,7 +27,6 @@ import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.cli.genesis.CertificateCommand;
 import org.alphadelta.cli.proposal.SentryAdvice;
 import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -40,6 +39,7 @@ import org.alphadelta.genesis.Trust;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.Progression;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.swap.Obstacle;
@@ -102,7 +102,7 @@ final class FollowCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
-    Home existing = home.existing();
+    HomeLayout existing = home.existing();
     NodeHttpClient admin = AdminFile.node(existing);
     StatusJson status = status(admin);
     requireSeat(status);
@@ -169,8 +169,7 @@ final class FollowCommand extends AdnCommand {
   private List<UpgradeCertificate> missed(NodeConfig config, GenesisPairId current)
       throws IOException, ConfigException {
     List<UpgradeCertificate> offered =
-        new ArrayList<>(
-            new CertificateStore(new ReadOnlyDisk(), HomeFiles.layout(config.home())).all());
+        new ArrayList<>(new CertificateStore(new ReadOnlyDisk(), config.home()).all());
     other.map(NodeHttpClient::at).map(RemoteGenesis::upgrades).ifPresent(offered::addAll);
     List<UpgradeCertificate> named = new ArrayList<>();
     for (Path file : files) {
@@ -219,8 +218,7 @@ final class FollowCommand extends AdnCommand {
 
   private void warn(List<UpgradeCertificate> missed, StatusJson status) {
     List<PublicKey> own =
-        new ArrayList<>(
-            new ValidatorKeyFiles(HomeFiles.layout(home.existing()).validatorKey()).publicKeys());
+        new ArrayList<>(new ValidatorKeyFiles(home.existing().validatorKey()).publicKeys());
     status.validator().ifPresent(validator -> own.add(validator.key()));
     Optional<Long> height = status.chain(ChainKind.ALPHA).map(ChainStatusJson::height);
     for (UpgradeCertificate upgrade : missed) {
@@ -254,7 +252,7 @@ final class FollowCommand extends AdnCommand {
       throws InterruptedException {
     GenesisPairId target = UpgradeCertificates.successor(upgrade.terms());
     boolean isHandover = Progression.isFinal(target.network());
-    Path handedOver = HomeFiles.layout(home.existing()).upgradeInfo();
+    Path handedOver = home.existing().upgradeInfo();
     Deadline deadline = new Deadline(timeoutSeconds);
     String advice = "Run the command again, or see docs/runbooks/left-behind.md.";
     progress().busy("Following the upgrade to " + target);

@@ -19,7 +19,6 @@ import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.journal.Journal;
 import org.alphadelta.cli.proposal.SentryAdvice;
 import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.Home;
 import org.alphadelta.config.IpfsKeys;
 import org.alphadelta.config.Launcher;
 import org.alphadelta.config.NodeConfig;
@@ -34,6 +33,7 @@ import org.alphadelta.governance.Proposal;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.swap.Preflight;
 import org.alphadelta.swap.Preflight.Answer;
 import org.alphadelta.swap.Preflight.Check;
@@ -68,12 +68,12 @@ final class PreflightCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
-    Home existing = home.existing();
+    HomeLayout existing = home.existing();
     NodeConfig config = HomeFiles.config(existing, context());
     NodeEnvironment environment =
         new NodeEnvironment(
                 new FileDisk(),
-                HomeFiles.layout(existing),
+                existing,
                 Ed25519.verifier(),
                 Optional.empty(),
                 HomeFiles.pins(config))

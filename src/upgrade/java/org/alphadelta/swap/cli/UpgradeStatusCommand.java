@@ -18,10 +18,10 @@ import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.Watch;
 import org.alphadelta.cli.journal.Journal;
 import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.Home;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.swap.ChainSwap;
 import org.alphadelta.swap.ChainSwapEvent;
 import org.alphadelta.swap.ChainSwapState;
@@ -51,7 +51,7 @@ final class UpgradeStatusCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
-    Optional<Home> home = where.home().map(HomeFiles::existing);
+    Optional<HomeLayout> home = where.home().map(HomeFiles::existing);
     Optional<NodeHttpClient> node =
         home.isPresent()
             ? NodeOption.ifRunning(home.get(), context())

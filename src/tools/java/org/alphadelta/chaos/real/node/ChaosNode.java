@@ -26,11 +26,11 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 
 /**
@@ -68,7 +68,7 @@ public final class ChaosNode {
 
   private int run(List<Signal> briefing, String[] arguments)
       throws ConfigException, KeyFileException {
-    Home home = new Home(Path.of(arguments[arguments.length - 1]));
+    HomeLayout home = new HomeLayout(Path.of(arguments[arguments.length - 1]));
     PeerInterceptor peers = setup.scenario().isEmpty() ? PeerInterceptor.NONE : byzantine(home);
     briefing.forEach(this::follow);
     agent.follow(this::follow);
@@ -84,7 +84,7 @@ public final class ChaosNode {
         arguments);
   }
 
-  private PeerInterceptor byzantine(Home home) throws ConfigException, KeyFileException {
+  private PeerInterceptor byzantine(HomeLayout home) throws ConfigException, KeyFileException {
     OwnVoteFilter.install();
     NodeConfig config = HomeFiles.config(home, context);
     KeyPair nodeKey = HomeFiles.nodeKey(config);
@@ -92,7 +92,7 @@ public final class ChaosNode {
         Files.exists(home.validatorKey())
             ? (KeyPair) HomeFiles.readKeys(config).all().getFirst()
             : nodeKey;
-    Watermarks watermarks = new Watermarks(HomeFiles.layout(home));
+    Watermarks watermarks = new Watermarks(home);
     Behaviors behaviors =
         Behaviors.consensus()
             .and(Attacks.behaviors())

@@ -124,7 +124,7 @@ public record Watermarks(HomeLayout home) {
   }
 
   private SigningHold.Marker marker() {
-    return new SigningHold.Marker(new FileDisk(), home.home().resolve("forged"));
+    return new SigningHold.Marker(new FileDisk(), home.root().resolve("forged"));
   }
 
   private List<SignRecord> records() {
