@@ -12,7 +12,6 @@ import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.node.VersionCommand;
 import org.alphadelta.cli.root.Commands;
 import org.alphadelta.config.BuildInfo;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.journal.NodeEvents;
 import picocli.CommandLine;
 
@@ -44,10 +43,7 @@ public final class Main {
           Stream.concat(Stream.of("version"), Stream.of(args).skip(1)).toArray(String[]::new));
     }
     if (name.equals("version") && args.length == 1) {
-      // Loading the codecs and building a parser would take longer than the whole command.
-      shell.out().println(VersionCommand.title(build()));
-      shell.out().flush();
-      return ExitCode.DONE;
+      return VersionCommand.printTitle(shell, build());
     }
     CliContext context = context(shell);
     Optional<CommandLine> named =

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.OutputFormat;
+import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.Table;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.ExitCode;
@@ -38,6 +39,13 @@ public final class VersionCommand extends AdnCommand {
         + " build, rules up to version "
         + RulesVersion.newest()
         + ")";
+  }
+
+  /** Runs the command without options. It needs no codecs and no parser, which are slow to load. */
+  public static int printTitle(Shell shell, BuildInfo build) {
+    shell.out().println(title(build));
+    shell.out().flush();
+    return ExitCode.DONE;
   }
 
   @Override

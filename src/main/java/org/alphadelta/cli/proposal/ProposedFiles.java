@@ -90,6 +90,6 @@ record ProposedFiles(
   }
 
   private Optional<HomeLayout> layout() {
-    return home.map(root -> HomeFiles.existing(root));
+    return home.map(HomeFiles::existing);
   }
 }
