@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.ShortRun;
@@ -30,6 +31,7 @@ import org.alphadelta.chaos.scenario.ScenarioReader;
 import org.alphadelta.harness.Simulated;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -78,6 +80,7 @@ class AttacksIT {
   @Tag("full")
   @ParameterizedTest(name = "{index}")
   @MethodSource("realFloods")
+  @Timeout(value = 20, unit = TimeUnit.MINUTES)
   void realProcessesWithstandEveryFlood(String scenario) {
     assertWithstood(scenario, Mode.REAL);
   }

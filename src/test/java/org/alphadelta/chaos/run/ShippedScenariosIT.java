@@ -2,10 +2,12 @@ package org.alphadelta.chaos.run;
 
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.alphadelta.ShortRun;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.harness.Simulated;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -51,6 +53,7 @@ class ShippedScenariosIT {
   @Tag("full")
   @ParameterizedTest
   @MethodSource("shipped")
+  @Timeout(value = 20, unit = TimeUnit.MINUTES)
   void realProcessesGiveThePromisedVerdict(String name) {
     ChaosRun.shipped(name).on(Mode.REAL).assertVerdict(ShippedScenariosTest.expected(name));
   }
