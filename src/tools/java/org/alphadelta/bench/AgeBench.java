@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.alphadelta.api.json.Json.Numeric;
 import org.alphadelta.app.Main;
 import org.alphadelta.core.Labeled;
@@ -27,6 +26,7 @@ import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.played.PlayedCommittee;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -356,9 +356,7 @@ final class AgeBench extends Benchmark {
     }
   }
 
-  private static long bytes(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      return files.filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum();
-    }
+  private static long bytes(Path folder) {
+    return new FileTree(new FileDisk(), folder).bytes();
   }
 }

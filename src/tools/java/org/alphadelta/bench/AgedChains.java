@@ -3,23 +3,13 @@ package org.alphadelta.bench;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.LongStream;
-import org.alphadelta.consensus.message.CommitCertificate;
-import org.alphadelta.consensus.message.Vote;
-import org.alphadelta.consensus.message.VoteSignature;
-import org.alphadelta.consensus.message.VoteType;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.ledger.AlphaView;
-import org.alphadelta.ledger.BlockBuilder;
-import org.alphadelta.ledger.BuiltBlock;
-import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
-import org.alphadelta.ledger.Ledger;
 import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.StoredAlphaView;
@@ -80,25 +70,7 @@ record AgedChains(
     KeyPair proposer = others.get((int) (head.height() % others.size()));
     long millis =
         Math.min(firstMillis + head.height() * INTERVAL.toMillis(), firstMillis + ageMillis);
-    if (!(BlockBuilder.build(head, alpha, proposer.publicKey(), millis, signed, BenchChain.TRUSTING)
-            instanceof BuiltBlock.Built built)
-        || built.block().transactions().size() != signed.size()) {
-      throw new IllegalStateException(
-          "cannot build block " + head.nextHeight() + " of " + head.chain());
-    }
-    Hash hash = built.block().hash();
-    List<VoteSignature> precommits =
-        others.subList(0, 2 * head.committee().size() / 3 + 1).parallelStream()
-            .map(key -> precommit(head, hash, key))
-            .toList();
-    CommitCertificate certificate = CommitCertificate.of(head.nextHeight(), 0, hash, precommits);
-    return Ledger.applied(
-        head, new CertifiedBlock(built.block(), certificate), built.selection().executed());
-  }
-
-  private static VoteSignature precommit(ChainHead head, Hash block, KeyPair key) {
-    Vote vote =
-        new Vote(VoteType.PRECOMMIT, head.nextHeight(), 0, Optional.of(block), key.publicKey());
-    return new VoteSignature(key.publicKey(), key.sign(vote.signingBytes(head.chain())));
+    List<KeyPair> quorum = others.subList(0, 2 * head.committee().size() / 3 + 1);
+    return BenchChain.next(head, alpha, proposer.publicKey(), millis, signed, quorum);
   }
 }

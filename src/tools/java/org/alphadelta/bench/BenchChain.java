@@ -7,7 +7,11 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
@@ -19,8 +23,10 @@ import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.ledger.Account;
+import org.alphadelta.ledger.AlphaView;
 import org.alphadelta.ledger.BlockBuilder;
 import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.BuiltBlock;
@@ -29,6 +35,7 @@ import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.Ledger;
+import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.StoredAlphaView;
@@ -97,22 +104,37 @@ final class BenchChain {
     return List.copyOf(signed);
   }
 
-  /**
-   * Builds, executes and stores a block of these transfers, without consensus. Its commit
-   * certificate has no signatures.
-   */
-  static ChainHead grow(ChainHead head, BlockStore store, List<SignedTransaction> signed) {
-    StoredAlphaView alpha = new StoredAlphaView(head.origin(), store);
-    BuiltBlock built =
-        BlockBuilder.build(head, alpha, head.committee().keys().getFirst(), 0, signed, TRUSTING);
-    if (!(built instanceof BuiltBlock.Built fresh)
-        || fresh.block().transactions().size() != signed.size()) {
-      throw new IllegalStateException("cannot build block " + head.nextHeight());
+  /** Builds and executes the next block without consensus. The {@code signers} certify it. */
+  static LedgerStep.Applied next(
+      ChainHead head,
+      AlphaView alpha,
+      PublicKey proposer,
+      long millis,
+      List<SignedTransaction> signed,
+      List<KeyPair> signers) {
+    if (!(BlockBuilder.build(head, alpha, proposer, millis, signed, TRUSTING)
+            instanceof BuiltBlock.Built built)
+        || built.block().transactions().size() != signed.size()) {
+      throw new IllegalStateException(
+          "cannot build block " + head.nextHeight() + " of " + head.chain());
     }
-    CommitCertificate certificate =
-        CommitCertificate.of(head.nextHeight(), 0, fresh.block().hash(), List.of());
+    Hash hash = built.block().hash();
+    List<VoteSignature> precommits =
+        signers.parallelStream().map(key -> precommit(head, hash, key)).toList();
+    CommitCertificate certificate = CommitCertificate.of(head.nextHeight(), 0, hash, precommits);
     return Ledger.applied(
-            head, new CertifiedBlock(fresh.block(), certificate), fresh.selection().executed())
-        .storeIn(store);
+        head, new CertifiedBlock(built.block(), certificate), built.selection().executed());
+  }
+
+  private static VoteSignature precommit(ChainHead head, Hash block, KeyPair key) {
+    Vote vote =
+        new Vote(VoteType.PRECOMMIT, head.nextHeight(), 0, Optional.of(block), key.publicKey());
+    return new VoteSignature(key.publicKey(), key.sign(vote.signingBytes(head.chain())));
+  }
+
+  /** Stores a block of these transfers, whose commit certificate has no signatures. */
+  static ChainHead grow(ChainHead head, BlockStore store, List<SignedTransaction> signed) {
+    AlphaView alpha = new StoredAlphaView(head.origin(), store);
+    return next(head, alpha, key(0), 0, signed, List.of()).storeIn(store);
   }
 }

@@ -118,10 +118,6 @@ final class MemberBench extends Benchmark {
 
   /** Submits to the played members. All sending threads share it. */
   private record PlayedEntry(PlayedCommittee played) implements SubmitChannel {
-    @Override
-    public int most() {
-      return 1;
-    }
 
     @Override
     public List<SignedTransaction> send(List<SignedTransaction> transfers) {

@@ -10,11 +10,6 @@ record RestSubmitChannel(RestConnection connection) implements SubmitChannel {
   private static final int ACCEPTED = 202;
 
   @Override
-  public int most() {
-    return 1;
-  }
-
-  @Override
   public List<SignedTransaction> send(List<SignedTransaction> transactions) throws IOException {
     int status = connection.post(PATH, transactions.getFirst().canonical()).status();
 

@@ -7,7 +7,9 @@ import org.alphadelta.ledger.SignedTransaction;
 /** A connection over which a benchmark submits transactions to one node. Not thread-safe. */
 interface SubmitChannel extends AutoCloseable {
   /** Returns the maximum number of transactions per call of {@link #send}. */
-  int most();
+  default int most() {
+    return 1;
+  }
 
   /** Returns whether to wait for the transactions that are being signed, to fill a request. */
   default boolean lingers() {

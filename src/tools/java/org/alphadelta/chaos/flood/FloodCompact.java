@@ -13,8 +13,6 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.ledger.BlockLimits;
 import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.Transaction;
 import org.alphadelta.ledger.pool.CompactBlock;
 import org.alphadelta.wire.CompactMessage;
 import org.alphadelta.wire.FrameKind;
@@ -71,9 +69,7 @@ record FloodCompact(FloodTarget target, ToLongFunction<ChainKind> working) {
   FloodAttack responses() {
     Signer key = target.key();
     var payload = new Payload.TransferPublic(key.publicKey(), 1);
-    var transfer =
-        SignedTransaction.sign(
-            new Transaction(target.pair().chain(CHAIN), key.publicKey(), 0, payload), key);
+    var transfer = target.sign(key, 0, payload);
     var response =
         new CompactMessage.MissingResponse(
             CHAIN, unknownBlock(), Collections.nCopies(TRANSFERS, transfer));
