@@ -151,7 +151,13 @@ final class NetworkReader {
         Duration.ofMillis(
             Math.clamp(blockInterval.toMillis(), 1, ScenarioLimits.BLOCK_INTERVAL.toMillis()));
     return new Scenario.Network(
-        governors, named.validators(), List.of(), interval, interval, named.deltaGate());
+        governors,
+        named.validators(),
+        List.of(),
+        interval,
+        interval,
+        named.deltaGate(),
+        Scenario.Signers.NONE);
   }
 
   private static long gate(ScenarioKey gate) {

@@ -49,23 +49,6 @@ public record Scenario(
       Duration minBlockInterval,
       OptionalLong deltaGate,
       Signers signers) {
-    /** Creates a network without remote signers. */
-    public Network(
-        List<String> governors,
-        List<String> validators,
-        List<String> clustered,
-        Duration blockInterval,
-        Duration minBlockInterval,
-        OptionalLong deltaGate) {
-      this(
-          governors,
-          validators,
-          clustered,
-          blockInterval,
-          minBlockInterval,
-          deltaGate,
-          Signers.NONE);
-    }
 
     public Network {
       governors = List.copyOf(governors);
@@ -181,33 +164,6 @@ public record Scenario(
     rules = List.copyOf(rules);
     joiners = List.copyOf(joiners);
     life = List.copyOf(life);
-  }
-
-  /** Creates a scenario without a life, on the default deployment. */
-  public Scenario(
-      String name,
-      String about,
-      long seed,
-      Network network,
-      int transfersPerSecond,
-      List<Rule> rules,
-      List<Joiner> joiners,
-      Optional<Calm> calm,
-      End end,
-      Expectations expect) {
-    this(
-        name,
-        about,
-        seed,
-        network,
-        transfersPerSecond,
-        rules,
-        joiners,
-        calm,
-        end,
-        expect,
-        Deployment.DEFAULT,
-        List.of());
   }
 
   public boolean isLife() {

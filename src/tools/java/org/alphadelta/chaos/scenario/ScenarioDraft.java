@@ -3,6 +3,7 @@ package org.alphadelta.chaos.scenario;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 
 /** A scenario that is being changed. */
 public final class ScenarioDraft {
@@ -51,5 +52,40 @@ public final class ScenarioDraft {
         d.expect,
         d.deployment,
         d.life);
+  }
+
+  /** Gives the new place of a height on a chain. */
+  public interface Move {
+    long height(ChainName chain, long old);
+  }
+
+  /** Moves the heights of the rules, of the calm period and of the end. Open ends stay open. */
+  public void moveHeights(Move move) {
+    rules =
+        rules.stream()
+            .map(rule -> moved(rule, old -> move.height(rule.window().counted(), old)))
+            .toList();
+    calm =
+        calm.map(
+            old -> new Scenario.Calm(move.height(ChainName.ALPHA, old.height()), old.atLatest()));
+    end = end.at(move.height(ChainName.ALPHA, end.height()));
+  }
+
+  private static Rule moved(Rule rule, LongUnaryOperator move) {
+    Window window = rule.window();
+    long last = window.heights().last();
+    Span heights =
+        new Span(
+            move.applyAsLong(window.heights().first()),
+            last == Long.MAX_VALUE ? last : move.applyAsLong(last));
+    return new Rule(
+        rule.id(),
+        rule.does(),
+        rule.actor(),
+        new Window(window.chain(), heights, window.rounds()),
+        rule.at().map(at -> at.fromHeight(at.height().stream().map(move).findFirst())),
+        rule.duration(),
+        rule.chance(),
+        rule.arguments());
   }
 }

@@ -35,6 +35,7 @@ public record Trigger(
           OptionalInt.empty(),
           Optional.empty(),
           Optional.empty(),
+          Optional.empty(),
           Optional.empty());
 
   /**
@@ -45,17 +46,16 @@ public record Trigger(
    */
   public record AtChange(int number, long offset) {}
 
-  public Trigger(
-      OptionalLong height,
-      OptionalInt round,
-      Optional<SigningStep> signs,
-      Optional<UpgradeStep> step,
-      Optional<String> by) {
-    this(height, round, signs, step, by, Optional.empty());
-  }
-
   public static Trigger atHeight(long height) {
     return ANY.fromHeight(OptionalLong.of(height));
+  }
+
+  public static Trigger atStep(UpgradeStep reached) {
+    return new Trigger(ANY.height, ANY.round, ANY.signs, Optional.of(reached), ANY.by, ANY.change);
+  }
+
+  public Trigger by(Optional<String> node) {
+    return new Trigger(height, round, signs, step, node, change);
   }
 
   public Trigger fromHeight(OptionalLong first) {

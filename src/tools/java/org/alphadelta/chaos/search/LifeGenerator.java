@@ -7,8 +7,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -448,11 +446,8 @@ public final class LifeGenerator {
       fault.with("sync", new Arguments.Amount(dice.between(1, 30)));
     }
     if (after.pair() != stage.pair() && after.signing().contains(node)) {
-      Optional<UpgradeStep> step =
-          Optional.of(after.network() == NetworkId.MAINNET ? STEPS.getFirst() : dice.among(STEPS));
-      fault.at(
-          new Trigger(
-              OptionalLong.empty(), OptionalInt.empty(), Optional.empty(), step, Optional.empty()));
+      boolean isHandover = after.network() == NetworkId.MAINNET;
+      fault.at(Trigger.atStep(isHandover ? STEPS.getFirst() : dice.among(STEPS)));
     }
     return Optional.of(fault).filter(any -> operation.kind() != Kind.PROPOSE);
   }

@@ -4,8 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.MessageKind;
@@ -101,11 +99,6 @@ final class Rebuilds {
   /** Draws the start of a height or a signature there. */
   private Trigger moment(long height, String node) {
     Optional<SigningStep> signs = Optional.of(dice.among(STEPS)).filter(any -> !dice.oneIn(4));
-    return new Trigger(
-        OptionalLong.of(height),
-        OptionalInt.empty(),
-        signs,
-        Optional.empty(),
-        signs.map(any -> node));
+    return Trigger.atHeight(height).signing(signs).by(signs.map(any -> node));
   }
 }

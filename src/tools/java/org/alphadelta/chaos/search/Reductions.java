@@ -9,7 +9,6 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -229,26 +228,8 @@ final class Reductions {
   }
 
   private static void shift(ScenarioDraft d, long by) {
-    LongUnaryOperator sooner = h -> h == 0 || h == Long.MAX_VALUE ? h : Math.max(1, h - by);
-    d.end = d.end.at(sooner.applyAsLong(d.end.height()));
-    d.calm =
-        d.calm.map(calm -> new Scenario.Calm(sooner.applyAsLong(calm.height()), calm.atLatest()));
-    d.rules =
-        d.rules.stream()
-            .filter(rule -> rule.window().heights().last() > by)
-            .map(rule -> shifted(rule, sooner))
-            .toList();
-  }
-
-  private static Rule shifted(Rule rule, LongUnaryOperator sooner) {
-    Span heights = rule.window().heights();
-    RuleDraft draft =
-        new RuleDraft(rule)
-            .heights(
-                new Span(sooner.applyAsLong(heights.first()), sooner.applyAsLong(heights.last())));
-    rule.at()
-        .ifPresent(at -> draft.at(at.fromHeight(at.height().stream().map(sooner).findFirst())));
-    return draft.build();
+    d.rules = d.rules.stream().filter(rule -> rule.window().heights().last() > by).toList();
+    d.moveHeights((chain, height) -> height == 0 ? 0 : Math.max(1, height - by));
   }
 
   /** Narrows the heights of one rule, or shortens one of its lists. */

@@ -14,6 +14,7 @@ import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.MessageKind;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Defaults;
+import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Rule;
@@ -193,13 +194,16 @@ public final class ScenarioGenerator {
             List.of(),
             Collections.max(List.of(BLOCK_INTERVAL, shape.minBlockInterval())),
             shape.minBlockInterval(),
-            OptionalLong.empty()),
+            OptionalLong.empty(),
+            Scenario.Signers.NONE),
         0,
         List.of(),
         List.of(),
         Optional.empty(),
         new Scenario.End(shape.heights(), Storms.PATIENCE),
-        Scenario.Expectations.NONE);
+        Scenario.Expectations.NONE,
+        Deployment.DEFAULT,
+        List.of());
   }
 
   /**

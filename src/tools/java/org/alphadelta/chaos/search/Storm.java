@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.fault.HostFault;
@@ -273,12 +272,8 @@ record Storm(
 
   private Trigger signature(OptionalLong height, Optional<String> by) {
     int round = (int) window.rounds().first();
-    return new Trigger(
-        height,
-        round == 0 ? OptionalInt.empty() : OptionalInt.of(round),
-        Optional.of(dice.among(VOTES)),
-        Optional.empty(),
-        by);
+    Trigger any = Trigger.ANY.fromHeight(height).signing(Optional.of(dice.among(VOTES))).by(by);
+    return round == 0 ? any : any.fromRound(round);
   }
 
   /** Sets some clocks, or all, an hour wrong. They agree with each other. */

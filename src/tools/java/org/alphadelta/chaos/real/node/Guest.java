@@ -13,6 +13,7 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioDraft;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.PeerMessage;
@@ -92,8 +93,10 @@ final class Guest implements Interceptor, RuleSchedule.Listener {
     before.forEach(
         (chain, height) ->
             host.record(new Event.ChainOpened(host.name(), chain, height, Optional.empty())));
-    ScheduledAdversary started =
-        new ScheduledAdversary(host, new LaterHeights(before).of(scenario), behaviors, this);
+    ScenarioDraft.Move later =
+        (chain, height) -> Math.max(1, height) + before.getOrDefault(chain, 0L);
+    Scenario moved = ScenarioDraft.of(scenario, d -> d.moveHeights(later));
+    ScheduledAdversary started = new ScheduledAdversary(host, moved, behaviors, this);
     adversary = Optional.of(started);
     started.start();
     scenario
