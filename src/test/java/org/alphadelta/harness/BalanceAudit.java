@@ -38,7 +38,7 @@ public final class BalanceAudit {
       Balances genesis, List<BlockJson> source, long activation, List<BlockJson> target) {
     int before = (int) source.stream().takeWhile(b -> alphaHeight(b) < activation).count();
     if (before == source.size()) {
-      throw new MissionFailed("balances", "a source chain ends before Alpha height " + activation);
+      throw new MissionFailed("a source chain ends before Alpha height " + activation);
     }
     this.counted = List.copyOf(source.subList(0, before + 1));
     this.target = List.copyOf(target);

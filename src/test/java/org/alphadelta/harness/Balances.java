@@ -74,7 +74,6 @@ public record Balances(
     Account before = all.getOrDefault(sender, Account.EMPTY);
     if (transaction.sequence() != before.nextSequence() || cost > before.balance()) {
       throw new MissionFailed(
-          "balances",
           "a block holds transaction %d of %s, which costs %d credits, but the sender has %s"
               .formatted(transaction.sequence(), transaction.sender(), cost, text(before)));
     }

@@ -94,8 +94,7 @@ public final class BlockTrigger implements AutoCloseable {
   public void advanceTo(long height) {
     runTo(height);
     if (!Waiting.until(PATIENCE, FAST, () -> reached.get() >= height)) {
-      throw new MissionFailed(
-          "blocks", chain + " stalled at height " + reached + " on its way to " + height);
+      throw new MissionFailed(chain + " stalled at height " + reached + " on its way to " + height);
     }
     runTo(0);
   }

@@ -3,13 +3,11 @@ package org.alphadelta.harness;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.alphadelta.api.json.ChainApi.BlockJson;
 import org.alphadelta.api.json.ChainApi.HeadJson;
 import org.alphadelta.api.json.ChainApi.HeaderJson;
-import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.StateApi.AccountJson;
 import org.alphadelta.api.json.StateApi.ProofJson;
@@ -48,12 +46,6 @@ public record ChainProbe(NodeHttpClient node, ChainId chain) {
         .toList();
   }
 
-  /** Returns the status of a transaction, or empty if the node has no record of it. */
-  public Optional<TransactionStatusJson> status(Hash id) {
-    return node.find(
-        path(chain.kind().label() + "/transaction/" + id.hex()), TransactionStatusJson.class);
-  }
-
   /** Returns an account in the latest state, together with the height of that state. */
   public StateEntryJson<AccountJson> account(PublicKey owner) {
     return entry(owner, "");
@@ -84,7 +76,7 @@ public record ChainProbe(NodeHttpClient node, ChainId chain) {
     StateProof decoded = StateProof.CODEC.decode(proof.canonical()).orThrow();
     if (!decoded.verify(header.stateRoot())) {
       throw new MissionFailed(
-          "balances", node + " has no valid proof for block " + header.height() + " of " + chain);
+          node + " has no valid proof for block " + header.height() + " of " + chain);
     }
     return decoded.mappings().getFirst();
   }

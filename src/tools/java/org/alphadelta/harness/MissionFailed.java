@@ -7,15 +7,7 @@ package org.alphadelta.harness;
 public final class MissionFailed extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  private final String step;
-
-  public MissionFailed(String step, String line) {
+  public MissionFailed(String line) {
     super(line);
-    this.step = step;
-  }
-
-  /** Returns the name of the step that failed. */
-  public String step() {
-    return step;
   }
 }

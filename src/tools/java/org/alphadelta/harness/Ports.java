@@ -50,7 +50,6 @@ public final class Ports {
     }
     if (found.size() < count) {
       throw new MissionFailed(
-          "ports",
           "only %s ports are free from %s to %s, but the run needs %s"
               .formatted(found.size(), FIRST, LAST, count));
     }

@@ -3,18 +3,12 @@ package org.alphadelta.harness;
 import static org.alphadelta.harness.Terminal.words;
 
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.security.SecureRandom;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.app.Main;
-import org.alphadelta.cli.Shell;
 import org.alphadelta.core.Digits;
 
 /**
@@ -107,13 +101,7 @@ public final class Postgres implements AutoCloseable {
   /** Recreates an empty schema with {@code adn cluster schema}. */
   public void renew() {
     dropSchema();
-    StringWriter said = new StringWriter();
-    PrintWriter out = new PrintWriter(said, true);
-    Shell shell = new Shell(out, out, Map.of(), Optional.empty(), new SecureRandom());
-    if (Main.run(shell, "cluster", "schema", "--database", LOOPBACK + ":" + port, "--no-tls")
-        != 0) {
-      throw new IllegalStateException(said.toString());
-    }
+    OperatorCommands.run(words("cluster schema --database %s --no-tls", LOOPBACK + ":" + port));
   }
 
   /** Terminates the nodes' sessions and drops every table. */

@@ -66,7 +66,7 @@ public final class Processes implements AutoCloseable {
   /** Starts a process whose output is appended to a log file. */
   public synchronized Process start(String name, List<String> command, Path log) {
     if (closed) {
-      throw new MissionFailed(name, "cannot start a process while the run is shutting down");
+      throw new MissionFailed("cannot start a process while the run is shutting down");
     }
     if (pid(name).isPresent()) {
       throw new IllegalStateException(name + " is already running");

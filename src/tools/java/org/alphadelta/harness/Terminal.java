@@ -54,7 +54,7 @@ public final class Terminal {
     /** Returns this outcome, or throws {@link MissionFailed} if the exit code is not 0. */
     public Outcome orThrow() {
       if (exitCode != 0) {
-        throw new MissionFailed("command", complaint());
+        throw new MissionFailed(complaint());
       }
       return this;
     }
@@ -218,7 +218,7 @@ public final class Terminal {
         process.destroyForcibly();
       }
     } catch (IOException | ExecutionException | TimeoutException | InterruptedException e) {
-      throw new MissionFailed("command", "'" + typed + "' did not finish: " + e);
+      throw new MissionFailed("'" + typed + "' did not finish: " + e);
     }
   }
 

@@ -103,8 +103,8 @@ final class Mission implements Narrator {
   }
 
   @Override
-  public Extent extent() {
-    return keep ? Extent.KEPT : Extent.WHOLE;
+  public boolean keepsNetwork() {
+    return keep;
   }
 
   @Override

@@ -40,15 +40,7 @@ record Summary(double seconds, long seed, List<Check> checks, List<Node> nodes) 
     }
 
     private static long height(StatusJson status, ChainKind kind) {
-      return status.chains().stream()
-          .filter(
-              one ->
-                  one.chain() == kind
-                      && one.network() == status.network()
-                      && one.generation() == status.generation())
-          .mapToLong(ChainStatusJson::height)
-          .findFirst()
-          .orElse(0);
+      return status.chain(kind).map(ChainStatusJson::height).orElse(0L);
     }
   }
 

@@ -19,7 +19,6 @@ import org.alphadelta.chaos.behavior.Adversary;
 import org.alphadelta.chaos.behavior.FakeHost;
 import org.alphadelta.chaos.behavior.ProcessHost;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.wire.ListenAddress;
 import org.junit.jupiter.api.Tag;
@@ -57,11 +56,6 @@ class FloodTest {
     @Override
     public Path home() {
       throw new AssertionError("not needed");
-    }
-
-    @Override
-    public KeyPair nodeKey() {
-      return Actors.pair(4);
     }
 
     @Override

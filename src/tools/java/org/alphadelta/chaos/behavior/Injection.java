@@ -156,9 +156,7 @@ abstract class Injection extends BuiltIn {
 
   /** Keeps the memory of replayed messages small. */
   private static ConsensusMessage withoutBlock(ConsensusMessage message) {
-    return message instanceof ProposalMessage m
-        ? new ProposalMessage(m.proposal(), Optional.empty())
-        : message;
+    return message instanceof ProposalMessage m ? m.withoutBody() : message;
   }
 
   /** A node ignores a message for another height unverified, so replays match the height. */

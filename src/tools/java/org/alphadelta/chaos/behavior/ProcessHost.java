@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.wire.ListenAddress;
 
 /**
@@ -28,8 +27,6 @@ public interface ProcessHost extends Host {
 
   /** Returns the home directory of the honest node inside, which is running. */
   Path home();
-
-  KeyPair nodeKey();
 
   /** Returns the other nodes of the run, including joiners that have not started yet. */
   List<Contact> contacts();

@@ -28,6 +28,7 @@ import org.alphadelta.chaos.search.Runner;
 import org.alphadelta.chaos.search.ScenarioGenerator;
 import org.alphadelta.chaos.search.Shrinker;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Quantities;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -226,7 +227,7 @@ public final class ExploreCommand extends SearchCommand {
   }
 
   private static String progress(Explorer explorer, Explorer.Guide guide) {
-    return count(explorer.runs(), "run")
+    return Quantities.counted(explorer.runs(), "run")
         + (guide.coverage().isEmpty() ? "" : " with " + guide.coverage());
   }
 }

@@ -23,6 +23,7 @@ import org.alphadelta.chaos.search.Runner;
 import org.alphadelta.chaos.search.Shrinker;
 import org.alphadelta.cli.ProgressLine;
 import org.alphadelta.cli.TimeInput;
+import org.alphadelta.core.Quantities;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
@@ -122,17 +123,13 @@ abstract class SearchCommand extends ChaosCommand {
   }
 
   private static String size(Scenario scenario) {
-    return count(scenario.rules().size(), "rule")
+    return Quantities.counted(scenario.rules().size(), "rule")
         + ", "
-        + count(scenario.network().members().size(), "validator")
+        + Quantities.counted(scenario.network().members().size(), "validator")
         + " and "
         + (scenario.isLife()
-            ? count(scenario.life().size(), "operation")
-            : count(scenario.end().height(), "height"));
-  }
-
-  static String count(long number, String noun) {
-    return number + " " + noun + (number == 1 ? "" : "s");
+            ? Quantities.counted(scenario.life().size(), "operation")
+            : Quantities.counted(scenario.end().height(), "height"));
   }
 
   /** Returns the text for the JSON of {@link #shrinkAndRecord}. */

@@ -117,7 +117,6 @@ final class Crew {
       }
       if (run.loop().nowMillis() - excusedMillis > PATIENCE.toMillis()) {
         throw new MissionFailed(
-            "wait",
             "gave up waiting for " + what + " after " + PATIENCE.toSeconds() + " s" + lastRefusal);
       }
     }
@@ -135,7 +134,7 @@ final class Crew {
     Terminal.Outcome outcome = command.get();
     if (outcome.exitCode() == ExitCode.FAILURE && outcome.err().contains("\tat ")) {
       // A second try would hide the bug.
-      throw new MissionFailed("command", "'" + outcome.line() + "' crashed: " + outcome.err());
+      throw new MissionFailed("'" + outcome.line() + "' crashed: " + outcome.err());
     }
     boolean done = outcome.exitCode() == ExitCode.DONE;
     String refusal = done ? "" : "; " + outcome.complaint();

@@ -176,8 +176,7 @@ final class GovernanceOperations {
             .effectiveHeight()
             .orElseThrow(
                 () ->
-                    new MissionFailed(
-                        "change", "the change is " + change.status() + ", against the votes"));
+                    new MissionFailed("the change is " + change.status() + ", against the votes"));
     for (ChainKind kind : ChainKind.values()) {
       crew.await(
           "the new committee of " + chain(kind).words(),
@@ -447,7 +446,6 @@ final class GovernanceOperations {
     crew.awaitHeight(chain(ChainKind.ALPHA), activation);
     if (crew.chains().isUpgraded(crew.stage().pair()) == next.rejected()) {
       throw new MissionFailed(
-          "upgrade",
           "the upgrade was "
               + (next.rejected() ? "approved" : "not approved")
               + " at height "

@@ -2,6 +2,7 @@ package org.alphadelta.chaos.real;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.behavior.Forger;
 import org.alphadelta.chaos.scenario.Draws;
@@ -159,21 +160,13 @@ record HostileRequests(
   }
 
   private Optional<PolkaCertificate> polka(long height, int round, Hash block, boolean forges) {
+    Function<PublicKey, Vote> prevote =
+        voter -> new Vote(VoteType.PREVOTE, height, round, Optional.of(block), voter);
     List<SignedVote> prevotes =
         forges
             ? forged(VoteType.PREVOTE, height, round, block)
             : at(height)
-                .filter(
-                    signed ->
-                        signed
-                            .vote()
-                            .equals(
-                                new Vote(
-                                    VoteType.PREVOTE,
-                                    height,
-                                    round,
-                                    Optional.of(block),
-                                    signed.vote().validator())))
+                .filter(signed -> signed.vote().equals(prevote.apply(signed.vote().validator())))
                 .toList();
     return prevotes.isEmpty()
         ? Optional.empty()

@@ -20,6 +20,7 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.MissionFailed;
+import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.simulator.Simulation;
 import org.alphadelta.ledger.Payload;
@@ -318,38 +319,31 @@ final class Life {
     for (String node :
         crew.stage().places().keySet().stream().filter(run.homes().roster()::isHonest).toList()) {
       for (NodeHome machine : crew.machines(node)) {
-        if (crew.hasUnusedHome(machine)) {
-          continue;
+        if (!crew.hasUnusedHome(machine)) {
+          Optional<String> flaw = journalFlaw(machine);
+          String detail = flaw.orElse("the journal is verified");
+          run.record(
+              new Event.Inspected(machine.name(), "journals.verified", flaw.isEmpty(), detail));
         }
-        HomeLayout archive = machine.layout().archive();
-        Stream.concat(
-                Stream.of(machine.path()),
-                Stream.of(archive.root()).filter(any -> Files.exists(archive.current())))
-            .map(home -> run.terminal().type("journal verify --home %s", home))
-            .filter(outcome -> outcome.exitCode() != ExitCode.DONE)
-            .findFirst()
-            .map(
-                outcome ->
-                    outcome.complaint()
-                        + "; "
-                        + outcome
-                            .out()
-                            .lines()
-                            .filter(line -> !line.startsWith("unchecked"))
-                            .findFirst()
-                            .orElse(""))
-            .or(
-                () ->
-                    Optional.of("its archive has made a safety stop")
-                        .filter(any -> crew.services().hasArchiveFailed(machine.name())))
-            .ifPresentOrElse(
-                complaint -> verified(machine, false, complaint),
-                () -> verified(machine, true, "the journal is verified"));
       }
     }
   }
 
-  private void verified(NodeHome machine, boolean ok, String detail) {
-    run.record(new Event.Inspected(machine.name(), "journals.verified", ok, detail));
+  private Optional<String> journalFlaw(NodeHome machine) {
+    HomeLayout archive = machine.layout().archive();
+    List<Path> homes =
+        Files.exists(archive.current())
+            ? List.of(machine.path(), archive.root())
+            : List.of(machine.path());
+    for (Path home : homes) {
+      Terminal.Outcome outcome = run.terminal().type("journal verify --home %s", home);
+      if (outcome.exitCode() != ExitCode.DONE) {
+        Stream<String> findings =
+            outcome.out().lines().filter(line -> !line.startsWith("unchecked"));
+        return Optional.of(outcome.complaint() + "; " + findings.findFirst().orElse(""));
+      }
+    }
+    return Optional.of("its archive has made a safety stop")
+        .filter(any -> crew.services().hasArchiveFailed(machine.name()));
   }
 }

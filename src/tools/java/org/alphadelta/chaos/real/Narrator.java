@@ -11,15 +11,9 @@ import org.alphadelta.harness.MissionFailed;
 public interface Narrator {
   Narrator SILENT = new Narrator() {};
 
-  /** How much of a run takes place. */
-  enum Extent {
-    WHOLE,
-    /** The network outlives the run, so its disks are not audited. */
-    KEPT
-  }
-
-  default Extent extent() {
-    return Extent.WHOLE;
+  /** Returns whether the network outlives the run, so that its disks are not audited. */
+  default boolean keepsNetwork() {
+    return false;
   }
 
   /** Returns whether the run goes on although a property is violated. The history's thread asks. */

@@ -143,18 +143,10 @@ final class NodeWatcher implements AutoCloseable {
     ChainId id = run.homes().id(chain);
     try {
       for (long height = fetched.getOrDefault(chain, 0L) + 1; height <= last; height++) {
-        Optional<Bytes> bytes =
-            node.member()
-                .node()
-                .findBytes(
-                    "/"
-                        + id.network()
-                        + "/"
-                        + id.kind().label()
-                        + "/block/"
-                        + height
-                        + "?canonical=true&generation="
-                        + id.generation());
+        String path =
+            "/%s/%s/block/%s?canonical=true&generation=%s"
+                .formatted(id.network(), id.kind().label(), height, id.generation());
+        Optional<Bytes> bytes = node.member().node().findBytes(path);
         if (bytes.isPresent()) {
           CommittedBlock block = CommittedBlock.CODEC.decode(bytes.get()).orThrow();
           fetched.put(chain, height);

@@ -16,6 +16,7 @@ import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.EndCause;
 import org.alphadelta.chaos.history.RunHistory;
+import org.alphadelta.chaos.scenario.ClusterFault;
 import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Rule;
@@ -136,20 +137,11 @@ public final class RealRun {
         && OtherBuilds.isNeededFor(NetworkId.TESTNET)) {
       lacks.add("This build cannot run the scenario's networks. Unset ADN_BUILD.");
     }
-    scenario.life().stream()
-        .flatMap(one -> one.fault().stream())
-        .distinct()
-        .forEach(
-            fault ->
-                FailOver.lacks(fault)
-                    .ifPresent(
-                        what ->
-                            lacks.add(
-                                "The fault "
-                                    + fault
-                                    + " needs "
-                                    + what
-                                    + ". Choose another 'fault'.")));
+    String advice = "The fault %s needs %s. Choose another 'fault'.";
+    for (ClusterFault fault :
+        scenario.life().stream().flatMap(one -> one.fault().stream()).distinct().toList()) {
+      FailOver.lacks(fault).ifPresent(what -> lacks.add(advice.formatted(fault, what)));
+    }
     return lacks;
   }
 

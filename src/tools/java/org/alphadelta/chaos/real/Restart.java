@@ -7,7 +7,6 @@ import com.google.common.collect.Iterators;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +31,7 @@ import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Stage;
-import org.alphadelta.core.Bytes;
+import org.alphadelta.cli.InputFile;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
@@ -82,7 +81,7 @@ final class Restart {
     List<String> survivors =
         before.survivors(restart).stream().filter(run.homes().roster()::isHonest).toList();
     if (survivors.size() < restart.newcomers().size()) {
-      throw new MissionFailed("restart", "fewer honest validators survive than there are founders");
+      throw new MissionFailed("fewer honest validators survive than there are founders");
     }
     List<Bill> paid = bills("before-" + number);
     List<Bill> underWay = bills("during-" + number);
@@ -157,7 +156,7 @@ final class Restart {
     int exitCode = cashier.pay(bill, node, PAYMENT_TIMEOUT, err);
     if (exitCode == ExitCode.FAILURE && err.toString().contains("\tat ")) {
       // A second try would hide the bug.
-      throw new MissionFailed("command", "a payment crashed: " + err);
+      throw new MissionFailed("a payment crashed: " + err);
     }
     return exitCode;
   }
@@ -352,11 +351,7 @@ final class Restart {
 
   private static Stream<Block> blocks(Path report) {
     try {
-      return StopReport.CODEC
-          .decode(Bytes.of(Files.readAllBytes(report)))
-          .orThrow()
-          .chains()
-          .stream()
+      return InputFile.read(report, StopReport.CODEC).chains().stream()
           .flatMap(end -> end.blocks().stream());
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -3,7 +3,6 @@ package org.alphadelta.chaos.real;
 import com.google.common.collect.Streams;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +15,7 @@ import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.core.Bytes;
+import org.alphadelta.cli.InputFile;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
@@ -110,9 +109,7 @@ record ScenarioGenesisFiles(
 
   GenesisPair read(PairName pair) {
     try {
-      return GenesisPair.CODEC
-          .decode(Bytes.of(Files.readAllBytes(folder(pair).resolve("genesis.pair"))))
-          .orThrow();
+      return InputFile.read(folder(pair).resolve("genesis.pair"), GenesisPair.CODEC);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -130,25 +127,15 @@ record ScenarioGenesisFiles(
   private List<String> parameters(long gate) {
     Scenario.Network network = scenario.network();
 
-    Map<String, Long> numbers =
-        new TreeMap<>(
-            Map.of(
-                "block-interval-ms",
-                network.blockInterval().toMillis(),
-                "min-block-interval-ms",
-                network.minBlockInterval().toMillis(),
-                "delta-min-alpha-blocks",
-                gate,
-                "voting-period",
-                LIFE_VOTING_PERIOD,
-                "notice",
-                notice(scenario),
-                "freeze",
-                Defaults.FREEZE,
-                "horizon",
-                NEVER,
-                "resubmission-pause",
-                0L));
+    Map<String, Long> numbers = new TreeMap<>();
+    numbers.put("block-interval-ms", network.blockInterval().toMillis());
+    numbers.put("min-block-interval-ms", network.minBlockInterval().toMillis());
+    numbers.put("delta-min-alpha-blocks", gate);
+    numbers.put("voting-period", LIFE_VOTING_PERIOD);
+    numbers.put("notice", notice(scenario));
+    numbers.put("freeze", Defaults.FREEZE);
+    numbers.put("horizon", NEVER);
+    numbers.put("resubmission-pause", 0L);
 
     numbers.putAll(scenario.deployment().parameters());
     return numbers.entrySet().stream()

@@ -101,7 +101,7 @@ final class Supervisor implements AutoCloseable {
     loop.runUntil(STOP_PATIENCE, () -> readers.stream().noneMatch(Thread::isAlive));
     narrate(narrator::ending);
     loop.stopClock();
-    if (narrator.extent() == Narrator.Extent.KEPT) {
+    if (narrator.keepsNetwork()) {
       close();
       crew.services().leaveRunning();
     } else {

@@ -4,13 +4,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Base64;
-import java.util.List;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyPair;
 
 /** The accounts that pay with a key file in a life. The genesis funds them. */
@@ -25,15 +23,12 @@ enum Trader implements Labeled {
   /** Pays on the old chains after a split. */
   CHEAT;
 
-  /** The DER that precedes the seed of an Ed25519 private key (RFC 8410, section 10.3). */
-  private static final String PKCS8_PREFIX = "302e020100300506032b657004220420";
-
-  private Bytes seed() {
-    return Sha256.plain(Bytes.utf8("trader " + label())).bytes();
+  private KeyPair keys() {
+    return KeyPair.ofSeed(Sha256.plain(Bytes.utf8("trader " + label())).bytes());
   }
 
   PublicKey key() {
-    return KeyPair.ofSeed(seed()).publicKey();
+    return keys().publicKey();
   }
 
   /**
@@ -42,16 +37,11 @@ enum Trader implements Labeled {
    */
   synchronized Path keyFile(Path directory) {
     Path file = directory.resolve(label() + ".pem");
-    if (Files.exists(file)) {
-      return file;
-    }
-    String content =
-        Base64.getEncoder().encodeToString(Bytes.ofHex(PKCS8_PREFIX + seed().hex()).toArray());
     try {
-      Files.createFile(
-          file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-      return Files.write(
-          file, List.of("-----BEGIN PRIVATE KEY-----", content, "-----END PRIVATE KEY-----"));
+      if (!Files.exists(file)) {
+        KeyFile.writePlain(file, keys());
+      }
+      return file;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.Quantities;
 
 /**
  * Draws the rows of one height as a sequence diagram: a column for each node, and time downwards.
@@ -49,7 +50,7 @@ final class MessageDiagram {
           "faint",
           TEXT,
           y,
-          "… " + Words.count(omitted, "row") + " left out; history.jsonl has them");
+          "… " + Quantities.counted(omitted, "row") + " left out; history.jsonl has them");
       y += ROW;
       rows.subList(cut + omitted, rows.size()).forEach(this::row);
     }

@@ -21,6 +21,7 @@ import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Trigger;
 import org.alphadelta.chaos.scenario.Window;
+import org.alphadelta.core.Quantities;
 
 /** The HTML page of a report. It reads from the verdict down to the details. */
 final class Page {
@@ -86,20 +87,25 @@ final class Page {
     verdict.add("span").text(result.summary());
     Element facts = main.add("dl");
     List<String> byzantine = scenario.byzantine();
-    fact(facts, "Network", Words.count(scenario.network().members().size(), "validator"));
+    fact(facts, "Network", Quantities.counted(scenario.network().members().size(), "validator"));
     fact(facts, "Byzantine", byzantine.isEmpty() ? "nobody" : String.join(", ", byzantine));
     fact(facts, simulated ? "Virtual time" : "Time", Words.seconds(timeline.endMillis));
     timeline
         .chains()
         .forEach(
-            chain -> fact(facts, Words.chain(chain), Words.count(timeline.height(chain), "block")));
-    String traffic = Words.number(messages.sent()) + ", " + Words.number(messages.lost()) + " lost";
+            chain ->
+                fact(
+                    facts,
+                    Words.chain(chain),
+                    Quantities.counted(timeline.height(chain), "block")));
+    String traffic =
+        Quantities.number(messages.sent()) + ", " + Quantities.number(messages.lost()) + " lost";
     fact(facts, "Messages", scenario.deployment().relays() ? traffic : "not recorded");
     if (!timeline.transfers.isEmpty()) {
       long done =
           timeline.transfers.values().stream().filter(RunTimeline.Transfer::isFinal).count();
-      String sent = Words.number(timeline.transfers.size());
-      fact(facts, "Transfers", sent + ", " + Words.number(done) + " final");
+      String sent = Quantities.number(timeline.transfers.size());
+      fact(facts, "Transfers", sent + ", " + Quantities.number(done) + " final");
     }
     main.add("p", "replay").text("Replay: ").add("code").text(subject.replay());
   }

@@ -1,8 +1,9 @@
 package org.alphadelta.chaos.report;
 
-import com.fasterxml.jackson.core.JsonEncoding;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,30 +24,24 @@ final class PerfettoTrace {
   /** A process and one of its threads, by name. */
   private record Track(String process, String thread) {}
 
-  private final JsonGenerator json;
+  private final ObjectNode json = JsonNodeFactory.instance.objectNode();
+  private final ArrayNode events = json.putArray("traceEvents");
   private final List<String> processes = new ArrayList<>();
   private final List<Track> tracks = new ArrayList<>();
 
-  private PerfettoTrace(JsonGenerator json) {
-    this.json = json;
-  }
+  private PerfettoTrace() {}
 
   static void write(Path file, RunTimeline timeline, MessageLog messages) throws IOException {
-    try (JsonGenerator json = new JsonFactory().createGenerator(file.toFile(), JsonEncoding.UTF8)) {
-      json.writeStartObject();
-      json.writeArrayFieldStart("traceEvents");
-      PerfettoTrace trace = new PerfettoTrace(json);
-      trace.periods(timeline);
-      trace.heights(timeline);
-      trace.messages(
-          messages.flights().filter(flight -> flight.deliveredMillis.isPresent()).toList());
-      trace.names();
-      json.writeEndArray();
-      json.writeEndObject();
-    }
+    PerfettoTrace trace = new PerfettoTrace();
+    trace.periods(timeline);
+    trace.heights(timeline);
+    trace.messages(
+        messages.flights().filter(flight -> flight.deliveredMillis.isPresent()).toList());
+    trace.names();
+    new JsonMapper().writeValue(file.toFile(), trace.json);
   }
 
-  private void periods(RunTimeline timeline) throws IOException {
+  private void periods(RunTimeline timeline) {
     for (RunTimeline.Period on : timeline.rules) {
       slice(new Track("rules", on.of()), on.of(), on.fromMillis(), length(on, timeline));
     }
@@ -66,7 +61,7 @@ final class PerfettoTrace {
     return micros(Math.min(period.untilMillis(), timeline.endMillis) - period.fromMillis());
   }
 
-  private void heights(RunTimeline timeline) throws IOException {
+  private void heights(RunTimeline timeline) {
     Map<Track, Long> previous = new HashMap<>();
     for (RunTimeline.Stored block : timeline.blocks) {
       Track track = new Track(block.node(), Words.chain(block.chain()));
@@ -77,7 +72,7 @@ final class PerfettoTrace {
     }
   }
 
-  private void messages(List<MessageLog.Flight> delivered) throws IOException {
+  private void messages(List<MessageLog.Flight> delivered) {
     for (int id = Math.max(0, delivered.size() - MAX_MESSAGES); id < delivered.size(); id++) {
       MessageLog.Flight flight = delivered.get(id);
       MessageLog.Statement says = flight.copy.statement();
@@ -90,47 +85,30 @@ final class PerfettoTrace {
     }
   }
 
-  private void flowEnd(Track track, String name, long millis, int id, String direction)
-      throws IOException {
-    openSlice(track, name, millis, MESSAGE_MICROS);
-    json.writeStringField("bind_id", "0x" + Integer.toHexString(id + 1));
-    json.writeBooleanField(direction, true);
-    json.writeEndObject();
+  private void flowEnd(Track track, String name, long millis, int id, String direction) {
+    slice(track, name, millis, MESSAGE_MICROS)
+        .put("bind_id", "0x" + Integer.toHexString(id + 1))
+        .put(direction, true);
   }
 
-  private void slice(Track track, String name, long millis, long lengthMicros) throws IOException {
-    openSlice(track, name, millis, lengthMicros);
-    json.writeEndObject();
+  private ObjectNode slice(Track track, String name, long millis, long lengthMicros) {
+    return event("X", track, name).put("ts", micros(millis)).put("dur", lengthMicros);
   }
 
-  private void openSlice(Track track, String name, long millis, long lengthMicros)
-      throws IOException {
-    open("X", track, name);
-    json.writeNumberField("ts", micros(millis));
-    json.writeNumberField("dur", lengthMicros);
-  }
-
-  private void names() throws IOException {
+  private void names() {
     for (Track track : List.copyOf(tracks)) {
-      name(track, "process_name", track.process());
-      name(track, "thread_name", track.thread());
+      event("M", track, "process_name").putObject("args").put("name", track.process());
+      event("M", track, "thread_name").putObject("args").put("name", track.thread());
     }
   }
 
-  private void name(Track track, String kind, String name) throws IOException {
-    open("M", track, kind);
-    json.writeObjectFieldStart("args");
-    json.writeStringField("name", name);
-    json.writeEndObject();
-    json.writeEndObject();
-  }
-
-  private void open(String phase, Track track, String name) throws IOException {
-    json.writeStartObject();
-    json.writeStringField("ph", phase);
-    json.writeStringField("name", name);
-    json.writeNumberField("pid", number(processes, track.process()));
-    json.writeNumberField("tid", number(tracks, track));
+  private ObjectNode event(String phase, Track track, String name) {
+    return events
+        .addObject()
+        .put("ph", phase)
+        .put("name", name)
+        .put("pid", number(processes, track.process()))
+        .put("tid", number(tracks, track));
   }
 
   private static <T> int number(List<T> known, T item) {

@@ -12,6 +12,7 @@ import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.core.Quantities;
 
 /** The main picture: rules, heights, rounds and transfer latency over one time axis. */
 final class TimelineChart {
@@ -136,7 +137,8 @@ final class TimelineChart {
     for (long value = 0; value <= top; value += step) {
       behind.line(
           "grid", TimeAxis.LEFT, position.apply(value), TimeAxis.RIGHT, position.apply(value));
-      svg.label("faint end", TimeAxis.LEFT - 10, position.apply(value), Words.number(value) + unit);
+      svg.label(
+          "faint end", TimeAxis.LEFT - 10, position.apply(value), Quantities.number(value) + unit);
     }
     return position;
   }

@@ -3,6 +3,7 @@ package org.alphadelta.chaos.report;
 import java.util.Locale;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.core.Quantities;
 
 /** How the report writes times, counts and names. */
 final class Words {
@@ -12,16 +13,8 @@ final class Words {
     return String.format(Locale.ROOT, "%.1f s", millis / 1_000.0);
   }
 
-  static String number(long count) {
-    return String.format(Locale.ROOT, "%,d", count);
-  }
-
-  static String count(long count, String noun) {
-    return number(count) + " " + noun + (count == 1 ? "" : "s");
-  }
-
   static String times(long count) {
-    return count == 0 ? "never" : count == 1 ? "once" : count(count, "time");
+    return count == 0 ? "never" : count == 1 ? "once" : Quantities.counted(count, "time");
   }
 
   static String chain(ChainName chain) {

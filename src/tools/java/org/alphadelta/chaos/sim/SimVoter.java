@@ -204,7 +204,7 @@ final class SimVoter {
 
   private static ConsensusMessage withoutBlock(ConsensusMessage message) {
     return message instanceof ConsensusMessage.ProposalMessage whole
-        ? new ConsensusMessage.ProposalMessage(whole.proposal(), Optional.empty())
+        ? whole.withoutBody()
         : message;
   }
 

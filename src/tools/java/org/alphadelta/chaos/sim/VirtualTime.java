@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.sim;
 
+import java.util.Comparator;
 import java.util.PriorityQueue;
 import org.alphadelta.chaos.history.Scheduler;
 
@@ -8,14 +9,10 @@ import org.alphadelta.chaos.history.Scheduler;
  * run in the order in which they were scheduled.
  */
 final class VirtualTime implements Scheduler {
-  private record Event(long at, long order, Runnable action) implements Comparable<Event> {
-    @Override
-    public int compareTo(Event other) {
-      return at == other.at ? Long.compare(order, other.order) : Long.compare(at, other.at);
-    }
-  }
+  private record Event(long at, long order, Runnable action) {}
 
-  private final PriorityQueue<Event> events = new PriorityQueue<>();
+  private final PriorityQueue<Event> events =
+      new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::order));
   private long now;
   private long scheduled;
 

@@ -189,7 +189,7 @@ public final class Rehearsal {
                 ? copy(kind).stored().root()
                 : GenesisGenerator.roots(real.target().of(kind).parameters()).getFirst().hash();
         if (!BalanceCopy.root(after.state(kind), plan.senders()).equals(expected)) {
-          throw new MissionFailed("balances", "The new " + kind + " has wrong balances.");
+          throw new MissionFailed("The new " + kind + " has wrong balances.");
         }
       }
     }

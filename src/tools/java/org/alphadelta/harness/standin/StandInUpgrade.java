@@ -150,7 +150,7 @@ final class StandInUpgrade {
             .findFirst();
     blockedPolls = obstacle.isPresent() ? blockedPolls + 1 : 0;
     if (blockedPolls > BLOCKED_POLLS) {
-      throw new MissionFailed("upgrade", obstacle.orElseThrow().sentence());
+      throw new MissionFailed(obstacle.orElseThrow().sentence());
     }
   }
 
@@ -164,7 +164,7 @@ final class StandInUpgrade {
               + node.name()
               + ". Check that the machine has enough memory.");
     } else {
-      throw new MissionFailed("upgrade", network.describeExit(node));
+      throw new MissionFailed(network.describeExit(node));
     }
   }
 }

@@ -99,7 +99,7 @@ public final class ChaosNode {
             .and(Behaviors.load(setup.jars().stream().map(Path::of).toList()));
     if (setup.guest()) {
       RecordingSigner signer = new RecordingSigner(key, watermarks);
-      NodeHost host = host(new NodeHost.Identity(config, nodeKey, signer));
+      NodeHost host = host(new NodeHost.Identity(config, signer));
       Guest guest = new Guest(host, scenario(behaviors), behaviors, signer);
       host.watch(guest::record);
       followers.add(guest::follow);
@@ -108,7 +108,7 @@ public final class ChaosNode {
     try (HomeLock lock = HomeFiles.lock(home)) {
       watermarks.coverStoredBlocks();
     }
-    NodeHost host = host(new NodeHost.Identity(config, nodeKey, key));
+    NodeHost host = host(new NodeHost.Identity(config, key));
     ScheduledAdversary adversary =
         new ScheduledAdversary(host, scenario(behaviors), behaviors, ScheduledAdversary.NOBODY);
     followers.add(adversary::follow);

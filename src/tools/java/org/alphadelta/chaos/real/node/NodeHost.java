@@ -28,7 +28,6 @@ import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Ballot;
@@ -44,8 +43,8 @@ import org.alphadelta.store.disk.HomeLayout;
 
 /** What a real process provides to the behaviours inside it. */
 final class NodeHost implements ProcessHost {
-  /** The node's configuration and keys. {@code signer} is the key with which behaviours sign. */
-  record Identity(NodeConfig config, KeyPair nodeKey, Signer signer) {}
+  /** The node's configuration and key. {@code signer} is the key with which behaviours sign. */
+  record Identity(NodeConfig config, Signer signer) {}
 
   private final Signal.Setup setup;
   private final Identity identity;
@@ -236,11 +235,6 @@ final class NodeHost implements ProcessHost {
   @Override
   public Path home() {
     return identity.config().home().root();
-  }
-
-  @Override
-  public KeyPair nodeKey() {
-    return identity.nodeKey();
   }
 
   @Override
