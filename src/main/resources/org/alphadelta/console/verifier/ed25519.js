@@ -33,17 +33,41 @@ function decodePoint(hex) {
   }
 }
 
-/** Returns whether a key may enter a committee: it encodes a point of prime order. */
-export function isValidKey(key) {
-  const point = decodePoint(key);
-  return point !== null && !point.isInfinity() && point.mul(curve.n).isInfinity();
+const MAX_REMEMBERED = 1024;
+
+/**
+ * Returns a check that remembers the arguments that have passed. A check takes milliseconds, and
+ * each visit to a node brings the same attestations and certificates again.
+ */
+function remembering(passes) {
+  const passed = new Set();
+  return (values) => {
+    const text = JSON.stringify(values);
+    if (passed.has(text)) return true;
+    if (!passes(...values)) return false;
+    if (passed.size === MAX_REMEMBERED) passed.clear();
+    passed.add(text);
+    return true;
+  };
 }
+
+const [checkKey, checkSignature] = [remembering(hasPrimeOrder), remembering(satisfiesEquation)];
+
+/** Returns whether a key may enter a committee: it encodes a point of prime order. */
+export const isValidKey = (key) => checkKey([key]);
 
 /**
  * Returns whether `[8][s]B = [8]R + [8][k]A`, the key and R are canonical, s is below the group
  * order, and the key is not of small order.
  */
-export function isSigned(key, message, signature) {
+export const isSigned = (key, message, signature) => checkSignature([key, message, signature]);
+
+function hasPrimeOrder(key) {
+  const point = decodePoint(key);
+  return point !== null && !point.isInfinity() && point.mul(curve.n).isInfinity();
+}
+
+function satisfiesEquation(key, message, signature) {
   if (signature.length !== 128) return false;
   const encodedR = signature.slice(0, 64);
   const [a, r, s] = [decodePoint(key), decodePoint(encodedR), littleEndian(signature.slice(64))];
