@@ -1,9 +1,9 @@
 package org.alphadelta.app;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.common.io.CharStreams;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,28 +22,35 @@ import org.alphadelta.governance.Actors;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.OtherBuilds;
+import org.alphadelta.harness.Simulated;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Destroys two of a mainnet's four keys, and types the commands of {@code
- * docs/runbooks/lost-quorum.md}. They and all nodes are processes of the mainnet build.
+ * docs/runbooks/lost-quorum.md}. They and all nodes run as the mainnet build.
  */
 @NotInMainnetBuild
+@Simulated
 class LostQuorumIT {
 
   private static final List<String> SURVIVORS = List.of("alice", "bob");
   private static final String PAYEE = new Address(NetworkId.MAINNET, Actors.v(1)).toString();
 
+  private static final OtherBuilds LAUNCHER = new OtherBuilds(Path.of("adn"), "");
+
+  /** The words of the runbook that name a file or a home. */
+  private static final String FILES = " (?=v[12]\\b|(alice|bob)[.-]|founding\\.txt)";
+
   private final Cli cli = new Cli().build(BuildInfo.Kind.MAINNET);
 
   @TempDir private Path directory;
   private LiveNetwork network;
-  private Release release;
 
   @Test
   void theSurvivorsRestartWithEveryBalanceAndReceipt() throws Exception {
-    release = Release.install(directory.resolve("release"), "");
+
     try (Mainnet mainnet = Mainnet.found(directory, 4)) {
       LiveNetwork old = mainnet.network();
       network = old;
@@ -143,16 +150,16 @@ class LostQuorumIT {
           (command.contains("bob.json") ? command : command.replace("alice", name))
               .replace(" old", " " + old(name).name())
               .replaceAll(" (new|genesis0)", " " + name + "-$1")
-              .replace("bob.example:4130", "127.0.0.1:" + peer.p2pPort());
+              .replace("bob.example:4130", "127.0.0.1:" + peer.p2pPort())
+              .replaceAll(FILES, " " + directory + "/");
       processes.add(
-          new ProcessBuilder(release.command(Runbook.arguments(own + " " + more.apply(name))))
-              .directory(directory.toFile())
+          new ProcessBuilder(LAUNCHER.mainnet(Runbook.arguments(own + " " + more.apply(name))))
               .redirectErrorStream(true)
               .start());
     }
     List<String> outputs = new ArrayList<>();
     for (Process process : processes) {
-      outputs.add(CharStreams.toString(process.inputReader()));
+      outputs.add(new String(process.getInputStream().readAllBytes(), UTF_8));
 
       assertThat(process.waitFor()).as(outputs.getLast()).isZero();
     }
@@ -164,7 +171,7 @@ class LostQuorumIT {
   }
 
   private void start(String name, Path home) {
-    network.start(name, release.command("start", "--home", home.toString()));
+    network.start(name, LAUNCHER.mainnet("start", "--home", home.toString()));
   }
 
   private void awaitBlocks(LiveMember node) {

@@ -112,6 +112,9 @@ final class SecondVerifier {
   static List<String> unprotectedBytes(String activated) {
     String program =
         """
+        import functools
+        for name in "verifies", "is_valid_key":
+            setattr(verify_journal, name, functools.cache(getattr(verify_journal, name)))
         def verify(payload):
             event = verify_journal.decode("succession.activated.1", payload)
             verify_journal.check_activated(event)

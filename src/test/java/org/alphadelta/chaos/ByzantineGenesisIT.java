@@ -32,6 +32,7 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.WireClient;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.ListenAddress;
@@ -43,7 +44,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests joining over real sockets. The joiner pins seven governors, of whom five must agree. */
+/**
+ * Tests joining over sockets, which are simulated where a test has to wait. The joiner pins seven
+ * governors, of whom five must agree.
+ */
 class ByzantineGenesisIT {
   private static final GenesisPair RIGHT = Pairs.large(Actors.committee(7, 0), 1000);
   private static final GenesisPair WRONG = Pairs.large(Actors.committee(7, 0), 999);
@@ -123,6 +127,7 @@ class ByzantineGenesisIT {
   }
 
   @Test
+  @Simulated
   void fourEqualAnswersOfSevenAndThreeSilentGovernorsStayUnverifiedUntilTheFifth()
       throws IOException {
     for (int i = 1; i <= 4; i++) {
@@ -144,6 +149,7 @@ class ByzantineGenesisIT {
   /** Test networks have the same threshold as mainnet. */
   @ParameterizedTest
   @EnumSource
+  @Simulated
   void everyNetworkNeedsFiveOfSevenGovernors(NetworkId network) throws IOException {
     GenesisPair pair = Pairs.first(network, Actors.committee(7, 0));
     List<SignedAttestation> five = Pairs.attestations(pair, 1, 5);
@@ -167,6 +173,7 @@ class ByzantineGenesisIT {
   }
 
   @Test
+  @Simulated
   void aHundredSybilsWithTheirOwnGovernorsGetNowhereAndAnHonestPeerIsHeardAmongThem()
       throws IOException {
     for (int i = 0; i < 100; i++) {
@@ -282,19 +289,28 @@ class ByzantineGenesisIT {
     }
   }
 
-  /** The liar runs a behaviour of the catalogue. The honest peer waits until the lie has failed. */
   @ParameterizedTest
   @ValueSource(
       strings = {
         "forged-genesis",
         "split-genesis",
-        "slow-genesis",
         "huge-genesis",
-        "withheld-genesis",
         "lying-governors",
         "rogue-delta"
       })
   void noLieOfTheCatalogueMisleadsAJoiner(String lie) throws IOException {
+    joinsDespite(lie);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"slow-genesis", "withheld-genesis"})
+  @Simulated
+  void noDelayOfTheCatalogueStopsAJoiner(String delay) throws IOException {
+    joinsDespite(delay);
+  }
+
+  /** The liar runs a behaviour of the catalogue. The honest peer waits until the lie has failed. */
+  private void joinsDespite(String lie) throws IOException {
     GenesisPair pair = FakeHost.GENESIS;
     List<SignedAttestation> attestations = Pairs.attestations(pair, 1, 4);
     FakeHost host =
@@ -350,6 +366,7 @@ class ByzantineGenesisIT {
   }
 
   @Test
+  @Simulated
   void governorsThatSplitBeyondTheToleratedNumberLeadToNoGenesis() throws IOException {
     peer(GenesisPeer.honest(RIGHT, Pairs.attestations(RIGHT, 1, 4)));
     peer(GenesisPeer.honest(WRONG, Pairs.attestations(WRONG, 5, 7)));

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A founder's key sends valid attestations of false things to real nodes. */
 @NotInMainnetBuild
+@Simulated
 class FalseAttestationIT {
 
   @TempDir private Path directory;
@@ -52,7 +53,7 @@ class FalseAttestationIT {
       List<LiveMember> honest =
           network.members().stream().filter(one -> !one.equals(liar)).toList();
       honest.forEach(network::start);
-      network.start(liar, withholding());
+      WithholdingNode.start(network, liar);
       SignedAttestation lie =
           Pairs.attestation(Pairs.withFalseDelta(network.genesis(), "false"), liar.validatorKeys());
       for (LiveMember member : honest) {
@@ -79,7 +80,6 @@ class FalseAttestationIT {
   }
 
   @Test
-  @Simulated
   void theOldKeyOfASoleFounderLocksOutNeitherAJoinerNorAWallet() throws Exception {
     try (LiveNetwork network = LiveNetwork.found(directory, 1, 100)) {
       LiveMember founder = network.members().getFirst();
@@ -115,8 +115,8 @@ class FalseAttestationIT {
     try (LiveNetwork network =
         LiveNetwork.found(directory.resolve("homes"), 1, ChainTiming.ON_DEMAND)) {
       LiveMember founder = network.members().getFirst();
-      Path withholding = withholding();
-      network.start(founder, withholding);
+
+      WithholdingNode.start(network, founder);
       ProposedUpgrade upgrade = ProposedUpgrade.submit(network, ChainTiming.ON_DEMAND);
       awaitNamed(founder, ConditionCode.PREFLIGHT_FAILED);
       assertThatThrownBy(() -> upgrade.vote(founder, "yes"))
@@ -128,16 +128,10 @@ class FalseAttestationIT {
           "the attestation", () -> attested(founder) == 1 && founder.height(ChainKind.ALPHA) > 0);
       upgrade.approve(network.members());
       network.kill(founder);
-      network.start(founder, withholding);
+      WithholdingNode.start(network, founder);
       upgrade.activate();
       awaitNamed(founder, ConditionCode.UPGRADE_STALLED);
     }
-  }
-
-  /** Returns a build that neither stores nor sends any attestation. */
-  private Path withholding() throws Exception {
-    return PatchedBuild.compile(
-        directory, "actor/genesis/AttestationPool.java", "!held.governs(governor)", "true");
   }
 
   private static void awaitNamed(LiveMember founder, ConditionCode code) {

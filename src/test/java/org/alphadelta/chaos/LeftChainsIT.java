@@ -143,6 +143,7 @@ class LeftChainsIT {
     assertThat(
             Waiting.until(
                 Duration.ofMinutes(2),
+                Duration.ofSeconds(1),
                 () -> node.status().isPresent() && openFiles(node, pair) == 0))
         .as(node.name())
         .isTrue();

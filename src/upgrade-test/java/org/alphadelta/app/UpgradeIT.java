@@ -19,6 +19,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.Succession;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.metrics.Scrape;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -27,19 +28,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A network's only validator approves an upgrade and then loses a directory and the only copy of a
- * parameter file. It must report that the upgrade is blocked, and continue once the file is
- * restored.
- */
-@Tag("mission")
+/** Takes a network's only validator through an upgrade. */
 class UpgradeIT {
 
   private static final String SUCCESSION = "/v1/journal/streams/succession/events?from=1&limit=100";
 
   @TempDir private Path directory;
 
+  /**
+   * The validator approves the upgrade and then loses a directory and the only copy of a parameter
+   * file. It must report that the upgrade is blocked, and continue once the file is restored.
+   */
   @Test
+  @Tag("mission")
   void aWholeCommitteeThatIsBlockedGoesOnAfterTheActivationWhenTheCauseIsGone() throws Exception {
     try (SoleValidator sole = SoleValidator.onDemand(directory)) {
       sole.start();
@@ -87,6 +88,20 @@ class UpgradeIT {
       sole.stop();
       theCertificateIsVerifiedOfflineFromThePinFileAlone(sole);
       agreeWithTheSecondVerifier(sole.home(), steps);
+    }
+  }
+
+  @Test
+  @Simulated
+  void anUpgradedHomeServesAsAnArchiveAndOutlivesARivalCertificate() throws Exception {
+    try (SoleValidator sole = SoleValidator.onDemand(directory)) {
+      sole.start();
+      long height = sole.approve().path("activation_height").asLong();
+      sole.runTo(height);
+      sole.until("/v1/upgrades", a -> step(a.body()).equals("completed"));
+      sole.awaitBlocks(1);
+      sole.stop();
+
       anArchiveServesBothGenerations(sole);
       aRivalCertificateOfTheOldKeyDoesNotStopTheNewGeneration(sole, height);
     }
