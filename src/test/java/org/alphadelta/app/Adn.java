@@ -145,11 +145,6 @@ final class Adn {
       return start(ofTests(Optional.empty(), main, properties, arguments), log);
     }
 
-    /** Starts a node with the directory {@code front} first on its class path. */
-    static RunningNode start(Path front, List<String> arguments, Path log) {
-      return start(ofTests(Optional.of(front), MAIN, List.of(), arguments), log);
-    }
-
     private static RunningNode start(List<String> command, Path log) {
       try {
         Files.writeString(log, "");

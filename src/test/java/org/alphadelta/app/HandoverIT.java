@@ -144,7 +144,7 @@ class HandoverIT {
     }
     List<LinkChain> last = anchor(home).newest();
     asked.indexAccounts();
-    try (Adn.RunningNode node = run(mainnet, home, "mainnet")) {
+    try (Adn.RunningNode node = mainnet(home, "mainnet")) {
       asked.until(node, "/network/delta/height/latest", a -> a.body().path("height").asInt() > 0);
       JsonNode hash = asked.get(node, "/network/genesis/hash?chain=alpha").body();
       assertThat(hash.path("genesis_hash").asText())
@@ -166,7 +166,7 @@ class HandoverIT {
         new HomeLayout(home).config(), "\nadn.network = mainnet\n", StandardOpenOption.APPEND);
     Files.delete(new HomeLayout(home).pins());
     HomeSetup.pin(directory.resolve("genesis1"), home);
-    try (Adn.RunningNode again = run(mainnet, home, "mainnet-again")) {
+    try (Adn.RunningNode again = mainnet(home, "mainnet-again")) {
       asked.until(again, "/mainnet/alpha/height/latest", a -> a.status() == 200);
       theFeedCrossesTheHandover(asked, again);
     }
@@ -232,7 +232,7 @@ class HandoverIT {
           home.config(),
           "\nadn.p2p.peers = [\"" + liar.address() + "\"]\n",
           StandardOpenOption.APPEND);
-      try (Adn.RunningNode node = run(mainnet, home.root(), "rival")) {
+      try (Adn.RunningNode node = mainnet(home.root(), "rival")) {
         await()
             .atMost(SoleValidator.PATIENCE)
             .untilAsserted(() -> assertThat(node.log()).contains(Trust.OWN_CONTRADICTED));
@@ -242,7 +242,7 @@ class HandoverIT {
     assertThat(inUse.all()).containsExactly(real);
 
     inUse.keep(rival); // as if it had arrived before the node reached the activation block
-    try (Adn.RunningNode again = asked.started(run(mainnet, home.root(), "rival-again"))) {
+    try (Adn.RunningNode again = asked.started(mainnet(home.root(), "rival-again"))) {
       asked.awaitAlphaBlocks(2);
       assertThat(asked.get(again, "/network/genesis/certificate").body().path("upgrades"))
           .singleElement()
@@ -269,8 +269,19 @@ class HandoverIT {
   }
 
   @Test
+  void aTakeoverThatEndsEarlyIsFinishedByTheNextStart() throws IOException {
+    finishesAfterEvery(3);
+  }
+
+  @Test
+  @Tag("full")
   void aTakeoverThatEndsAnywhereIsFinishedByTheNextStart() throws IOException {
-    Path whole = copy("whole");
+    finishesAfterEvery(1);
+  }
+
+  /** Ends a takeover after every {@code nth} change of the disk. */
+  private static void finishesAfterEvery(int nth) throws IOException {
+    Path whole = copy("whole-" + nth);
     EndingDisk counted = new EndingDisk(Integer.MAX_VALUE);
     takeOver(counted.disk, whole);
     Map<String, Hash> expected = content(whole);
@@ -278,8 +289,8 @@ class HandoverIT {
     assertThat(whole.resolve("mempool")).as("transactions of the ended chains").isEmptyDirectory();
     assertThat(new HomeLayout(whole).archive().mempools()).isNotEmptyDirectory();
 
-    for (int last = 0; last < counted.changes(); last++) {
-      Path home = copy("ends-" + last);
+    for (int last = 0; last < counted.changes(); last += nth) {
+      Path home = copy("ends-" + nth + "-" + last);
       EndingDisk disk = new EndingDisk(last);
       assertThatThrownBy(() -> takeOver(disk.disk, home)).isInstanceOf(DiskFailure.class);
       takeOver(new FileDisk(), home);
@@ -315,7 +326,7 @@ class HandoverIT {
       }
 
       Address own = new Address(NetworkId.MAINNET, key.get().publicKey());
-      try (Adn.RunningNode node = run(mainnet, sole.home(), "heir-mainnet")) {
+      try (Adn.RunningNode node = mainnet(sole.home(), "heir-mainnet")) {
         sole.until(node, "/mainnet/delta/block/1", a -> a.status() == 200);
         JsonNode account =
             sole.get(node, "/mainnet/program/credits.alpha/mapping/account/" + own).body();
@@ -345,7 +356,7 @@ class HandoverIT {
       volumes.mount(layout.archive().root(), "size=2g");
 
       SoleValidator asked = SoleValidator.of(home);
-      try (Adn.RunningNode node = run(mainnet, home, "volumes")) {
+      try (Adn.RunningNode node = mainnet(home, "volumes")) {
         asked.until(node, "/mainnet/alpha/height/latest", a -> a.status() == 200);
       }
       try (Adn.RunningNode node = testnet(layout.archive().root(), "volumes-old", "--archive")) {
@@ -411,7 +422,7 @@ class HandoverIT {
         "--database",
         "127.0.0.1:" + database.port(),
         "--no-tls");
-    try (Adn.RunningNode node = run(mainnet, home, "machine")) {
+    try (Adn.RunningNode node = mainnet(home, "machine")) {
       // A machine opens a new admin port when it starts to sign, and records that port in its
       // home.
       await()
@@ -549,9 +560,15 @@ class HandoverIT {
     SoleValidator.command(Stream.of(arguments).map(Object::toString).toArray(String[]::new));
   }
 
-  private static Adn.RunningNode run(Path build, Path of, String log) {
+  /** Starts a node of the mainnet build. */
+  private static Adn.RunningNode mainnet(Path home, String log) {
+    Path upgrades = mainnet.resolve("org/alphadelta/app/Upgrades.class");
     return Adn.RunningNode.start(
-        build, List.of("start", "--home", of.toString()), directory.resolve(log + ".log"));
+        OtherBuild.class.getName(),
+        List.of(
+            "-D" + OtherBuild.PROPERTY + "=MAINNET", "-D" + OtherBuild.UPGRADES + "=" + upgrades),
+        home,
+        directory.resolve(log + ".log"));
   }
 
   /** Starts a node of the network-upgrades build. */

@@ -1,5 +1,9 @@
 package org.alphadelta.app;
 
+import java.io.IOException;
+import java.lang.invoke.MethodHandles;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Shell;
@@ -13,10 +17,18 @@ import org.alphadelta.config.BuildInfo;
 final class OtherBuild {
   static final String PROPERTY = "adn.test.build";
 
+  /** Names the class file of another {@link Upgrades}. */
+  static final String UPGRADES = "adn.test.upgrades";
+
   private OtherBuild() {}
 
   /** Runs {@code adn start} as the build that {@link #PROPERTY} names. */
-  public static void main(String[] arguments) {
+  public static void main(String[] arguments) throws IOException, IllegalAccessException {
+    String upgrades = System.getProperty(UPGRADES, "");
+    if (!upgrades.isEmpty()) {
+      // A folder in front of the class path would switch off the class-data archive.
+      MethodHandles.lookup().defineClass(Files.readAllBytes(Path.of(upgrades)));
+    }
     BuildInfo.Kind kind = BuildInfo.Kind.valueOf(System.getProperty(PROPERTY));
     System.exit(
         Main.node(context(kind, Shell.ofProcess()), NodeWiring.standard()).execute(arguments));
