@@ -24,10 +24,16 @@ final class Chromium implements AutoCloseable {
   private final Playwright playwright;
   private final BrowserContext context;
   private final List<String> problems = new ArrayList<>();
+  private final boolean isThorough;
   private final Tab sharedTab;
 
-  /** Skips the test if there is no Chromium, unless {@code TEST_CHROMIUM} names one. */
-  Chromium() {
+  /**
+   * Skips the test if there is no Chromium, unless {@code TEST_CHROMIUM} names one.
+   *
+   * @param isThorough see {@link Tab#inspect}
+   */
+  Chromium(boolean isThorough) {
+    this.isThorough = isThorough;
     String named = System.getenv("TEST_CHROMIUM");
     Path program = Path.of(named == null ? "/usr/bin/chromium" : named);
     assumeTrue(named != null || Files.isExecutable(program), "Chromium is not installed");
@@ -53,7 +59,7 @@ final class Chromium implements AutoCloseable {
   }
 
   Tab newTab() {
-    return new Tab(context.newPage(), problems);
+    return new Tab(context.newPage(), problems, isThorough);
   }
 
   /** Saves a screenshot of every open tab. */

@@ -17,13 +17,14 @@ import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Chromium follows four real validators through an upgrade, and looks at every page of the console.
- * {@link PageChecks} describes the moments. Screenshots go to target/console-screenshots.
+ * {@link PageChecks} describes the moments.
  */
 @NotInMainnetBuild
 class ConsoleIT {
@@ -45,7 +46,18 @@ class ConsoleIT {
   @Test
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
   void everyPageFollowsAnUpgrade() {
-    Chromium browser = new Chromium();
+    followAnUpgrade(new Chromium(false));
+  }
+
+  /** Saves screenshots in target/console-screenshots. */
+  @Test
+  @Tag("full")
+  @Timeout(value = 15, unit = TimeUnit.MINUTES)
+  void everyPageIsAccessibleInBothLayoutsAndThemes() {
+    followAnUpgrade(new Chromium(true));
+  }
+
+  private void followAnUpgrade(Chromium browser) {
     try (browser;
         LiveNetwork network = LiveNetwork.found(directory, 4, ChainTiming.ON_DEMAND)) {
       ConsoleScene scene = new ConsoleScene(network, browser);

@@ -28,19 +28,19 @@ final class Tab implements AutoCloseable {
       """
       async () => {
         const { violations } = await axe.run({ preload: false, resultTypes: ['violations'] });
-        const flaws = violations.map((v) => `${v.id}: ${v.nodes[0].html.slice(0, 200)}`);
-        if (document.documentElement.scrollWidth > innerWidth) flaws.push('scrolls sideways');
-        return flaws;
+        return violations.map((v) => `${v.id}: ${v.nodes[0].html.slice(0, 200)}`);
       }""";
 
   private final Page page;
   private final List<String> problems;
+  private final boolean isThorough;
   private final Set<String> origins = new HashSet<>();
   private final List<String> mayFail = new ArrayList<>();
 
-  Tab(Page page, List<String> problems) {
+  Tab(Page page, List<String> problems, boolean isThorough) {
     this.page = page;
     this.problems = problems;
+    this.isThorough = isThorough;
     page.onConsoleMessage(this::logged);
     page.onPageError(error -> problems.add("exception: " + error));
     page.onDialog(
@@ -84,18 +84,19 @@ final class Tab implements AutoCloseable {
   }
 
   /**
-   * Runs axe-core and saves a screenshot, both wide and light and narrow and dark. Assert the
-   * content first. This takes a second or two, so inspect each kind of view only once.
+   * Runs axe-core on the wide, light page, and checks that the narrow page does not scroll
+   * sideways. A thorough tab also runs it on the narrow, dark page, and saves screenshots of both.
+   * Assert the content first. This takes a second or two, so inspect each kind of view only once.
    */
   void inspect(String name) throws IOException, URISyntaxException {
     assertThat(page.locator("h1")).hasCount(1);
     if (page.evaluate("typeof axe").equals("undefined")) {
       page.evaluate(AxeBuilder.getAxeScript());
     }
-    look(360, ColorScheme.DARK);
-    audit(name + "-narrow");
+    look(360, isThorough ? ColorScheme.DARK : ColorScheme.LIGHT);
+    audit(name + "-narrow", isThorough);
     look(1280, ColorScheme.LIGHT);
-    audit(name + "-wide");
+    audit(name + "-wide", true);
   }
 
   private void look(int width, ColorScheme scheme) {
@@ -108,9 +109,16 @@ final class Tab implements AutoCloseable {
         new Page.ScreenshotOptions().setFullPage(true).setPath(SCREENSHOTS.resolve(name + ".png")));
   }
 
-  private void audit(String name) {
-    photograph(page, name);
-    ((List<?>) page.evaluate(FLAWS)).forEach(flaw -> problems.add(name + ": " + flaw));
+  private void audit(String name, boolean withAxe) {
+    if (isThorough) {
+      photograph(page, name);
+    }
+    if (withAxe) {
+      ((List<?>) page.evaluate(FLAWS)).forEach(flaw -> problems.add(name + ": " + flaw));
+    }
+    if ((boolean) page.evaluate("document.documentElement.scrollWidth > innerWidth")) {
+      problems.add(name + ": scrolls sideways");
+    }
   }
 
   private void logged(ConsoleMessage message) {

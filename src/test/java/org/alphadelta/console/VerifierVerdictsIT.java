@@ -91,7 +91,7 @@ class VerifierVerdictsIT {
   @BeforeAll
   void openSavedFile(@TempDir Path directory) throws IOException {
     Path file = Files.writeString(directory.resolve("saved.html"), VerifierFiles.savedPage());
-    browser.add(new Chromium());
+    browser.add(new Chromium(false));
     browser.getFirst().sharedTab().page().navigate(file.toUri().toString());
   }
 
