@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.harness.Directories;
@@ -34,8 +35,9 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 class DeterminismIT {
   private static final List<String> SCENARIOS =
       List.of(
-          "runbooks",
+          "liar-during-an-upgrade",
           "one-equivocator",
+          "runbooks",
           "sentries",
           "bad-network",
           "payments",
@@ -68,6 +70,7 @@ class DeterminismIT {
       for (String run : runs) {
         here.add(digest(run, directory.resolve("here")));
       }
+      assertThat(here.getFirst()).contains(" " + Verdict.VALID + " ");
       other.waitFor();
       assertThat(Files.readAllLines(output)).containsAll(here);
     } finally {

@@ -7,11 +7,11 @@ import org.alphadelta.ShortRun;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.harness.Simulated;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("simulated")
 @ResourceLock(Simulated.SANDBOX)
@@ -36,11 +36,10 @@ class ShippedScenariosIT {
         .toList();
   }
 
-  /** The engine, which {@link ShippedScenariosTest} uses, has no changes and no upgrades. */
-  @ParameterizedTest
-  @ValueSource(strings = {"kills-around-changes", "liar-during-an-upgrade"})
-  void theShortLivesAreValid(String name) {
-    ChaosRun.shipped(name).assertValid();
+  /** The engine, which {@link ShippedScenariosTest} uses, has no validator changes. */
+  @Test
+  void killsAroundChangesAreSurvived() {
+    ChaosRun.shipped("kills-around-changes").assertValid();
   }
 
   @Tag("full")
