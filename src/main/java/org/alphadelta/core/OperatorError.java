@@ -32,6 +32,16 @@ public final class OperatorError extends RuntimeException {
     return new OperatorError(ExitCode.NO, message);
   }
 
+  /** Returns the error for a question that cannot be answered now (exit code 4). */
+  public static OperatorError cannotTell(String message) {
+    return new OperatorError(ExitCode.CANNOT_TELL, message);
+  }
+
+  /** Returns the error for a step that is refused because it would be unsafe (exit code 10). */
+  public static OperatorError safetyStop(String message) {
+    return new OperatorError(ExitCode.SAFETY_STOP, message);
+  }
+
   /** Returns a usage error (exit code 2) of the form {@code what: found ..., expected ...}. */
   public static OperatorError usage(String what, String found, String expected) {
     return new OperatorError(ExitCode.USAGE, sentence(what, found, expected));

@@ -1,5 +1,7 @@
 package org.alphadelta.core;
 
+import java.util.Optional;
+
 /**
  * The reason why input from outside the node is refused: a stable code and a text for people.
  *
@@ -21,7 +23,9 @@ public interface Rejection {
    * Returns the required value, if this rejection has the form "found X, expected Y". For any other
    * rejection, returns the empty string.
    */
-  String expected();
+  default String expected() {
+    return "";
+  }
 
   /** Returns the text for people, without the code. */
   default String message() {
@@ -41,6 +45,13 @@ public interface Rejection {
   /** Returns a rejection for a failed comparison of two values. */
   static Rejection of(String code, String found, String expected) {
     return new Plain(code, found, expected);
+  }
+
+  /** Returns a compared value as text. An empty {@code Optional} is "none". */
+  static String text(Object value) {
+    return value instanceof Optional<?> optional
+        ? optional.map(Object::toString).orElse("none")
+        : value.toString();
   }
 
   /** Returns "found X, expected Y", or {@code found} alone if {@code expected} is empty. */

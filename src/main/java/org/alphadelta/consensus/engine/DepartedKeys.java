@@ -103,9 +103,7 @@ final class DepartedKeys {
   }
 
   private Stream<Evidence> polka(PolkaCertificate certificate) {
-    return certificate.signatures().stream()
-        .map(one -> new SignedVote(certificate.vote(one.validator()), one.signature()))
-        .flatMap(this::vote);
+    return certificate.votes().flatMap(this::vote);
   }
 
   /** Returns the last height of a key, if it has one and that is below {@code height}. */

@@ -1,5 +1,7 @@
 package org.alphadelta.consensus.engine;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -201,14 +203,10 @@ final class EffectWriter {
 
   private static SafetyViolation invalid(HeightState height, DriverOutput.QuorumForInvalid o) {
     return new SafetyViolation(
-        "more than two thirds precommitted "
-            + o.value()
-            + " at height "
-            + height.number
-            + ", round "
-            + o.round()
-            + ", but this node finds that block invalid: "
-            + o.reason().sentence());
+        lenientFormat(
+            "more than two thirds precommitted %s at height %s, round %s, but this node"
+                + " finds that block invalid: %s",
+            o.value(), height.number, o.round(), o.reason().sentence()));
   }
 
   private void remember(HeightState height, DriverOutput output) {

@@ -49,7 +49,7 @@ record MessageProofs(ChainId chain, SignatureVerifier verifier) {
 
   Optional<Rejection> unproven(HeightState height, SignedProposal signed) {
     BlockProposal proposal = signed.proposal();
-    if (!verifier.verify(proposal.proposer(), proposal.signingBytes(chain), signed.signature())) {
+    if (!signed.isGenuine(chain, verifier)) {
       return Optional.of(ConsensusRejections.badSignature(proposal.proposer()));
     }
     if (signed.polka().isEmpty() || knownPolka(height, proposal).isPresent()) {
@@ -104,7 +104,6 @@ record MessageProofs(ChainId chain, SignatureVerifier verifier) {
   }
 
   boolean genuine(SignedVote signed) {
-    return verifier.verify(
-        signed.vote().validator(), signed.vote().signingBytes(chain), signed.signature());
+    return signed.isGenuine(chain, verifier);
   }
 }

@@ -1,5 +1,7 @@
 package org.alphadelta.consensus.message;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -36,13 +38,10 @@ public record BlockProposal(
   public BlockProposal {
     if (height < 1 || round < 0 || validRound.filter(r -> r < 0).isPresent()) {
       throw new IllegalArgumentException(
-          "a proposal must have height >= 1, round >= 0 and valid round >= 0 or none, "
-              + "found "
-              + height
-              + "/"
-              + round
-              + "/"
-              + validRound);
+          lenientFormat(
+              "a proposal must have height >= 1, round >= 0 and valid round >= 0 or none,"
+                  + " found %s/%s/%s",
+              height, round, validRound));
     }
   }
 

@@ -29,10 +29,7 @@ public final class Certificates {
       ChainId chain,
       Committee committee,
       SignatureVerifier verifier) {
-    List<SignedVote> votes =
-        certificate.signatures().stream()
-            .map(one -> new SignedVote(certificate.vote(one.validator()), one.signature()))
-            .toList();
+    List<SignedVote> votes = certificate.votes().toList();
     return checkSigners(certificate.signatures(), committee)
         .or(() -> checkSignatures(votes, chain, verifier));
   }
@@ -49,11 +46,7 @@ public final class Certificates {
       Committee committee,
       SignatureVerifier verifier,
       Predicate<SignedVote> held) {
-    List<SignedVote> unknown =
-        certificate.signatures().stream()
-            .map(one -> new SignedVote(certificate.vote(one.validator()), one.signature()))
-            .filter(held.negate())
-            .toList();
+    List<SignedVote> unknown = certificate.votes().filter(held.negate()).toList();
     return checkSigners(certificate.signatures(), committee)
         .or(() -> checkSignatures(unknown, chain, verifier));
   }
@@ -75,9 +68,7 @@ public final class Certificates {
 
   private static Optional<Rejection> checkSignatures(
       List<SignedVote> votes, ChainId chain, SignatureVerifier verifier) {
-    BiPredicate<SignedVote, SignatureVerifier> genuine =
-        (one, by) ->
-            by.verify(one.vote().validator(), one.vote().signingBytes(chain), one.signature());
+    BiPredicate<SignedVote, SignatureVerifier> genuine = (one, by) -> one.isGenuine(chain, by);
     verifier.expect(votes, genuine);
     for (SignedVote one : votes) {
       if (!genuine.test(one, verifier)) {

@@ -3,6 +3,7 @@ package org.alphadelta.consensus.message;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
@@ -47,5 +48,10 @@ public record CommitCertificate(
 
   public Vote vote(PublicKey validator) {
     return new Vote(VoteType.PRECOMMIT, height, round, Optional.of(value), validator);
+  }
+
+  /** Returns the signed precommits, in the order of {@link #signatures}. */
+  public Stream<SignedVote> votes() {
+    return signatures.stream().map(one -> new SignedVote(vote(one.validator()), one.signature()));
   }
 }

@@ -1,5 +1,7 @@
 package org.alphadelta.consensus.message;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 
@@ -102,11 +104,9 @@ public final class ConsensusRejections {
   public static Rejection pastMark(long height, long lastHeight) {
     return Rejection.of(
         "sign-past-mark",
-        "Refusing to sign at height "
-            + height
-            + ", because this key leaves the chain after height "
-            + lastHeight
-            + ".");
+        lenientFormat(
+            "Refusing to sign at height %s, because this key leaves the chain after height %s.",
+            height, lastHeight));
   }
 
   public static Rejection secondKey(long height, PublicKey key) {

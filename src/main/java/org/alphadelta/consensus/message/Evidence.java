@@ -87,8 +87,8 @@ public sealed interface Evidence extends Canonical {
           && one.round() == other.round()
           && one.validator().equals(other.validator())
           && !one.value().equals(other.value())
-          && signed(first, chain, verifier)
-          && signed(second, chain, verifier);
+          && first.isGenuine(chain, verifier)
+          && second.isGenuine(chain, verifier);
     }
   }
 
@@ -124,8 +124,8 @@ public sealed interface Evidence extends Canonical {
           && one.round() == other.round()
           && one.proposer().equals(other.proposer())
           && !one.equals(other)
-          && signed(first, chain, verifier)
-          && signed(second, chain, verifier);
+          && first.isGenuine(chain, verifier)
+          && second.isGenuine(chain, verifier);
     }
   }
 
@@ -162,7 +162,7 @@ public sealed interface Evidence extends Canonical {
     public boolean proves(ChainId named, SignatureVerifier verifier) {
       return chain.equals(named)
           && vote.vote().height() > lastHeight
-          && signed(vote, chain, verifier);
+          && vote.isGenuine(chain, verifier);
     }
   }
 
@@ -202,7 +202,7 @@ public sealed interface Evidence extends Canonical {
 
     @Override
     public boolean proves(ChainId named, SignatureVerifier verifier) {
-      return chain.equals(named) && height() > lastHeight && signed(proposal, chain, verifier);
+      return chain.equals(named) && height() > lastHeight && proposal.isGenuine(chain, verifier);
     }
   }
 
@@ -213,15 +213,5 @@ public sealed interface Evidence extends Canonical {
         .message(2, rising ? one : other)
         .message(3, rising ? other : one)
         .toBytes();
-  }
-
-  private static boolean signed(SignedVote vote, ChainId chain, SignatureVerifier verifier) {
-    return verifier.verify(
-        vote.vote().validator(), vote.vote().signingBytes(chain), vote.signature());
-  }
-
-  private static boolean signed(SignedProposal said, ChainId chain, SignatureVerifier verifier) {
-    return verifier.verify(
-        said.proposal().proposer(), said.proposal().signingBytes(chain), said.signature());
   }
 }

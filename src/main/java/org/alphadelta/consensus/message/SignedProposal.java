@@ -2,6 +2,8 @@ package org.alphadelta.consensus.message;
 
 import java.util.Optional;
 import org.alphadelta.core.Signature;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Encoded;
@@ -18,4 +20,9 @@ public record SignedProposal(
     @Field(3) Optional<PolkaCertificate> polka)
     implements Canonical {
   public static final Codec<SignedProposal> CODEC = Codec.of(SignedProposal.class);
+
+  /** Returns whether the proposer has signed this for the chain. The polka is not checked. */
+  public boolean isGenuine(ChainId chain, SignatureVerifier verifier) {
+    return verifier.verify(proposal.proposer(), proposal.signingBytes(chain), signature);
+  }
 }

@@ -1,6 +1,5 @@
 package org.alphadelta.consensus.message;
 
-import java.util.Optional;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
@@ -32,10 +31,6 @@ public enum SigningStep implements Numbered, Labeled {
       case PREVOTE -> PREVOTE;
       case PRECOMMIT -> PRECOMMIT;
     };
-  }
-
-  public static Optional<SigningStep> ofLabel(String label) {
-    return Labeled.of(SigningStep.class, label);
   }
 
   @Override

@@ -145,9 +145,7 @@ public final class DriverStep {
 
   private void onPolka(PolkaCertificate certificate) {
     keep(certificate);
-    certificate
-        .signatures()
-        .forEach(s -> count(new SignedVote(certificate.vote(s.validator()), s.signature())));
+    certificate.votes().forEach(this::count);
     notice(certificate.round());
     lack(
         certificate.value(),

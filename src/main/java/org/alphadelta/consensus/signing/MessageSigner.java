@@ -1,5 +1,7 @@
 package org.alphadelta.consensus.signing;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -66,14 +68,9 @@ public final class MessageSigner implements SigningOwner {
                         + "docs/monitoring/damage.md"));
     if (!found.chain().equals(chain) || !found.validator().equals(keys.identity())) {
       throw new SafetyViolation(
-          "the signing state belongs to "
-              + found.chain()
-              + " and key "
-              + found.validator()
-              + ", expected "
-              + chain
-              + " and key "
-              + keys.identity());
+          lenientFormat(
+              "the signing state belongs to %s and key %s, expected %s and key %s",
+              found.chain(), found.validator(), chain, keys.identity()));
     }
     return found;
   }
@@ -203,14 +200,11 @@ public final class MessageSigner implements SigningOwner {
       throws SafetyViolation {
     if (!agree) {
       throw new SafetyViolation(
-          "the consensus log and the signing state disagree: the log ends at "
-              + "height/round/step "
-              + end
-              + ", but the signing state is at "
-              + record.watermark()
-              + " with "
-              + record.ordinal()
-              + " messages at that height. Refusing to sign; see docs/monitoring/damage.md");
+          lenientFormat(
+              "the consensus log and the signing state disagree: the log ends at"
+                  + " height/round/step %s, but the signing state is at %s with %s messages at"
+                  + " that height. Refusing to sign; see docs/monitoring/damage.md",
+              end, record.watermark(), record.ordinal()));
     }
     return missing;
   }

@@ -90,9 +90,14 @@ public record HomeLayout(Path root, Path records) {
     return records.resolve("keys").resolve("validator.key");
   }
 
+  /** Returns the files of the validator's first key and of its later ones. */
+  public ValidatorKeyFiles validatorKeyFiles() {
+    return new ValidatorKeyFiles(validatorKey());
+  }
+
   /** Reads the identity of this home's validator from its key files. Empty if there are none. */
   public Optional<ValidatorId> validatorId() {
-    return new ValidatorKeyFiles(validatorKey()).identity();
+    return validatorKeyFiles().identity();
   }
 
   public Path chains() {

@@ -66,11 +66,6 @@ public final class HomeLock implements AutoCloseable {
           + (pid.isPresent() ? "process " + pid.getAsLong() : "an unknown process")
           + "; stop that process first";
     }
-
-    @Override
-    public String expected() {
-      return "";
-    }
   }
 
   /**
