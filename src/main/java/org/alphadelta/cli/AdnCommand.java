@@ -60,14 +60,6 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
     return format;
   }
 
-  /**
-   * Returns whether text output shows validators by their names. A command whose purpose is to
-   * print addresses or exact data returns false.
-   */
-  protected boolean showsNames() {
-    return true;
-  }
-
   /** Returns the names from the command's {@code --home}, or else from its {@code --node}. */
   protected final ValidatorNames names() {
     if (names.isEmpty()) {
@@ -78,8 +70,15 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
 
   private String shown(String line) {
     boolean isNamed =
-        format == OutputFormat.TEXT && showsNames() && ValidatorNames.hasAddress(line);
+        format == OutputFormat.TEXT
+            && !getClass().isAnnotationPresent(ShowsAddresses.class)
+            && ValidatorNames.hasAddress(line);
     return Printable.line(isNamed ? names().in(line) : line);
+  }
+
+  /** Writes a note or a warning to standard error. */
+  protected final void say(String line) {
+    shell().say(line);
   }
 
   /** Prints {@code line} under {@code -o text}, or {@code json} under {@code -o json}. */

@@ -96,11 +96,9 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
     return switch (failure) {
       case OperatorError told -> told;
       case ConfigException config -> new OperatorError(ExitCode.USAGE, config.lines());
-      case KeyFileException key ->
-          new OperatorError(ExitCode.USAGE, String.valueOf(key.getMessage()));
+      case KeyFileException key -> OperatorError.usage(String.valueOf(key.getMessage()));
       case StoreDamage damage ->
-          new OperatorError(
-              ExitCode.SAFETY_STOP, "safety stop: " + String.valueOf(damage.getMessage()));
+          OperatorError.safetyStop("safety stop: " + String.valueOf(damage.getMessage()));
       case UncheckedIOException unchecked ->
           told(Objects.requireNonNullElse(unchecked.getCause(), unchecked), unchecked);
       case IOException io -> told(io, io);

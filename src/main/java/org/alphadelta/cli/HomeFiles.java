@@ -28,7 +28,6 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
 import org.alphadelta.crypto.PublicKeyFile;
 import org.alphadelta.crypto.SyncedFiles;
-import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.store.chain.HomeView;
@@ -199,14 +198,15 @@ public final class HomeFiles {
   public static ValidatorKeys readKeys(NodeConfig config) throws KeyFileException {
     requireNoHold(config);
     return new ValidatorKeys(
-        new ValidatorKeyFiles(config.home().validatorKey())
-            .read(Passphrase.read(config.passphraseFile())));
+        config.home().validatorKeyFiles().read(Passphrase.read(config.passphraseFile())));
   }
 
   /** Loads the keys of a node that starts, which can rotate them. Fails like {@link #readKeys}. */
   public static ValidatorKeys validatorKeys(NodeConfig config) throws KeyFileException {
     requireNoHold(config);
-    return new ValidatorKeyFiles(config.home().validatorKey())
+    return config
+        .home()
+        .validatorKeyFiles()
         .load(
             config.passphraseFile(),
             config.clustered() ? Optional.empty() : Optional.of(new SecureRandom()),
@@ -219,15 +219,13 @@ public final class HomeFiles {
    */
   public static List<PublicKey> remoteKeys(NodeConfig config) throws KeyFileException {
     requireNoHold(config);
-    List<Path> present = new ValidatorKeyFiles(config.home().validatorKey()).present();
+    List<Path> present = config.home().validatorKeyFiles().present();
     if (!present.isEmpty()) {
       throw OperatorError.usage(
-          RemoteSignerKeys.LINK_KEY.key()
-              + " is set, but "
-              + present.getFirst()
-              + " exists. Move that file to the signer's host, and keep its first line in "
-              + config.validatorFile()
-              + ".");
+          lenientFormat(
+              "%s is set, but %s exists. Move that file to the signer's host, and keep its"
+                  + " first line in %s.",
+              RemoteSignerKeys.LINK_KEY.key(), present.getFirst(), config.validatorFile()));
     }
     return PublicKeyFile.read(config.validatorFile());
   }
@@ -239,7 +237,7 @@ public final class HomeFiles {
    * @throws KeyFileException if a home with a remote signer has no readable list of keys
    */
   public static List<PublicKey> publicKeys(NodeConfig config) throws KeyFileException {
-    List<PublicKey> known = new ValidatorKeyFiles(config.home().validatorKey()).publicKeys();
+    List<PublicKey> known = config.home().validatorKeyFiles().publicKeys();
     return known.isEmpty() && config.hasRemoteSigner()
         ? PublicKeyFile.read(config.validatorFile())
         : known;

@@ -9,7 +9,6 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ValidatorNames;
-import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.store.chain.StoredBlocks;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.ReadOnlyDisk;
@@ -73,7 +72,7 @@ public final class KnownNames {
 
   private static List<PublicKey> ownKeys(HomeLayout home) {
     try {
-      return new ValidatorKeyFiles(home.validatorKey()).publicKeys();
+      return home.validatorKeyFiles().publicKeys();
     } catch (UncheckedIOException unreadable) {
       return List.of();
     }

@@ -9,6 +9,7 @@ import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.NetworkId;
@@ -39,6 +40,7 @@ import picocli.CommandLine.Parameters;
       "  adn upgrade rehearse 5f0c93ab --home node1",
       "  adn upgrade rehearse --home node1 --validators 4 --keep"
     })
+@ShowsAddresses // Finding the node's own name would open its key file.
 public final class RehearseCommand extends AdnCommand {
   /** Unlike {@code /tmp}, this is rarely held in memory. */
   private static final Path LARGE_FILES = Path.of("/var/tmp");
@@ -79,12 +81,6 @@ public final class RehearseCommand extends AdnCommand {
   public static CommandLine tree() {
     return new CommandLine(CommandSpec.create().name("upgrade"))
         .addSubcommand(new RehearseCommand());
-  }
-
-  /** Finding the node's own name would open its key file. */
-  @Override
-  protected boolean showsNames() {
-    return false;
   }
 
   @Override

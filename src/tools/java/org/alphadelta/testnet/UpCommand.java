@@ -12,6 +12,7 @@ import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Option;
       "  adn testnet up --reset --validators 4",
       "  adn testnet up --from node1 --dir copy"
     })
+@ShowsAddresses
 final class UpCommand extends AdnCommand {
   /** Not a node's default, which a real node on this machine may need at its next start. */
   private static final int PORT = 4280;
@@ -80,11 +82,6 @@ final class UpCommand extends AdnCommand {
 
   @Mixin private final RunsOption where = new RunsOption();
   @Mixin private final ConfirmOption confirmation = new ConfirmOption();
-
-  @Override
-  protected boolean showsNames() {
-    return false;
-  }
 
   @Override
   protected int run() throws IOException {

@@ -62,9 +62,7 @@ public final class BackupCommand extends CommandGroup {
       progress().busy("Checking");
       StoredBackup backup = StoredBackup.open(directory);
       try (ScratchFolder scratch = new ScratchFolder(Files.createTempDirectory("adn"))) {
-        backup
-            .rehearse(scratch.path(), check(context()))
-            .forEach(doubt -> shell().say("note: " + doubt));
+        backup.rehearse(scratch.path(), check(context())).forEach(doubt -> say("note: " + doubt));
       }
       BackupReport report = BackupReport.of(directory, backup.manifest(), "");
       print(report.lines("ok: " + directory), report);

@@ -118,11 +118,10 @@ final class BackupCreate extends AdnCommand {
           .findFirst()
           .ifPresent(
               suspect ->
-                  shell()
-                      .say(
-                          lenientFormat(
-                              "note: %s differs from the home's file, and was not reused. Run 'adn backup verify %s'.",
-                              suspect, made.earlier().orElseThrow())));
+                  say(
+                      lenientFormat(
+                          "note: %s differs from the home's file, and was not reused. Run 'adn backup verify %s'.",
+                          suspect, made.earlier().orElseThrow())));
       BackupReport report = BackupReport.of(directory, made, next);
       print(report.lines("created " + directory), report);
     }

@@ -80,17 +80,16 @@ final class BackupRestore extends AdnCommand {
     restore.run();
     progress().erase();
     if (configured) {
-      shell().say("note: " + layout.config() + " was already there, and is unchanged.");
+      say("note: " + layout.config() + " was already there, and is unchanged.");
     }
     restore
         .notAMove()
         .ifPresent(
             why ->
-                shell()
-                    .say(
-                        "note: this backup was made for a move, but "
-                            + why
-                            + ". Make sure that no other home runs this validator."));
+                say(
+                    "note: this backup was made for a move, but "
+                        + why
+                        + ". Make sure that no other home runs this validator."));
     BackupReport report = BackupReport.of(directory, backup.manifest(), next(restore, layout));
     print(report.lines("restored " + layout.root()), report);
   }

@@ -7,7 +7,6 @@ import java.util.Optional;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.api.json.StateApi.AccountJson;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
@@ -128,8 +127,7 @@ public record ChainReader(NodeHttpClient node, ChainId id) {
 
   /** Returns the error, with exit code 4, for data that this node does not have. */
   public OperatorError lacks(String data) {
-    return new OperatorError(
-        ExitCode.CANNOT_TELL,
+    return OperatorError.cannotTell(
         lenientFormat("%s does not have %s of %s. Ask a node that does.", node, data, id));
   }
 

@@ -5,7 +5,6 @@ import static com.google.common.base.Strings.lenientFormat;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
 
@@ -56,8 +55,7 @@ public final class Deadline {
 
   /** Returns the error, with exit code 4, that ends a wait. */
   public OperatorError exceeded(String awaited, String advice) {
-    return new OperatorError(
-        ExitCode.CANNOT_TELL,
+    return OperatorError.cannotTell(
         lenientFormat(
             "Gave up waiting for %s after %s s.%s %s", awaited, seconds, trouble, advice));
   }
@@ -65,8 +63,7 @@ public final class Deadline {
   /** Fails with exit code 4 if a walk that has read so many blocks may not read another. */
   public void requireTime(long blocksRead) {
     if (blocksRead >= FREE_BLOCKS && hasPassed()) {
-      throw new OperatorError(
-          ExitCode.CANNOT_TELL,
+      throw OperatorError.cannotTell(
           "The proof needs more than the "
               + blocksRead
               + " blocks that were read in time. Raise --timeout.");

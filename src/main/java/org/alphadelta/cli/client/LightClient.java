@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Quantities;
@@ -254,8 +253,7 @@ public final class LightClient {
         return result;
       }
     }
-    throw new OperatorError(
-        ExitCode.CANNOT_TELL,
+    throw OperatorError.cannotTell(
         "Every answer brings further validator changes. Wait until the node has caught up, or try another node.");
   }
 
@@ -286,6 +284,6 @@ public final class LightClient {
         };
     boolean undecided = List.of(ChainTrust.SPLIT_UNKNOWN, BEHIND).contains(rejection.code());
     String line = source + ": " + rejection.sentence() + advice;
-    return undecided ? new OperatorError(ExitCode.CANNOT_TELL, line) : OperatorError.no(line);
+    return undecided ? OperatorError.cannotTell(line) : OperatorError.no(line);
   }
 }

@@ -245,7 +245,7 @@ public final class NodeHttpClient {
           detail.startsWith(JournalDamage.CODE + ":")
               ? OperatorError.no(detail)
               : new OperatorError(ExitCode.FAILURE, "internal error in the node: " + detail);
-      default -> new OperatorError(ExitCode.NO, REFUSED + detail);
+      default -> OperatorError.no(REFUSED + detail);
     };
   }
 

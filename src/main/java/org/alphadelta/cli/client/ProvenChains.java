@@ -11,7 +11,6 @@ import java.util.Optional;
 import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
@@ -115,8 +114,7 @@ public final class ProvenChains {
 
   private GenesisPair earlierPair(ChainId chain) {
     if (pins.filter(known -> known.retires(chain)).isPresent()) {
-      throw new OperatorError(
-          ExitCode.CANNOT_TELL,
+      throw OperatorError.cannotTell(
           "The pin file is newer than "
               + chain
               + ", and proves nothing about it. Use a pin file of that generation.");

@@ -11,7 +11,6 @@ import org.alphadelta.api.json.StateApi.StateEntryJson;
 import org.alphadelta.api.json.StateApi.StateValueJson;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
@@ -116,8 +115,7 @@ public record ProvenEntry(
             client.show(
                 signers(trust, one, split), split.map(SplitProof::header).or(() -> header)));
     if (header.isEmpty() && genesis.inherits()) {
-      throw new OperatorError(
-          ExitCode.CANNOT_TELL,
+      throw OperatorError.cannotTell(
           lenientFormat(
               "%s: %s inherits its accounts, so nothing can be proven before its first block. Ask again later.",
               source, trust.chain()));

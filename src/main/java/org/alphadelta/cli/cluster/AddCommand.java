@@ -1,5 +1,7 @@
 package org.alphadelta.cli.cluster;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,7 +104,7 @@ final class AddCommand extends AdnCommand {
                 own.clusterKey(),
                 own.pins(),
                 ClusterSettings.authority(own)));
-    ValidatorKeyFiles keys = new ValidatorKeyFiles(own.validatorKey());
+    ValidatorKeyFiles keys = own.validatorKeyFiles();
     Stream.concat(keys.rotated().stream(), Stream.of(keys.listFile().toAbsolutePath().normalize()))
         .map(file -> own.root().resolve(own.root().toAbsolutePath().normalize().relativize(file)))
         .forEach(files::add);
@@ -184,13 +186,10 @@ final class AddCommand extends AdnCommand {
     String port = RemoteSignerKeys.PORT.key();
     if (host.equals(own.get(ClusterKeys.HOST)) && !others.containsKey(port)) {
       throw OperatorError.usage(
-          "Both machines are on "
-              + host
-              + ", so the signer needs another port for "
-              + machine
-              + ". Add --set "
-              + port
-              + "=PORT.");
+          lenientFormat(
+              "Both machines are on %s, so the signer needs another port for %s. Add --set"
+                  + " %s=PORT.",
+              host, machine, port));
     }
     return NodeConfig.isWildcard(own.get(RemoteSignerKeys.HOST))
         ? Map.of()

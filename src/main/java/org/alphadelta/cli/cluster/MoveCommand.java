@@ -1,5 +1,7 @@
 package org.alphadelta.cli.cluster;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -120,11 +122,9 @@ final class MoveCommand extends DatabaseCommand {
     String holder = await(session, seat -> !seat.holder().isEmpty()).holder();
     if (!holder.equals(machine)) {
       throw OperatorError.no(
-          "Machine "
-              + machine
-              + " did not take the seat (current holder: "
-              + (holder.isEmpty() ? "none" : holder)
-              + "). See its log for the reason.");
+          lenientFormat(
+              "Machine %s did not take the seat (current holder: %s). See its log for the reason.",
+              machine, holder.isEmpty() ? "none" : holder));
     }
   }
 

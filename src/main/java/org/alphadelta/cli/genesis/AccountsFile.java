@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.ProgressLine;
 import org.alphadelta.cli.ScratchFolder;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Sha256;
@@ -71,7 +70,7 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
       return new GenesisAccount(
           Address.parse(network, BLANK.trimFrom(text.substring(0, at))).key(), credits.longValue());
     } catch (IllegalArgumentException e) {
-      throw new OperatorError(ExitCode.USAGE, where + ": " + e.getMessage());
+      throw OperatorError.usage(where + ": " + e.getMessage());
     }
   }
 

@@ -128,8 +128,7 @@ public final class CertificateCommand extends CommandGroup {
       Trust trust = Trust.of(pinned.get()).withCertificates(certificates, verifier);
       if (trust.contradiction().isPresent()) {
         Succession.Contradiction both = trust.contradiction().get();
-        throw new OperatorError(
-            ExitCode.SAFETY_STOP,
+        throw OperatorError.safetyStop(
             lenientFormat(
                 "%s, in %s and %s. %s Run 'adn genesis pin' on a node that you trust to decide between them.",
                 both.sentence(),

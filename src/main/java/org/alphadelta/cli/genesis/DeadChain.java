@@ -139,9 +139,7 @@ final class DeadChain {
   }
 
   private boolean isValid(SignedVote signed) {
-    Vote vote = signed.vote();
-    return vote.value().isPresent()
-        && VERIFIER.verify(vote.validator(), vote.signingBytes(head.chain()), signed.signature());
+    return signed.vote().value().isPresent() && signed.isGenuine(head.chain(), VERIFIER);
   }
 
   private Committee committee(long height) {
@@ -203,8 +201,7 @@ final class DeadChain {
   private static void requireAnchor(Optional<Anchor> anchor, AlphaView alpha) {
     long newest = alpha.newest().height();
     if (anchor.filter(one -> one.height() > newest).isPresent()) {
-      throw new OperatorError(
-          ExitCode.CANNOT_TELL,
+      throw OperatorError.cannotTell(
           lenientFormat(
               "A certified Delta block refers to Alpha block %s, but Alpha ends at block %s here. %s",
               anchor.get().height(), newest, DeadNetwork.FETCH));
@@ -237,8 +234,7 @@ final class DeadChain {
   }
 
   private OperatorError lacks(long height, String source) {
-    return new OperatorError(
-        ExitCode.CANNOT_TELL,
+    return OperatorError.cannotTell(
         lenientFormat(
             "%s %s block %s, but the old home ends at block %s. %s",
             source, head.kind(), height, head.height(), DeadNetwork.FETCH));

@@ -87,8 +87,7 @@ record DeadNetwork(List<GenesisPair> pairs, DeadChain alpha, DeadChain delta) {
   }
 
   private static OperatorError incomplete() {
-    return new OperatorError(
-        ExitCode.CANNOT_TELL, "The home that --old-home names lacks a chain. " + FETCH);
+    return OperatorError.cannotTell("The home that --old-home names lacks a chain. " + FETCH);
   }
 
   List<DeadChain> chains() {

@@ -134,8 +134,8 @@ final class GenesisCreate extends AdnCommand {
     GenesisFolder.write(out, alpha, delta, pair);
     warn(place, alpha.inherits());
     GovernorBound bound = committee.governorBound();
-    bound.warning(committee.size()).ifPresent(why -> shell().say("warning: " + why + "."));
-    FewGovernors.note(committee.keys(Role.GOVERNOR).size()).ifPresent(shell()::say);
+    bound.warning(committee.size()).ifPresent(why -> say("warning: " + why + "."));
+    FewGovernors.note(committee.keys(Role.GOVERNOR).size()).ifPresent(this::say);
     printResult(alpha, delta, pair, changes(place, alpha, delta));
   }
 
@@ -160,12 +160,11 @@ final class GenesisCreate extends AdnCommand {
             || place.predecessor().isPresent()
             || place.network() == NetworkId.MAINNET;
     if (place.source().isPresent() && !inherits) {
-      shell().say("warning: an upgrade to this genesis drops all balances.");
+      say("warning: an upgrade to this genesis drops all balances.");
     } else if (place.source().isEmpty() && mayBeSuccessor && !accounts.isChosen()) {
-      shell()
-          .say(
-              "warning: this genesis has no accounts, so an upgrade to it drops all balances. Use"
-                  + " --from to keep the accounts, members and parameters of a running network.");
+      say(
+          "warning: this genesis has no accounts, so an upgrade to it drops all balances. Use"
+              + " --from to keep the accounts, members and parameters of a running network.");
     }
   }
 
@@ -247,7 +246,7 @@ final class GenesisCreate extends AdnCommand {
           ? parameters.inheriting()
           : stored.map(parameters::with).orElse(parameters);
     } catch (IllegalArgumentException e) {
-      throw new OperatorError(ExitCode.USAGE, "parameters: " + e.getMessage());
+      throw OperatorError.usage("parameters: " + e.getMessage());
     }
   }
 }

@@ -21,6 +21,7 @@ import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.ShortPeriods;
+import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.cli.Table;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
@@ -67,6 +68,7 @@ import picocli.CommandLine.Parameters;
     },
     footer =
         "  adn genesis found founding.txt alice.json bob.json carol.json dave.json --home node1 --out genesis0")
+@ShowsAddresses
 final class GenesisFound extends AdnCommand {
   @Parameters(index = "0", paramLabel = "FILE", description = "The founding file.")
   private Path file = Path.of("");
@@ -115,11 +117,6 @@ final class GenesisFound extends AdnCommand {
       List<DeadChain.End> restart) {}
 
   @Mixin private final ConfirmOption confirmation = new ConfirmOption();
-
-  @Override
-  protected boolean showsNames() {
-    return false;
-  }
 
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
@@ -285,15 +282,14 @@ final class GenesisFound extends AdnCommand {
         table,
         new Report(
             out.toString(), id.network(), own.flatMap(Member::name), id.alpha(), id.delta(), ends));
-    FewGovernors.note(pair.committee().keys(Role.GOVERNOR).size()).ifPresent(shell()::say);
-    shell().say("Ask every other founder directly for their hash. If all are equal to yours, run:");
+    FewGovernors.note(pair.committee().keys(Role.GOVERNOR).size()).ifPresent(this::say);
+    say("Ask every other founder directly for their hash. If all are equal to yours, run:");
     Path written = out.resolve(GenesisFolder.PAIR);
-    shell()
-        .say(
-            SignerHome.of(home).exists()
-                ? lenientFormat("  adn signer approve --genesis %s --home %s", written, home)
-                : lenientFormat(
-                    "  adn genesis import %s --pins %s --home %s",
-                    written, out.resolve(GenesisFolder.PINS), home));
+    say(
+        SignerHome.of(home).exists()
+            ? lenientFormat("  adn signer approve --genesis %s --home %s", written, home)
+            : lenientFormat(
+                "  adn genesis import %s --pins %s --home %s",
+                written, out.resolve(GenesisFolder.PINS), home));
   }
 }

@@ -27,7 +27,6 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.KeyFileException;
-import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
@@ -127,9 +126,8 @@ final class GenesisImport extends AdnCommand {
         signer = Optional.empty();
       }
       if (isOfUpgrade(pair)) {
-        shell()
-            .say(
-                "note: the node will use this genesis once its peers prove the upgrade. A governor attests it then.");
+        say(
+            "note: the node will use this genesis once its peers prove the upgrade. A governor attests it then.");
       }
       Optional<Role> role = validator.flatMap(id -> role(existing, pair, id));
       boolean attests =
@@ -141,17 +139,15 @@ final class GenesisImport extends AdnCommand {
                   .flatMap(key -> attest(existing, pair, key))
               : Optional.empty();
       if (attests && config.hasRemoteSigner()) {
-        shell()
-            .say(
-                "note: the node will ask its signer to attest this genesis, which needs the approval of the signer's operator.");
+        say(
+            "note: the node will ask its signer to attest this genesis, which needs the approval of the signer's operator.");
       }
       missing.forEach(
           one ->
-              shell()
-                  .say(
-                      "note: the state directory next to the genesis file does not contain "
-                          + one
-                          + ". The node will download them from its peers."));
+              say(
+                  "note: the state directory next to the genesis file does not contain "
+                      + one
+                      + ". The node will download them from its peers."));
       new GenesisCache(disk, existing, cached -> Optional.empty())
           .write(new CachedGenesis(pair, List.of()));
       printResult(pair, role.map(Role::label).orElse("observer"), attestation);
@@ -214,11 +210,10 @@ final class GenesisImport extends AdnCommand {
                   .filter(held -> !mayHaveLapsed(layout, held))
                   .map(held -> held.pair().id());
           case GenesisCache.Damaged damaged -> {
-            shell()
-                .say(
-                    lenientFormat(
-                        "genesis.cache is damaged and was moved to %s: %s",
-                        damaged.quarantined(), damaged.reason()));
+            say(
+                lenientFormat(
+                    "genesis.cache is damaged and was moved to %s: %s",
+                    damaged.quarantined(), damaged.reason()));
             yield Optional.empty();
           }
         };
@@ -257,12 +252,12 @@ final class GenesisImport extends AdnCommand {
     HomeLayout layout = config.home();
     SigningOrigin origin = new SigningOrigin(disk, layout, validator);
     if (!config.hasRemoteSigner() && !origin.isKnown() && !disk.exists(layout.genesisCache())) {
-      shell().say("note: " + origin.advice());
+      say("note: " + origin.advice());
       return false;
     }
     HomeFiles.origin(config).ifPresent(SigningOrigin::require);
     if (!origin.startNode(pair, config.hasRemoteSigner())) {
-      throw new OperatorError(ExitCode.SAFETY_STOP, origin.advice(pair));
+      throw OperatorError.safetyStop(origin.advice(pair));
     }
     return true;
   }
@@ -280,8 +275,7 @@ final class GenesisImport extends AdnCommand {
   }
 
   private static OperatorError attestedOther(SignedAttestation earlier, GenesisPair pair) {
-    return new OperatorError(
-        ExitCode.SAFETY_STOP,
+    return OperatorError.safetyStop(
         lenientFormat(
             "Refusing to attest %s: this governor has already attested %s. A governor may attest"
                 + " only one genesis per network and generation.",
@@ -290,11 +284,10 @@ final class GenesisImport extends AdnCommand {
 
   /** The genesis may name any key of this home's validator, also one that only its signer has. */
   private static Optional<Role> role(HomeLayout layout, GenesisPair pair, ValidatorId validator) {
-    return new ValidatorKeyFiles(layout.validatorKey())
-        .publicKeys().stream()
-            .flatMap(key -> pair.committee().role(key).stream())
-            .findFirst()
-            .or(() -> pair.committee().key(validator).flatMap(pair.committee()::role));
+    return layout.validatorKeyFiles().publicKeys().stream()
+        .flatMap(key -> pair.committee().role(key).stream())
+        .findFirst()
+        .or(() -> pair.committee().key(validator).flatMap(pair.committee()::role));
   }
 
   private void printResult(GenesisPair pair, String role, Optional<SignedAttestation> attestation) {

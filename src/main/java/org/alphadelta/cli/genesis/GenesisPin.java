@@ -70,7 +70,7 @@ final class GenesisPin extends AdnCommand {
     progress().busy("Asking the node");
     RemoteProofs proofs = RemoteProofs.of(client, pins);
     if (pins.isEmpty()) {
-      shell().say(RemoteGenesis.UNVERIFIED);
+      say(RemoteGenesis.UNVERIFIED);
     }
     GenesisPair pair = proofs.client().pair();
     // Neither chain may be behind, or the pin would leave it to keys that have left the other.
@@ -94,8 +94,7 @@ final class GenesisPin extends AdnCommand {
     List<String> lines = new ArrayList<>(Json.list(shown, GenesisPin::line));
     if (shown.isEmpty()) {
       lines.add("pinned the genesis of " + pair.id() + ", which has no block yet");
-      shell()
-          .say("note: to take a validator to these chains, run 'adn upgrade follow' on its home.");
+      say("note: to take a validator to these chains, run 'adn upgrade follow' on its home.");
     }
     lines.add("wrote " + file);
     print(lines, new Report(file.toString(), shown));

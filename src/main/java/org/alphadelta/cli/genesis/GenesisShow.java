@@ -116,8 +116,7 @@ final class GenesisShow extends AdnCommand {
         GenesisAccounts.of(pair, new StateFiles(new FileDisk(), state), shell())
             .check(Optional.empty());
     if (!missing.isEmpty()) {
-      throw new OperatorError(
-          ExitCode.CANNOT_TELL,
+      throw OperatorError.cannotTell(
           "Cannot verify the accounts of "
               + path
               + ": no state directory next to it contains "

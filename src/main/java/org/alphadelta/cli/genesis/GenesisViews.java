@@ -156,10 +156,7 @@ public final class GenesisViews {
             .check(Optional.of(GenesisAccounts.beside(file)))
             .forEach(
                 one ->
-                    shell()
-                        .say(
-                            "note: could not export accounts that this home no longer stores: "
-                                + one));
+                    say("note: could not export accounts that this home no longer stores: " + one));
       }
       record Report(
           NetworkId network,

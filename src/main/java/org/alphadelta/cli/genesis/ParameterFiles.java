@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.genesis.GenesisParameters;
 
@@ -25,8 +24,7 @@ public final class ParameterFiles {
     return find(directory, cid)
         .orElseThrow(
             () ->
-                new OperatorError(
-                    ExitCode.CANNOT_TELL,
+                OperatorError.cannotTell(
                     directory
                         + " has no parameter file with content id "
                         + cid

@@ -65,8 +65,7 @@ public record Journal(
                   item.readable()
                       .orElseThrow(
                           () ->
-                              new OperatorError(
-                                  ExitCode.CANNOT_TELL,
+                              OperatorError.cannotTell(
                                   "Event "
                                       + item.sentence(codecs)
                                       + ". Run 'adn journal verify'."));
@@ -146,8 +145,8 @@ public record Journal(
     return switch (StoppedJournal.read(home)) {
       case StoppedJournal.Read(StoppedJournal journal) ->
           new Journal(journal.source(), journal.findings(home), Optional.of(home), false);
-      case StoppedJournal.InUse inUse -> ofRunning(home, home);
-      case StoppedJournal.Missing missing -> ofNothing(home, home, missing);
+      case StoppedJournal.InUse inUse -> ofRunning(home);
+      case StoppedJournal.Missing missing -> ofNothing(home, missing);
     };
   }
 
@@ -156,8 +155,8 @@ public record Journal(
    * anchor file, which holds the newest record hashes. That file is read first, so that it cannot
    * name records that are newer than those read.
    */
-  private static Journal ofRunning(HomeLayout home, HomeLayout layout) throws IOException {
-    AnchorFindings.Comparison anchor = AnchorFindings.begin(layout);
+  private static Journal ofRunning(HomeLayout home) throws IOException {
+    AnchorFindings.Comparison anchor = AnchorFindings.begin(home);
     RecordSource source = RemoteRecords.of(AdminFile.node(home), /* isAdminPort= */ true);
     return new Journal(source, anchor.with(source), Optional.of(home), true);
   }
@@ -167,11 +166,10 @@ public record Journal(
    * {@code signing/} keeps the newest record hashes outside the journal. If it shows that records
    * once existed, the journal was lost and is reported as damaged.
    */
-  private static Journal ofNothing(
-      HomeLayout home, HomeLayout layout, StoppedJournal.Missing missing) {
+  private static Journal ofNothing(HomeLayout home, StoppedJournal.Missing missing) {
     RecordSource nothing = RecordSource.of(List.of());
     Journal journal =
-        new Journal(nothing, AnchorFindings.begin(layout).with(nothing), Optional.of(home), false);
+        new Journal(nothing, AnchorFindings.begin(home).with(nothing), Optional.of(home), false);
     if (!journal.isDamaged()) {
       throw OperatorError.of(ExitCode.CANNOT_TELL, missing);
     }

@@ -59,7 +59,7 @@ final class JournalCheckpoint extends JournalVerb {
         PublicKey nodeKey, String verifierKey, String note, List<Checkpoint> checkpoints) {}
     print(note.lines().toList(), new Report(key.publicKey(), verifierKey, note, all));
     if (format() == OutputFormat.TEXT) {
-      shell().say("verifier key: " + verifierKey);
+      say("verifier key: " + verifierKey);
     }
     return ExitCode.DONE;
   }

@@ -63,8 +63,8 @@ final class JournalDiff extends AdnCommand {
     EventCodecs codecs = Story.named(Story.named(context().codecs(), ofB), ofA);
     DecidedFacts.Both facts = DecidedFacts.of(ofA, ofB, codecs);
     int exitCode = compare(facts);
-    boolean isAWrong = a.report(ofA, line -> shell().say(one + ": " + line));
-    boolean isBWrong = b.report(ofB, line -> shell().say(other + ": " + line));
+    boolean isAWrong = a.report(ofA, line -> say(one + ": " + line));
+    boolean isBWrong = b.report(ofB, line -> say(other + ": " + line));
     return isAWrong || isBWrong ? ExitCode.NO : exitCode;
   }
 

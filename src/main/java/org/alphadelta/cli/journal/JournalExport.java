@@ -1,6 +1,7 @@
 package org.alphadelta.cli.journal;
 
 import java.util.List;
+import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.inspect.read.RecordJson;
 import org.alphadelta.inspect.read.Timeline;
@@ -16,12 +17,8 @@ import picocli.CommandLine.Command;
         "Print all journal records as lines of canonical JSON, for archiving or for other "
             + "programs. The other journal commands read such a file with --file.",
     footer = {"  adn journal export --home node1", "  adn journal verify --file node1.jsonl"})
+@ShowsAddresses
 final class JournalExport extends JournalVerb {
-  @Override
-  protected boolean showsNames() {
-    return false;
-  }
-
   @Override
   protected int show(Journal journal) {
 

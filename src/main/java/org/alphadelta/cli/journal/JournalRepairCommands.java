@@ -91,8 +91,7 @@ final class JournalRepairCommands {
       return StoredAnchor.read(layout)
           .orElseThrow(
               () ->
-                  new OperatorError(
-                      ExitCode.CANNOT_TELL,
+                  OperatorError.cannotTell(
                       layout.journalAnchor()
                           + " does not exist. If you know that the journal is correct, create "
                           + "the anchor with 'adn journal anchor --accept'."));

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.alphadelta.actor.Journaled;
+import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Option;
       "  adn journal replay --home node1 --stream governor",
       "  adn journal replay --home node1 --to 2026-01-31T03:12:00Z -o json"
     })
+@ShowsAddresses
 final class JournalReplay extends JournalVerb {
   @Option(
       names = "--to",
@@ -53,11 +55,6 @@ final class JournalReplay extends JournalVerb {
   private Optional<String> stream = Optional.empty();
 
   private final Map<String, Journaled<?, ?>> states = new TreeMap<>();
-
-  @Override
-  protected boolean showsNames() {
-    return false;
-  }
 
   @Override
   protected int show(Journal journal) {
@@ -107,7 +104,7 @@ final class JournalReplay extends JournalVerb {
       return;
     }
     if (!(codecs().read(record) instanceof EventReading.Known known)) {
-      throw new OperatorError(ExitCode.CANNOT_TELL, record.id() + ": " + codecs().sentence(record));
+      throw OperatorError.cannotTell(record.id() + ": " + codecs().sentence(record));
     }
     try {
       states.put(record.stream(), state.replay(record, known.event()));

@@ -47,7 +47,7 @@ final class JournalServe extends AdnCommand {
       throw OperatorError.usage("--port must be at most " + MAX_PORT + ".");
     }
     OpenedJournal journal = open();
-    journal.problems().forEach(shell()::say);
+    journal.problems().forEach(this::say);
     try (HttpServer server = JournalServer.bind(journal, port)) {
       String url = "http://" + server + "/#/journal";
       print("Open " + url + " in a browser. Press Ctrl-C to stop.", Map.of("url", url));
@@ -66,7 +66,7 @@ final class JournalServe extends AdnCommand {
     try {
       Journal journal = reader.read(context());
       if (journal.running()) {
-        shell().say("The node is running. Later events appear only in its own console.");
+        say("The node is running. Later events appear only in its own console.");
       }
       return new OpenedJournal(journal, home, context());
     } catch (OperatorError failure) {

@@ -173,7 +173,7 @@ final class JournalShow extends JournalVerb {
       error = String.valueOf(changing.getMessage());
     }
     if (!error.equals(lastError)) {
-      shell().say(error);
+      say(error);
     }
     lastError = error;
     return true;

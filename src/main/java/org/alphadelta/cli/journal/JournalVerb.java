@@ -53,7 +53,7 @@ abstract class JournalVerb extends AdnCommand {
     } finally {
       // Report damage even if the command failed, because it may explain a missing event.
       progress().erase();
-      isWrong = journal.report(read, shell()::say);
+      isWrong = journal.report(read, this::say);
     }
     return isWrong ? ExitCode.NO : exitCode;
   }

@@ -100,7 +100,7 @@ final class JournalVerify extends AdnCommand {
     List<String> lines = new ArrayList<>(Json.list(report.findings(), Finding::sentence));
 
     if (format() == OutputFormat.JSON) {
-      lines.forEach(shell()::say);
+      lines.forEach(this::say);
     }
     boolean isPartial =
         report.findings().stream().anyMatch(one -> one.kind() == Finding.Kind.UNCHECKED);

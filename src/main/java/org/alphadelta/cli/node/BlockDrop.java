@@ -113,7 +113,7 @@ public final class BlockDrop extends AdnCommand {
       return ExitCode.DONE;
     }
     long blocks = chosen.stream().mapToLong(chains::bytes).sum();
-    USERS.lines().forEach(shell()::say);
+    USERS.lines().forEach(this::say);
     confirmation.require(
         shell(),
         lenientFormat(

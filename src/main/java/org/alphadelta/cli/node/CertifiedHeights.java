@@ -400,8 +400,7 @@ final class CertifiedHeights {
     newBlocks.add(header.hash());
     if (keys.contains(header.proposer())
         || !new OwnSignatures(keys::contains).in(certificate).isEmpty()) {
-      throw new OperatorError(
-          ExitCode.SAFETY_STOP,
+      throw OperatorError.safetyStop(
           lenientFormat(
               "This validator's key has just signed block %s of %s. Stop the other process that"
                   + " uses the key, and run this command again.",

@@ -10,6 +10,7 @@ import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.cli.WrongPins;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
@@ -40,17 +41,13 @@ public final class ConfigCommand extends CommandGroup {
       name = "show",
       description = "Print the effective value of every configuration key.",
       footer = "  adn config show --home node1 --origin")
+  @ShowsAddresses
   static final class Show extends AdnCommand {
 
     @Mixin private final HomeOption home = new HomeOption();
 
     @Option(names = "--origin", description = "Also show where each value was set.")
     private boolean origin;
-
-    @Override
-    protected boolean showsNames() {
-      return false;
-    }
 
     @Override
     protected int run() throws ConfigException {

@@ -15,6 +15,7 @@ import org.alphadelta.api.json.ChainApi.KeyJson;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.NetworkOption;
+import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.cli.Table;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.ConfigKeys;
@@ -60,6 +61,7 @@ import picocli.CommandLine.Option;
       "  adn init --home watcher --network testnet --observer --set "
           + "adn.mempool.max-transactions=100"
     })
+@ShowsAddresses
 public final class InitCommand extends AdnCommand {
 
   @Option(
@@ -180,11 +182,6 @@ public final class InitCommand extends AdnCommand {
   private Map<String, String> others = new LinkedHashMap<>();
 
   @Override
-  protected boolean showsNames() {
-    return false;
-  }
-
-  @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
     HomeLayout created = new HomeLayout(home);
     HomeFiles.requireFree(created.root());
@@ -197,11 +194,10 @@ public final class InitCommand extends AdnCommand {
             ? Optional.of(Passphrase.read(passphraseFile.get()))
             : Optional.empty();
     if (!context().build().kind().runs(network.id())) {
-      shell()
-          .say(
-              lenientFormat(
-                  "note: this build (%s) cannot run %s. Start this home with a build that can.",
-                  context().build().kind(), network.id()));
+      say(
+          lenientFormat(
+              "note: this build (%s) cannot run %s. Start this home with a build that can.",
+              context().build().kind(), network.id()));
     }
     SyncedFiles.privateDirectory(created.root());
     new FormatFile(created).write(new FileDisk());
@@ -357,11 +353,10 @@ public final class InitCommand extends AdnCommand {
             .row("passphrase", config.passphraseFile()),
         json);
     if (pinned.isEmpty()) {
-      shell()
-          .say(
-              "note: this home has no pin file yet. To join a network, copy its pin file to "
-                  + created.pins()
-                  + ". To found one, run 'adn validator apply --founding' next.");
+      say(
+          "note: this home has no pin file yet. To join a network, copy its pin file to "
+              + created.pins()
+              + ". To found one, run 'adn validator apply --founding' next.");
     }
   }
 

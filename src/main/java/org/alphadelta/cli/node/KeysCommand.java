@@ -115,13 +115,12 @@ public final class KeysCommand extends CommandGroup {
       print(addresses.text(pair.publicKey()), addresses.json(pair.publicKey()));
       phraseFile.ifPresent(
           words ->
-              shell()
-                  .say(
-                      "note: "
-                          + words
-                          + " holds the unencrypted phrase ("
-                          + derivation.describe()
-                          + "). Copy it to paper, then delete the file."));
+              say(
+                  "note: "
+                      + words
+                      + " holds the unencrypted phrase ("
+                      + derivation.describe()
+                      + "). Copy it to paper, then delete the file."));
       return ExitCode.DONE;
     }
 

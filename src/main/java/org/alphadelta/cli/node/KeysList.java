@@ -14,6 +14,7 @@ import org.alphadelta.api.json.ValidatorApi.KeyNeedJson;
 import org.alphadelta.api.json.ValidatorApi.OwnKeysJson;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Parameters;
       "  adn keys list --home node1 -o json",
       "  adn keys list node1/keys/validator.key --passphrase-file node1/keys/passphrase"
     })
+@ShowsAddresses
 final class KeysList extends AdnCommand {
   @Parameters(arity = "0..1", paramLabel = "FILE", description = "Key file, encrypted or not.")
   private Optional<Path> keyFile = Optional.empty();
@@ -70,11 +72,6 @@ final class KeysList extends AdnCommand {
       Address address,
       boolean safeToDestroy,
       List<KeyNeedJson> neededFor) {}
-
-  @Override
-  protected boolean showsNames() {
-    return false;
-  }
 
   @Override
   protected int run() throws KeyFileException, ConfigException, IOException {
@@ -111,7 +108,7 @@ final class KeysList extends AdnCommand {
                   Json.list(verdicts.getOrDefault(key, List.of()), need -> filled(need, config)));
           if (files.size() > 1
               && !config.hasRemoteSigner()
-              && !new ValidatorKeyFiles(config.home().validatorKey()).listed().contains(key)) {
+              && !config.home().validatorKeyFiles().listed().contains(key)) {
             needs.add(
                 new KeyNeedJson(
                     "key-list",
@@ -160,7 +157,7 @@ final class KeysList extends AdnCommand {
           .forEach(one -> verdicts.put(one.key(), one.neededFor()));
     } catch (OperatorError unanswered) {
       if (hasRotated) {
-        shell().say("note: cannot tell which keys are still needed: " + unanswered.getMessage());
+        say("note: cannot tell which keys are still needed: " + unanswered.getMessage());
       }
     }
     return verdicts;

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.InputFile;
+import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.Address;
@@ -28,6 +29,7 @@ import picocli.CommandLine.Parameters;
     name = "recover",
     description = "Derive a key from a BIP-39 phrase and write it to an encrypted file.",
     footer = "  adn keys recover again.key --phrase-file words.txt --passphrase-file passphrase")
+@ShowsAddresses
 final class KeysRecover extends AdnCommand {
   private static final int MAX_PHRASE_BYTES = 4096;
 
@@ -58,18 +60,13 @@ final class KeysRecover extends AdnCommand {
   @Mixin private final KeysCommand.Addresses addresses = new KeysCommand.Addresses();
 
   @Override
-  protected boolean showsNames() {
-    return false;
-  }
-
-  @Override
   protected int run() throws KeyFileException, IOException {
     KeyFile.requireFree(file);
     Passphrase passphrase = Passphrase.read(passphraseFile);
     String choice = derivation.describe();
     RecoveryPhrase phrase = phrase();
     if (phrase.isWellKnown()) {
-      shell().say("warning: everybody knows this phrase. Use its keys only on a local network.");
+      say("warning: everybody knows this phrase. Use its keys only on a local network.");
     }
     KeyPair pair = derivation.key(phrase);
     if (expected.isPresent() && !expected.get().key().equals(pair.publicKey())) {
@@ -82,11 +79,7 @@ final class KeysRecover extends AdnCommand {
     }
     KeyFile.write(file, pair, passphrase, shell().random());
     print(addresses.text(pair.publicKey()), addresses.json(pair.publicKey()));
-    shell()
-        .say(
-            "note: "
-                + choice
-                + ". For a validator's key, continue with docs/runbooks/lost-disk.md.");
+    say("note: " + choice + ". For a validator's key, continue with docs/runbooks/lost-disk.md.");
     return ExitCode.DONE;
   }
 

@@ -118,15 +118,11 @@ final class LastVotes {
   }
 
   private void add(CommitCertificate commit) {
-    commit
-        .signatures()
-        .forEach(one -> votes.add(new SignedVote(commit.vote(one.validator()), one.signature())));
+    commit.votes().forEach(votes::add);
   }
 
   private void add(PolkaCertificate polka) {
-    polka
-        .signatures()
-        .forEach(one -> add(new SignedVote(polka.vote(one.validator()), one.signature())));
+    polka.votes().forEach(this::add);
   }
 
   private void add(SignedVote signed) {

@@ -1,5 +1,7 @@
 package org.alphadelta.cli.node;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -70,11 +72,9 @@ public final class LogCommand extends CommandGroup {
       String level = words.getLast().toLowerCase(Locale.ROOT);
       if (!LogLevels.LEVELS.contains(level)) {
         throw OperatorError.usage(
-            "'"
-                + words.getLast()
-                + "' is not a log level. Use one of "
-                + String.join(", ", LogLevels.LEVELS)
-                + ".");
+            lenientFormat(
+                "'%s' is not a log level. Use one of %s.",
+                words.getLast(), String.join(", ", LogLevels.LEVELS)));
       }
       String logger = words.size() == 2 ? words.getFirst() : LogLevels.NODE;
       return admin().post(PATH, new LogLevelJson(logger, level));

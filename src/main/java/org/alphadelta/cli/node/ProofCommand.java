@@ -152,8 +152,7 @@ public final class ProofCommand extends CommandGroup {
                           .stream())
               .toList();
       if (forks.isEmpty() && !found.agree()) {
-        throw new OperatorError(
-            ExitCode.CANNOT_TELL,
+        throw OperatorError.cannotTell(
             "No fork of "
                 + pair.id()
                 + " is proven. Give two nodes or homes that have certified blocks of both chains at the same heights. The chains after an upgrade or a restart have another genesis, and contradict nothing.");

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.alphadelta.cli.client.LightClient;
 import org.alphadelta.cli.client.ProvenEntry;
 import org.alphadelta.consensus.message.CommitCertificate;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.AncestorProof;
@@ -78,8 +77,7 @@ final class SavedHistory {
   void requireChanges(int count) {
     int known = claim.changes().size();
     if (known < count) {
-      throw new OperatorError(
-          ExitCode.CANNOT_TELL,
+      throw OperatorError.cannotTell(
           lenientFormat(
               "%s: the proof needs %s validator changes, and the file has %s. Add the response of"
                   + " /network/%s/committee-changes?from=%s.",
@@ -181,8 +179,7 @@ final class SavedHistory {
   }
 
   private OperatorError lacks(String missing, String route) {
-    return new OperatorError(
-        ExitCode.CANNOT_TELL,
+    return OperatorError.cannotTell(
         lenientFormat(
             "%s: the file lacks %s. Add the response of /network/%s/%s.",
             file, missing, claim.chain().kind().label(), route));

@@ -88,7 +88,7 @@ public final class SignerCommand extends CommandGroup {
       SigningReport report =
           new SigningReport(
               SharedRecords.readSigning(config.home(), context(), SignerCommand::seen));
-      SigningHold.of(layout).reason().ifPresent(reason -> shell().say("note: " + reason));
+      SigningHold.of(layout).reason().ifPresent(reason -> say("note: " + reason));
       HomeFiles.origin(config).ifPresent(this::noteIfUnknown);
       String owner = config.hasRemoteSigner() ? "signer" : config.clustered() ? "database" : "home";
       Table table = new Table().row("owner", "the " + owner + " has the signing state");
@@ -98,13 +98,12 @@ public final class SignerCommand extends CommandGroup {
 
     private void noteIfUnknown(SigningOrigin origin) {
       if (!origin.isKnown()) {
-        shell().say("note: " + origin.advice());
+        say("note: " + origin.advice());
       } else if (origin.sinceMillis() > 0) {
-        shell()
-            .say(
-                "note: the chains of an upgrade that activated before "
-                    + Instant.ofEpochMilli(origin.sinceMillis())
-                    + " are barred, unless they are listed below. To sign there, run 'adn signer recover' with one of their nodes.");
+        say(
+            "note: the chains of an upgrade that activated before "
+                + Instant.ofEpochMilli(origin.sinceMillis())
+                + " are barred, unless they are listed below. To sign there, run 'adn signer recover' with one of their nodes.");
       }
     }
 

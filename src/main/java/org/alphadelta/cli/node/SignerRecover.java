@@ -120,9 +120,8 @@ final class SignerRecover extends AdnCommand {
   private int recover(StateOwner owner) throws IOException, ConfigException, InterruptedException {
     try (owner) {
       if (owner.states().stream().anyMatch(SignRecord::isAtSigner)) {
-        shell()
-            .say(
-                "note: a remote signer has had this validator's keys. Make sure that it never runs again.");
+        say(
+            "note: a remote signer has had this validator's keys. Make sure that it never runs again.");
       }
       if (isNewKey) {
         declareNew(owner);
@@ -155,11 +154,10 @@ final class SignerRecover extends AdnCommand {
     }
     ends.forEach(
         (chain, end) ->
-            shell()
-                .say(
-                    lenientFormat(
-                        "The validator will continue on %s after %s.",
-                        chain, SigningReport.position(end))));
+            say(
+                lenientFormat(
+                    "The validator will continue on %s after %s.",
+                    chain, SigningReport.position(end))));
     var recovery = new Recovery(ends, CertifiedHeights.newBlocksFromMillis());
     confirm(
         owner,
@@ -197,9 +195,8 @@ final class SignerRecover extends AdnCommand {
     owner.follow(heights, tips);
     owner.store(recovery);
     if (heights.hasStayed()) {
-      shell()
-          .say(
-              "note: this validator did not vote Yes for an upgrade that led to these chains. If its node starts on the old chains, run 'adn upgrade follow'.");
+      say(
+          "note: this validator did not vote Yes for an upgrade that led to these chains. If its node starts on the old chains, run 'adn upgrade follow'.");
     }
   }
 
@@ -222,7 +219,7 @@ final class SignerRecover extends AdnCommand {
     if (owner.origin().isKnown() || !SignStates.of(owner.origin().home()).isEmpty()) {
       throw OperatorError.no(found + " Restore the keys from your backup first.");
     }
-    shell().say("note: " + found);
+    say("note: " + found);
   }
 
   private static void requireReachable(StateOwner owner, ChainTip tip) {
@@ -244,19 +241,18 @@ final class SignerRecover extends AdnCommand {
       sayLeft(tip.chain());
       return;
     }
-    shell()
-        .say(
-            lenientFormat(
-                "The validator will refuse to sign on %s up to %s.%s",
-                tip.chain(),
-                SigningReport.position(watermark),
-                tip.hasSafePosition()
-                    ? ""
-                    : " It may sign twice above that. Compare the height with other operators, because nothing proves that these nodes are current."));
+    say(
+        lenientFormat(
+            "The validator will refuse to sign on %s up to %s.%s",
+            tip.chain(),
+            SigningReport.position(watermark),
+            tip.hasSafePosition()
+                ? ""
+                : " It may sign twice above that. Compare the height with other operators, because nothing proves that these nodes are current."));
   }
 
   private void sayLeft(ChainId chain) {
-    shell().say("The validator will never sign on " + chain + " again.");
+    say("The validator will never sign on " + chain + " again.");
   }
 
   /** Says what becomes of the chains that the recovery does not cover, and asks the operator. */
@@ -267,9 +263,8 @@ final class SignerRecover extends AdnCommand {
         .filter(chain -> !recovery.watermarks().containsKey(chain))
         .forEach(this::sayLeft);
     if (!recovery.precedesAnyUpgrade()) {
-      shell()
-          .say(
-              "If an upgrade has already activated, its chains are barred until you repeat this command with one of their nodes. So are those of the next upgrade, if this validator is the whole committee.");
+      say(
+          "If an upgrade has already activated, its chains are barred until you repeat this command with one of their nodes. So are those of the next upgrade, if this validator is the whole committee.");
     }
     confirmation.require(shell(), warning);
   }

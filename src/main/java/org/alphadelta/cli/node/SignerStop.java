@@ -31,7 +31,6 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.MissingKey;
-import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.genesis.StopReport;
 import org.alphadelta.genesis.StopReport.ChainEnd;
 import org.alphadelta.signer.serve.HeldKey;
@@ -96,7 +95,7 @@ final class SignerStop extends AdnCommand {
         try {
           keys.add(loader.checked(key));
         } catch (KeyFileException destroyed) {
-          shell().say("note: the report lacks a signature: " + destroyed.getMessage());
+          say("note: the report lacks a signature: " + destroyed.getMessage());
         }
       }
       List<ChainEnd> ends = new ArrayList<>();
@@ -132,8 +131,7 @@ final class SignerStop extends AdnCommand {
       }
       Optional<SigningOrigin> origin = HomeFiles.origin(config);
       List<Signer> keys =
-          origin.isEmpty()
-                  || new ValidatorKeyFiles(config.home().validatorKey()).present().isEmpty()
+          origin.isEmpty() || config.home().validatorKeyFiles().present().isEmpty()
               ? List.of()
               : HomeFiles.readKeys(config).all().stream()
                   .filter(key -> !(key instanceof MissingKey))
@@ -195,11 +193,10 @@ final class SignerStop extends AdnCommand {
             && !state.isAtSigner()
             && (height <= votes.finalHeight() || votes.knows(state));
     if (!isWhole) {
-      shell()
-          .say(
-              lenientFormat(
-                  "note: after a restore or a recovery, this validator's last precommits on %s are unknown. That part of the report is unsigned, so collect the reports of more nodes.",
-                  state.chain()));
+      say(
+          lenientFormat(
+              "note: after a restore or a recovery, this validator's last precommits on %s are unknown. That part of the report is unsigned, so collect the reports of more nodes.",
+              state.chain()));
     }
     return isWhole ? keys : List.of();
   }
@@ -213,7 +210,7 @@ final class SignerStop extends AdnCommand {
     alpha.ifPresent(head -> lines.add("restart.alpha = " + head.height() + " " + head.hash()));
     delta.ifPresent(head -> lines.add("restart.delta = " + head.height() + " " + head.hash()));
     if (report.awaitsSigner()) {
-      shell().say("note: the remote signer can still sign. Run this command on its directory too.");
+      say("note: the remote signer can still sign. Run this command on its directory too.");
     }
     print(lines, new Report(out.toString(), alpha, delta));
     return ExitCode.DONE;

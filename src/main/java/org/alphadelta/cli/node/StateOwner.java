@@ -23,7 +23,6 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.ledger.CommitteeChange;
@@ -146,7 +145,7 @@ sealed interface StateOwner extends Closeable {
   }
 
   private static List<PublicKey> keysIn(HomeLayout home) {
-    return new ValidatorKeyFiles(home.validatorKey()).publicKeys();
+    return home.validatorKeyFiles().publicKeys();
   }
 
   /** A remote signer. */

@@ -1,5 +1,7 @@
 package org.alphadelta.cli.node;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -23,11 +25,9 @@ final class StatusText {
       text.row("health", "ok, no conditions");
     }
     String build =
-        status.build()
-            + " build "
-            + status.version()
-            + ", rules up to version "
-            + status.newestRulesVersion();
+        lenientFormat(
+            "%s build %s, rules up to version %s",
+            status.build(), status.version(), status.newestRulesVersion());
     text.row("network", status.network() + " g" + status.generation() + ", " + build);
     text.row("phase", status.phase());
     text.row("genesis", genesis(status.genesis()));

@@ -1,5 +1,7 @@
 package org.alphadelta.cli.node;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,13 +34,9 @@ public final class VersionCommand extends AdnCommand {
 
   /** Returns the line that {@code adn version} and {@code --version} print. */
   public static String title(BuildInfo build) {
-    return "adn "
-        + build.version()
-        + " ("
-        + build.kind()
-        + " build, rules up to version "
-        + RulesVersion.newest()
-        + ")";
+    return lenientFormat(
+        "adn %s (%s build, rules up to version %s)",
+        build.version(), build.kind(), RulesVersion.newest());
   }
 
   /** Runs the command without options. It needs no codecs and no parser, which are slow to load. */

@@ -66,7 +66,7 @@ public final class WatchCommand extends AdnCommand {
       }
       if (isConnected) {
         isConnected = false;
-        shell().say("The connection to the node is lost. Trying again every second.");
+        say("The connection to the node is lost. Trying again every second.");
       }
       Thread.sleep(RECONNECT_AFTER);
     }
@@ -85,7 +85,7 @@ public final class WatchCommand extends AdnCommand {
         EventReader.Message message = events.next();
         if (!isConnected && !message.id().isEmpty()) {
           isConnected = true;
-          shell().say((lastId.isEmpty() ? "Watching " : "Reconnected to ") + node + ".");
+          say((lastId.isEmpty() ? "Watching " : "Reconnected to ") + node + ".");
         }
         if (!message.data().isEmpty() && !message.type().equals("position") && !show(message)) {
           return false;

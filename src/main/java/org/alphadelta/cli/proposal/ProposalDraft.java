@@ -135,13 +135,12 @@ final class ProposalDraft extends ReviewingCommand {
       return now + activateIn.get().blocks(chain.blockIntervalMillis());
     }
     DefaultActivation proposed = DefaultActivation.of(now, chain, from.chains().members().size());
-    shell()
-        .say(
-            lenientFormat(
-                "note: chose the activation height %s. Submit the draft before height %s.",
-                proposed.height(),
-                Quantities.height(
-                    proposed.submitBy(), now, OptionalLong.of(chain.blockIntervalMillis()))));
+    say(
+        lenientFormat(
+            "note: chose the activation height %s. Submit the draft before height %s.",
+            proposed.height(),
+            Quantities.height(
+                proposed.submitBy(), now, OptionalLong.of(chain.blockIntervalMillis()))));
     return proposed.height();
   }
 
@@ -174,7 +173,7 @@ final class ProposalDraft extends ReviewingCommand {
           next.committee(),
           words.rationale());
     } catch (IllegalArgumentException e) {
-      throw new OperatorError(ExitCode.USAGE, "terms: " + e.getMessage());
+      throw OperatorError.usage("terms: " + e.getMessage());
     }
   }
 }

@@ -106,7 +106,7 @@ final class ProposalList extends AdnCommand {
             rows.size() < all.size());
     print(lines(rows, report), report);
     if (report.more()) {
-      shell().say("There are older proposals. Raise --limit to see them.");
+      say("There are older proposals. Raise --limit to see them.");
     }
     return ExitCode.DONE;
   }

@@ -18,7 +18,6 @@ import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.cli.validator.ChangeLookup;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.genesis.GenesisPair;
@@ -28,17 +27,11 @@ import org.alphadelta.genesis.Succession;
  * Finds proposals on a node. An upgrade replaces the chain that holds its proposal, so the search
  * continues on the earlier chains that the node's upgrade certificates name.
  */
-final class ProposalLookup {
+record ProposalLookup(NodeHttpClient node) {
   private static final String PROPOSALS = "/v1/proposals";
 
   /** Bounds the requests that a hostile node can cause. A page has 100 closed proposals. */
   private static final int MAX_PAGES = 100;
-
-  private final NodeHttpClient node;
-
-  ProposalLookup(NodeHttpClient node) {
-    this.node = node;
-  }
 
   /**
    * Returns the whole id of an upgrade or a validator change. Fails with exit code 3 if no proposal
@@ -72,10 +65,6 @@ final class ProposalLookup {
 
   ChangeLookup changes() {
     return new ChangeLookup(node);
-  }
-
-  NodeHttpClient node() {
-    return node;
   }
 
   /** Returns the node's running or earlier chains whose Alpha has this genesis hash. */
@@ -123,8 +112,7 @@ final class ProposalLookup {
     return upgrade(id)
         .map(
             done ->
-                new OperatorError(
-                    ExitCode.CANNOT_TELL,
+                OperatorError.cannotTell(
                     lenientFormat(
                         "Proposal %s was %s. This node does not store the old chain with its votes. Ask an archive node.",
                         id.brief(), ProposalText.activated(done))))

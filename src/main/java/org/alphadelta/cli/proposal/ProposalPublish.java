@@ -98,10 +98,9 @@ final class ProposalPublish extends AdnCommand {
             one -> lenientFormat("pinned %s %s (%s bytes)", one.chain(), one.cid(), one.bytes())),
         new Report(published));
     if (published.stream().anyMatch(Published::accountsFromPeers)) {
-      shell()
-          .say(
-              "note: the accounts of this genesis are stored separately, and are not published."
-                  + " Nodes fetch them from their peers.");
+      say(
+          "note: the accounts of this genesis are stored separately, and are not published."
+              + " Nodes fetch them from their peers.");
     }
     return ExitCode.DONE;
   }

@@ -110,7 +110,7 @@ final class ProposalShow extends ReviewingCommand {
     TermsJson shown = TermsJson.of(terms);
     warnFirst(shown);
     if (from.height().isEmpty()) {
-      shell().say("note: the activation height was not checked. That needs --node or --home.");
+      say("note: the activation height was not checked. That needs --node or --home.");
     }
     ProposedFiles files =
         ProposedFiles.in(params.orElse(subject.toAbsolutePath().resolveSibling("")));

@@ -61,7 +61,7 @@ final class ProposalSubmit extends ProposalRequest {
   protected int run() throws IOException, ConfigException, InterruptedException {
     ProposalTerms terms = InputFile.read(file, ProposalTerms.CODEC);
     TermsJson shown = TermsJson.of(terms);
-    ProposalReview.warning(shown).ifPresent(shell()::say);
+    ProposalReview.warning(shown).ifPresent(this::say);
     Path directory =
         params.orElseGet(
             () -> Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(Path.of("")));
@@ -81,11 +81,11 @@ final class ProposalSubmit extends ProposalRequest {
     bringAccounts(directory, contents.values());
     for (Map.Entry<Cid, Bytes> entry : contents.entrySet()) {
       admin.post("/v1/admin/parameters", "application/octet-stream", entry.getValue());
-      shell().say("uploaded parameter file " + entry.getKey());
+      say("uploaded parameter file " + entry.getKey());
     }
     Hash transaction =
         admin.submit("/v1/admin/proposals", new ProposalRequestJson(terms.canonical()));
-    shell().say("submitted the proposal as transaction " + transaction);
+    say("submitted the proposal as transaction " + transaction);
     TransactionStatusJson status = status(transaction);
     Optional<Hash> id = status.transaction().map(sent -> id(terms, sent));
     Report report = new Report(id, transaction, status.height());

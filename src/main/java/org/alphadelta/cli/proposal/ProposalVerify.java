@@ -160,16 +160,15 @@ final class ProposalVerify extends ReviewingCommand {
 
   private void sayWhatIsTrusted(Hash id, GenesisPairId source) throws ConfigException {
     if (PinFile.read(pins).filter(pinned -> pinned.retires(source)).isPresent()) {
-      shell()
-          .say(
-              "note: the proposal is from before the pinned generation. Its id proves its terms,"
-                  + " but its status rests on keys that the pin file no longer trusts.");
+      say(
+          "note: the proposal is from before the pinned generation. Its id proves its terms,"
+              + " but its status rests on keys that the pin file no longer trusts.");
     }
     if (node.home().isEmpty() && pins.isEmpty()) {
-      shell().say(RemoteGenesis.UNVERIFIED);
+      say(RemoteGenesis.UNVERIFIED);
     }
     if (typed.whole().isEmpty()) {
-      shell().say("note: the node completed the id to " + id + ".");
+      say("note: the node completed the id to " + id + ".");
     }
   }
 

@@ -76,14 +76,14 @@ final class ProposalVote extends ProposalRequest {
       throw OperatorError.usage("A validator change takes only yes or no.");
     }
     if (ballot == Ballot.YES && before.change().status().isApproved()) {
-      shell().say("The change is approved already, and needs no more votes.");
+      say("The change is approved already, and needs no more votes.");
       print(
           ValidatorText.line(await(change, now -> true).change()),
           JsonShape.of(Report.class, Map.of("proposal_id", change)));
       return ExitCode.DONE;
     }
     if (ballot == Ballot.YES && before.tally().isPresent()) {
-      ValidatorText.detail(before).forEach(line -> shell().say(names().in(line)));
+      ValidatorText.detail(before).forEach(line -> say(names().in(line)));
       confirmation.require(
           shell(),
           "A Yes cannot be taken back. It agrees to "
@@ -110,8 +110,7 @@ final class ProposalVote extends ProposalRequest {
     Optional<Long> height = counted.apply(after);
     print(ValidatorText.line(after), new Report(Optional.of(change), sent.transaction(), height));
     if (height.isEmpty() && after.status().isApproved() != (ballot == Ballot.YES)) {
-      shell()
-          .say("The vote came too late and was not counted. The change is " + after.status() + ".");
+      say("The vote came too late and was not counted. The change is " + after.status() + ".");
       return ExitCode.NO;
     }
     return ExitCode.DONE;
@@ -127,7 +126,7 @@ final class ProposalVote extends ProposalRequest {
               + proposal
               + " is approved, this validator leaves its current chain at the activation height.");
     } else {
-      config().flatMap(SentryAdvice::forStaying).ifPresent(shell()::say);
+      config().flatMap(SentryAdvice::forStaying).ifPresent(this::say);
     }
     return printResult(
         proposal, admin.submit("/v1/admin/votes", new VoteRequestJson(proposal, ballot)));
@@ -152,16 +151,15 @@ final class ProposalVote extends ProposalRequest {
       node = proposals();
       terms = node.get(proposal, "", ProposalJson.class).terms();
     } catch (OperatorError | ConfigException unread) {
-      shell()
-          .say(
-              "warning: cannot tell whether this proposal drops all balances: "
-                  + Failures.told(unread).lines().getFirst());
+      say(
+          "warning: cannot tell whether this proposal drops all balances: "
+              + Failures.told(unread).lines().getFirst());
       return;
     }
-    ProposalReview.warning(terms).ifPresent(shell()::say);
+    ProposalReview.warning(terms).ifPresent(this::say);
     config()
         .flatMap(config -> SentryAdvice.forLeaving(config, terms.targetNetwork(), context()::runs))
-        .ifPresent(shell()::say);
+        .ifPresent(this::say);
     progress().busy("Counting accounts");
     ProposedFiles files = node.files(proposal, Optional.empty(), Optional.of(home()));
     boolean asks = !confirmation.isGiven() && shell().terminal().isPresent();
@@ -170,6 +168,6 @@ final class ProposalVote extends ProposalRequest {
     List<String> lines =
         ProposalReview.of(terms, OptionalLong.empty(), node, files, counts).after(List.of());
     progress().erase();
-    lines.forEach(line -> shell().say(names().in(line)));
+    lines.forEach(line -> say(names().in(line)));
   }
 }

@@ -17,7 +17,6 @@ import org.alphadelta.cli.genesis.AccountsFile;
 import org.alphadelta.cli.genesis.ParameterFiles;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisGenerator;
@@ -58,8 +57,7 @@ record ProposedFiles(
             .filter(cid::names)
             .orElseThrow(
                 () ->
-                    new OperatorError(
-                        ExitCode.CANNOT_TELL,
+                    OperatorError.cannotTell(
                         "The node has not sent the parameter file "
                             + cid
                             + ". Try again later, or use --params."));

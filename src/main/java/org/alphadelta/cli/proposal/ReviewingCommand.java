@@ -15,6 +15,6 @@ abstract class ReviewingCommand extends AdnCommand {
   final void warnFirst(TermsJson terms) {
     progress().erase();
     ProposalReview.warning(terms)
-        .ifPresent(format() == OutputFormat.TEXT ? line -> print(line, line) : shell()::say);
+        .ifPresent(format() == OutputFormat.TEXT ? line -> print(line, line) : this::say);
   }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
@@ -23,6 +24,7 @@ import picocli.CommandLine.Mixin;
     description =
         "List the requests that await a remote signer's operator, and the approvals in force.",
     footer = "  adn signer approvals --home signer1")
+@ShowsAddresses
 public final class SignerApprovals extends AdnCommand {
   @Mixin private final SignerHomeOption directory = new SignerHomeOption();
 
@@ -50,11 +52,6 @@ public final class SignerApprovals extends AdnCommand {
           + expires.orElse("its proposal closes")
           + (used ? " (used)" : "");
     }
-  }
-
-  @Override
-  protected boolean showsNames() {
-    return false;
   }
 
   @Override

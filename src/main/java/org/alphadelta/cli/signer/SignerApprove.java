@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.InputFile;
+import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.cli.genesis.CertificateCommand;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -36,6 +37,7 @@ import picocli.CommandLine.Parameters;
       "  adn signer approve --genesis genesis.pair --home signer1",
       "  adn signer approve --certificate upgrade.certificate --home signer1"
     })
+@ShowsAddresses
 public final class SignerApprove extends AdnCommand {
   private static final Duration MAX_VALIDITY = Duration.ofDays(30);
 
@@ -69,11 +71,6 @@ public final class SignerApprove extends AdnCommand {
   private Duration validity = Duration.ofDays(1);
 
   @Override
-  protected boolean showsNames() {
-    return false;
-  }
-
-  @Override
   protected int run() throws IOException {
     if (Stream.of(id, genesis, certificateFile).filter(Optional::isPresent).count() != 1) {
       throw OperatorError.usage(
@@ -104,9 +101,7 @@ public final class SignerApprove extends AdnCommand {
     permission
         .upgrade()
         .ifPresent(
-            upgrade ->
-                UpgradeReview.lines(home, upgrade)
-                    .forEach(line -> shell().say(known.inFull(line))));
+            upgrade -> UpgradeReview.lines(home, upgrade).forEach(line -> say(known.inFull(line))));
     confirmation.require(shell(), "You are approving: " + known.inFull(permission.sentence()));
     if (dismissed.isEmpty() && approvals.dismissed(permission.id()).isPresent()) {
       throw OperatorError.no(

@@ -13,6 +13,7 @@ import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.NetworkOption;
 import org.alphadelta.cli.SharedRecords;
+import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.cli.keyload.KeyLoader;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
@@ -60,6 +61,7 @@ import picocli.CommandLine.Option;
       "  adn signer init --home signer1 --network testnet --from node1",
       "  adn signer init --home signer1 --network testnet --key validator.pem"
     })
+@ShowsAddresses
 public final class SignerInit extends AdnCommand {
   @Mixin private final SignerHomeOption directory = new SignerHomeOption();
   @Mixin private final NetworkOption network = new NetworkOption();
@@ -77,11 +79,6 @@ public final class SignerInit extends AdnCommand {
       description =
           "State that the named key has never signed. Otherwise it signs nothing before 'adn signer recover'.")
   private boolean isNewKey;
-
-  @Override
-  protected boolean showsNames() {
-    return false;
-  }
 
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
@@ -102,7 +99,7 @@ public final class SignerInit extends AdnCommand {
       home.write(new SignerSettings(network.id(), List.of(key)));
     }
     if (!home.origin().isKnown()) {
-      shell().say("note: " + home.origin().advice());
+      say("note: " + home.origin().advice());
     }
     report(home);
     return ExitCode.DONE;
@@ -163,7 +160,7 @@ public final class SignerInit extends AdnCommand {
 
       new AtomicFile(home.disk(), PublicKeyFile.of(layout.validatorKey()))
           .replace(Bytes.utf8(PublicKeyFile.text(settings.publicKeys())));
-      deleteKeys(home.disk(), new ValidatorKeyFiles(layout.validatorKey()), settings);
+      deleteKeys(home.disk(), layout.validatorKeyFiles(), settings);
     }
   }
 

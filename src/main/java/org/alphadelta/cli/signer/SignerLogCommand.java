@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.alphadelta.api.json.Json.Numeric;
 import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.signer.serve.SignerLog;
 import picocli.CommandLine.Command;
@@ -19,6 +20,7 @@ import picocli.CommandLine.Mixin;
     description =
         "Show what a remote signer's operator has approved and what the signer has refused, oldest first.",
     footer = "  adn signer log --home signer1")
+@ShowsAddresses
 public final class SignerLogCommand extends AdnCommand {
   @Mixin private final SignerHomeOption directory = new SignerHomeOption();
 
@@ -51,11 +53,6 @@ public final class SignerLogCommand extends AdnCommand {
           count > 1 ? " (" + count + " more times)" : "",
           text);
     }
-  }
-
-  @Override
-  protected boolean showsNames() {
-    return false;
   }
 
   @Override

@@ -10,6 +10,7 @@ import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.ShortPeriods;
+import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.cli.genesis.FoundingFile;
 import org.alphadelta.config.ConfigException;
@@ -33,6 +34,7 @@ import picocli.CommandLine.Option;
       "  adn validator apply --name erin --home node5 --out application.json",
       "  adn validator apply --founding founding.txt --name alice --home node1 --out alice.json"
     })
+@ShowsAddresses
 final class ValidatorApply extends AdnCommand {
   @Option(
       names = "--home",
@@ -71,11 +73,6 @@ final class ValidatorApply extends AdnCommand {
   @Mixin private final ConfirmOption confirmation = new ConfirmOption();
 
   @Override
-  protected boolean showsNames() {
-    return false;
-  }
-
-  @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
     ApplicationJson application =
         founding.isPresent()
@@ -98,11 +95,10 @@ final class ValidatorApply extends AdnCommand {
                     List.of("wrote the application of " + application.address() + " to " + file))
             .orElseGet(() -> text.lines().toList()),
         application);
-    shell()
-        .say(
-            founding.isPresent()
-                ? "Send it to the other founders. When you have theirs, run 'adn genesis found'."
-                : "Send it to a governor, who runs 'adn validator propose add FILE'. Keep this node running.");
+    say(
+        founding.isPresent()
+            ? "Send it to the other founders. When you have theirs, run 'adn genesis found'."
+            : "Send it to a governor, who runs 'adn validator propose add FILE'. Keep this node running.");
     return ExitCode.DONE;
   }
 

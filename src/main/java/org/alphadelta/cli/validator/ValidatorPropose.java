@@ -50,11 +50,10 @@ final class ValidatorPropose extends CommandGroup {
     protected final int run() throws IOException, ConfigException, InterruptedException {
       Hash id = send("/changes", Json.write(request())).changeId();
       if (report(id).change().status() == ChangeStatus.OPEN) {
-        shell()
-            .say(
-                "Every governor, this one included, votes with: adn proposal vote "
-                    + id.brief()
-                    + " yes");
+        say(
+            "Every governor, this one included, votes with: adn proposal vote "
+                + id.brief()
+                + " yes");
       }
       return ExitCode.DONE;
     }
@@ -181,8 +180,7 @@ final class ValidatorPropose extends CommandGroup {
               .alpha()
               .orElseThrow(
                   () ->
-                      new OperatorError(
-                          ExitCode.CANNOT_TELL,
+                      OperatorError.cannotTell(
                           "The node has not started its chains yet. Try again later."));
       ChainParameters before = alpha.parameters().toParameters();
       ChainParameters after = changed(before);

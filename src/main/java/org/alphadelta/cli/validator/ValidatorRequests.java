@@ -45,10 +45,9 @@ final class ValidatorRequests {
           shell(),
           "The current key can never be a validator of this chain again. Its credits stay in its account.");
       report(sendWhenApproved());
-      shell()
-          .say(
-              "Back up the new key now, with validator.pub or a remote signer's signer.conf. The old key alone can no longer run this validator.");
-      shell().say("Keep the old key until 'adn keys list' says that it is safe to destroy.");
+      say(
+          "Back up the new key now, with validator.pub or a remote signer's signer.conf. The old key alone can no longer run this validator.");
+      say("Keep the old key until 'adn keys list' says that it is safe to destroy.");
       return ExitCode.DONE;
     }
 
@@ -73,11 +72,7 @@ final class ValidatorRequests {
               .filter(shown::add)
               .forEach(
                   command ->
-                      shell()
-                          .say(
-                              "Waiting for approval. On the signer's host, run '"
-                                  + command
-                                  + "'."));
+                      say("Waiting for approval. On the signer's host, run '" + command + "'."));
         }
       } while (deadline.pause());
       throw deadline.exceeded(
@@ -107,11 +102,10 @@ final class ValidatorRequests {
       Hash id =
           send("/departure", Json.write(new DepartureRequestJson(Optional.of(force)))).changeId();
       if (report(id).deltaEffectiveHeight().isEmpty()) {
-        shell()
-            .say(
-                "Keep the node running until 'adn proposal show "
-                    + id.brief()
-                    + "' names a Delta height. The chains need its signature until then.");
+        say(
+            "Keep the node running until 'adn proposal show "
+                + id.brief()
+                + "' names a Delta height. The chains need its signature until then.");
       }
       return ExitCode.DONE;
     }

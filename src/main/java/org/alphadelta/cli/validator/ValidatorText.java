@@ -189,11 +189,8 @@ public final class ValidatorText {
     if (changesMembers) {
       table.row("afterwards", size(outlook.members(), outlook.governors(), outlook.tolerates()));
       String quorum =
-          "a block needs "
-              + outlook.needed()
-              + "; this node has seen "
-              + outlook.seen()
-              + " lately";
+          lenientFormat(
+              "a block needs %s; this node has seen %s lately", outlook.needed(), outlook.seen());
       governors(table, outlook.governorBound(), outlook.members())
           .row("quorum", quorum + (outlook.quorum() ? "" : ", so THE CHAINS WOULD STALL"))
           .rows("not seen", outlook.unseen());

@@ -118,15 +118,13 @@ final class AccountExport extends AdnCommand {
   }
 
   private OperatorError notStarted() {
-    return new OperatorError(
-        ExitCode.CANNOT_TELL,
+    return OperatorError.cannotTell(
         home.path() + " has not started " + chain + " yet. Start the node, and try again.");
   }
 
   private ChainState state(LevelBlockStore store, Genesis genesis, long at) {
     if (at > store.height()) {
-      throw new OperatorError(
-          ExitCode.CANNOT_TELL,
+      throw OperatorError.cannotTell(
           lenientFormat(
               "Block %s does not exist on this node, whose %s is at height %s. For a chain from"
                   + " before an upgrade, add --generation.",

@@ -26,6 +26,7 @@ import org.alphadelta.api.json.FeedApi.UpgradeEntryJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.OutputFormat;
+import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeLink;
 import org.alphadelta.cli.client.NodeOption;
@@ -59,6 +60,7 @@ import picocli.CommandLine.Parameters;
           + Examples.NODE
           + " -f --cursor now --pins pins.json -o json"
     })
+@ShowsAddresses
 final class AccountHistory extends AdnCommand {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
@@ -106,11 +108,6 @@ final class AccountHistory extends AdnCommand {
 
   /** A line that moves the cursor past blocks without an entry. */
   record PositionLine(String type, String cursor) {}
-
-  @Override
-  protected boolean showsNames() {
-    return false;
-  }
 
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
@@ -174,12 +171,11 @@ final class AccountHistory extends AdnCommand {
       String reason = failure.lines().getFirst().replaceAll("\\d+", "");
       if (!reason.equals(trouble)) {
         trouble = reason;
-        shell()
-            .say(
-                "Waiting"
-                    + cursor.map(at -> " at cursor " + at).orElse("")
-                    + ": "
-                    + failure.lines().getFirst());
+        say(
+            "Waiting"
+                + cursor.map(at -> " at cursor " + at).orElse("")
+                + ": "
+                + failure.lines().getFirst());
       }
       return false;
     }
@@ -244,7 +240,7 @@ final class AccountHistory extends AdnCommand {
           .asCharSource(StandardCharsets.UTF_8)
           .forEachLine(line -> show(Json.read(line, FeedEntryJson.class)));
       moveTo(check.cursor());
-      check.doubts().stream().filter(doubts::add).forEach(doubt -> shell().say("note: " + doubt));
+      check.doubts().stream().filter(doubts::add).forEach(doubt -> say("note: " + doubt));
       return more;
     } finally {
       held.reset();
@@ -275,7 +271,7 @@ final class AccountHistory extends AdnCommand {
   private void reach(String next) {
     if (!trouble.isEmpty()) {
       trouble = "";
-      shell().say("The feed continues.");
+      say("The feed continues.");
     }
     cursor = Optional.of(next);
     hasAnswered = true;

@@ -13,6 +13,7 @@ import org.alphadelta.api.json.ChainApi.HeadJson;
 import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.cli.Table;
 import org.alphadelta.cli.TimeInput;
 import org.alphadelta.cli.client.NodeHttpClient;
@@ -54,6 +55,7 @@ import picocli.CommandLine.Parameters;
       "  adn account show " + Examples.ADDRESS + Examples.NODE,
       "  adn account show " + Examples.ADDRESS + Examples.NODE + " --pins pins.json"
     })
+@ShowsAddresses
 final class AccountShow extends AdnCommand {
   /** A block that is older than this gets a warning. */
   private static final long OLD_SECONDS = 300;
@@ -109,11 +111,6 @@ final class AccountShow extends AdnCommand {
       boolean proven,
       Optional<OnChain> alpha,
       Optional<OnChain> delta) {}
-
-  @Override
-  protected boolean showsNames() {
-    return false;
-  }
 
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
@@ -306,15 +303,13 @@ final class AccountShow extends AdnCommand {
 
   private void warn(List<OnChain> chains) {
     if (chains.stream().anyMatch(OnChain::upgraded)) {
-      shell()
-          .say(
-              "warning: these chains have been upgraded. For the balances on the new chains, ask a"
-                  + " node that runs them.");
+      say(
+          "warning: these chains have been upgraded. For the balances on the new chains, ask a"
+              + " node that runs them.");
     } else if (chains.stream()
         .anyMatch(chain -> chain.ageSeconds().orElse(Long.MAX_VALUE) > OLD_SECONDS)) {
-      shell()
-          .say(
-              "warning: a balance may be outdated. The node may be behind or withhold blocks, the chain may make none, or a clock may be wrong. Compare with another node.");
+      say(
+          "warning: a balance may be outdated. The node may be behind or withhold blocks, the chain may make none, or a clock may be wrong. Compare with another node.");
     }
   }
 }

@@ -62,8 +62,7 @@ record Delivery(Fates fates, Payer payer, boolean waits, Shell shell) {
           && PASSING.stream().noneMatch(code -> NodeHttpClient.isRefusal(failure, code))) {
         throw isBelieved
             ? failure
-            : new OperatorError(
-                ExitCode.CANNOT_TELL,
+            : OperatorError.cannotTell(
                 lenientFormat(
                     "%s The node may have kept transaction %s. %s",
                     failure.lines().getFirst(), transaction.id(), advice(fates, transaction)));
@@ -123,8 +122,7 @@ record Delivery(Fates fates, Payer payer, boolean waits, Shell shell) {
             .attempt(() -> Fee.expected(fates.chains().prove(sent.chain()), sent))
             .flatMap(fee -> fee.excess(sent));
     if (excess.isPresent()) {
-      throw new OperatorError(
-          ExitCode.CANNOT_TELL,
+      throw OperatorError.cannotTell(
           lenientFormat(
               "Transaction %s is held up, and can still be paid if the fee falls. %s At most one of the two is paid.",
               sent.id(), excess.get()));

@@ -1,5 +1,7 @@
 package org.alphadelta.cli.wallet;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.Optional;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.cli.client.Deadline;
@@ -92,11 +94,9 @@ record Fates(ProvenChains chains, Deadline deadline) {
                     .reader()
                     .lie(
                         "not-in-block",
-                        "Block "
-                            + height
-                            + " does not hold a validly signed transaction "
-                            + id
-                            + "."));
+                        lenientFormat(
+                            "Block %s does not hold a validly signed transaction %s.",
+                            height, id)));
   }
 
   private static boolean isSamePayment(Transaction one, Transaction other) {

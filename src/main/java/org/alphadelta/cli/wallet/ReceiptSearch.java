@@ -8,7 +8,6 @@ import org.alphadelta.cli.client.ProvenChain;
 import org.alphadelta.cli.client.ProvenChains;
 import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
@@ -79,8 +78,7 @@ record ReceiptSearch(ProvenChains chains, List<PublicKey> senders, Bytes nonce, 
   }
 
   private static OperatorError unknown(GenesisHeader genesis, String why) {
-    return new OperatorError(
-        ExitCode.CANNOT_TELL,
+    return OperatorError.cannotTell(
         lenientFormat(
             "Cannot tell whether the idempotency key has paid before generation %s. %s If the key was not used before that upgrade, add --key-since %s.",
             genesis.generation(), why, genesis.generation()));

@@ -5,7 +5,6 @@ import static com.google.common.base.Strings.lenientFormat;
 import org.alphadelta.api.json.StateApi.AccountJson;
 import org.alphadelta.cli.client.ChainReader;
 import org.alphadelta.cli.client.Deadline;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
@@ -34,8 +33,7 @@ record SequenceSearch(ChainReader chain, PublicKey sender, long sequence) {
         }
       }
     }
-    throw new OperatorError(
-        ExitCode.CANNOT_TELL,
+    throw OperatorError.cannotTell(
         lenientFormat(
             "Sequence number %s is used, but %s shows no block of %s that used it. Ask a node that has the chain from before the upgrade.",
             sequence, chain.node(), chain.id()));

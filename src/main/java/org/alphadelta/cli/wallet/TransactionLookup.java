@@ -12,7 +12,6 @@ import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.client.ProvenChain;
 import org.alphadelta.cli.client.ProvenChains;
 import org.alphadelta.cli.client.RemoteGenesis;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
@@ -60,8 +59,7 @@ record TransactionLookup(ProvenChains chains) {
             Comparator.comparing(found -> found.report().status().orElseThrow().height().isEmpty()))
         .orElseThrow(
             () ->
-                new OperatorError(
-                    ExitCode.CANNOT_TELL,
+                OperatorError.cannotTell(
                     lenientFormat(
                         "%s has no record of transaction %s. It may not have reached this node, or be older than its records. Ask the node that it was sent to.",
                         chains.node(), id)));
@@ -78,8 +76,7 @@ record TransactionLookup(ProvenChains chains) {
     return id.among(known)
         .orElseThrow(
             () ->
-                new OperatorError(
-                    ExitCode.CANNOT_TELL,
+                OperatorError.cannotTell(
                     lenientFormat(
                         "%s has no transaction %s in its blocks. For a pending or dropped one, give the whole id.",
                         chains.node(), id)));
@@ -129,8 +126,7 @@ record TransactionLookup(ProvenChains chains) {
   /** Fails with exit code 4 unless the node runs this chain or a successor. */
   void requireRelated(ChainId signedFor) {
     if (!chains.runs(signedFor) && !chains.succeeds(signedFor)) {
-      throw new OperatorError(
-          ExitCode.CANNOT_TELL,
+      throw OperatorError.cannotTell(
           lenientFormat(
               "The transaction is signed for %s, but the node runs %s. Nothing was sent. Use a node of that chain. If its network has been restarted, the file is void: check whether it had paid, and sign a new one.",
               signedFor, chains.running(signedFor.kind())));

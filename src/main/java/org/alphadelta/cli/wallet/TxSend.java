@@ -3,6 +3,7 @@ package org.alphadelta.cli.wallet;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.ProvenChains;
 import org.alphadelta.config.ConfigException;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Parameters;
       "Sending a file again is safe: it is paid once. Exits with 3, and sends nothing, if the transaction can no longer count, or its sequence number or the balance does not fit."
     },
     footer = "  adn tx send pay.tx" + Examples.NODE + " --wait")
+@ShowsAddresses // The payee is shown in full, and not by a name that the node claims.
 final class TxSend extends AdnCommand {
   @Parameters(
       paramLabel = "FILE",
@@ -52,17 +54,11 @@ final class TxSend extends AdnCommand {
     if (!sending.wantsProof()) {
       TransactionReport known = lookup.of(transaction).report();
       if (known.status().flatMap(TransactionReport.Status::height).isPresent()) {
-        shell().say("note: this transaction was sent before. It is paid at most once.");
+        say("note: this transaction was sent before. It is paid at most once.");
         return known;
       }
     }
     Payer payer = new Payer.Local(chains, transaction.sender(), same -> signed);
     return sending.start(chains, payer, shell()).sendOnly(transaction);
-  }
-
-  /** The payee is shown in full, and not by a name that the node claims. */
-  @Override
-  protected boolean showsNames() {
-    return false;
   }
 }

@@ -74,7 +74,7 @@ final class TxShow extends AdnCommand {
     Optional<Transaction> given =
         isHex ? unsigned(digits) : Optional.of(SignedFile.read(subject).transaction());
     if (!isHex && !hasNode() && !inclusion.isWanted() && pins.isEmpty()) {
-      shell().say("note: the signature is valid. Add --node URL to see the status and the fee.");
+      say("note: the signature is valid. Add --node URL to see the status and the fee.");
       return show(TransactionReport.of(given.orElseThrow(), Optional.empty()));
     }
     progress().busy("Waiting for the node");
@@ -89,10 +89,10 @@ final class TxShow extends AdnCommand {
             ? awaited(found.report().content().get(), fates)
             : checked(found, fates);
     if (report.status().isEmpty()) {
-      shell().say("note: " + chains.node() + " has no record of this transaction.");
+      say("note: " + chains.node() + " has no record of this transaction.");
     }
     if (!report.id().equals(found.report().id())) {
-      shell().say("note: another attempt with the same nonce has made this payment.");
+      say("note: another attempt with the same nonce has made this payment.");
     }
     return show(report);
   }
@@ -111,12 +111,11 @@ final class TxShow extends AdnCommand {
     if (report.isProven() || !wantsProof()) {
       return report.exitCode();
     }
-    shell()
-        .say(
-            "note: nothing is proven. "
-                + (report.content().isPresent()
-                    ? "Add --wait."
-                    : "Give the transaction's file or its unsigned bytes in place of the id."));
+    say(
+        "note: nothing is proven. "
+            + (report.content().isPresent()
+                ? "Add --wait."
+                : "Give the transaction's file or its unsigned bytes in place of the id."));
     return ExitCode.CANNOT_TELL;
   }
 

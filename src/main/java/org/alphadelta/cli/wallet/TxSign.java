@@ -69,11 +69,10 @@ final class TxSign extends AdnCommand {
     TransactionReport report = TransactionReport.of(signed.transaction(), Optional.empty());
     print(report.text(false), report.json(false));
     if (transfer.maxFee().isEmpty()) {
-      shell()
-          .say(
-              "note: the highest fee follows from the genesis. If a vote has changed the fees since, give --max-fee.");
+      say(
+          "note: the highest fee follows from the genesis. If a vote has changed the fees since, give --max-fee.");
     }
-    shell().say("signed, but not sent. Send it with 'adn tx send " + file + " --node URL'.");
+    say("signed, but not sent. Send it with 'adn tx send " + file + " --node URL'.");
     return ExitCode.DONE;
   }
 }

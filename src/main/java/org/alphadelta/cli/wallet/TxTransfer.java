@@ -1,5 +1,7 @@
 package org.alphadelta.cli.wallet;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +12,7 @@ import org.alphadelta.api.json.ChainApi.MemberJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeLink;
 import org.alphadelta.cli.client.NodeOption;
@@ -41,6 +44,7 @@ import picocli.CommandLine.Option;
       "  adn tx transfer --home node1" + Examples.TRANSFER + " --wait",
       "  adn tx transfer" + Examples.KEY + Examples.NODE + Examples.TRANSFER + " --wait"
     })
+@ShowsAddresses // The payee is shown in full, and not by a name that the node claims.
 final class TxTransfer extends AdnCommand {
   @Mixin private final NodeOption node = new NodeOption();
   @Mixin private final KeyOption key = new KeyOption();
@@ -115,11 +119,9 @@ final class TxTransfer extends AdnCommand {
           : Address.parse(network, text).key();
     } catch (IllegalArgumentException malformed) {
       throw OperatorError.usage(
-          "--from: '"
-              + text
-              + "' is neither a "
-              + network
-              + " address nor a public key. See 'adn keys list'.");
+          lenientFormat(
+              "--from: '%s' is neither a %s address nor a public key. See 'adn keys list'.",
+              text, network));
     }
   }
 
@@ -134,11 +136,5 @@ final class TxTransfer extends AdnCommand {
         .filter(own::contains)
         .findFirst()
         .orElse(own.getLast());
-  }
-
-  /** The payee is shown in full, and not by a name that the node claims. */
-  @Override
-  protected boolean showsNames() {
-    return false;
   }
 }

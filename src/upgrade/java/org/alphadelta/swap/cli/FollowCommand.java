@@ -34,7 +34,6 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.Ed25519;
-import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.genesis.Trust;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
@@ -121,16 +120,15 @@ final class FollowCommand extends AdnCommand {
       return nothingToFollow(status, current);
     }
     GenesisPairId last = UpgradeCertificates.successor(missed.getLast().terms());
-    SentryAdvice.forFollowing(config, last.network(), context()::runs).ifPresent(shell()::say);
+    SentryAdvice.forFollowing(config, last.network(), context()::runs).ifPresent(this::say);
     warn(missed, status);
     for (UpgradeCertificate upgrade : missed) {
       try {
         other.ifPresent(url -> copyParameters(upgrade, NodeHttpClient.at(url), admin));
       } catch (OperatorError notCopied) {
-        shell()
-            .say(
-                "note: the node must get the parameter files from its peers: "
-                    + notCopied.getMessage());
+        say(
+            "note: the node must get the parameter files from its peers: "
+                + notCopied.getMessage());
       }
       follow(upgrade, admin);
     }
@@ -217,8 +215,7 @@ final class FollowCommand extends AdnCommand {
   }
 
   private void warn(List<UpgradeCertificate> missed, StatusJson status) {
-    List<PublicKey> own =
-        new ArrayList<>(new ValidatorKeyFiles(home.existing().validatorKey()).publicKeys());
+    List<PublicKey> own = new ArrayList<>(home.existing().validatorKeyFiles().publicKeys());
     status.validator().ifPresent(validator -> own.add(validator.key()));
     Optional<Long> height = status.chain(ChainKind.ALPHA).map(ChainStatusJson::height);
     for (UpgradeCertificate upgrade : missed) {
@@ -227,7 +224,7 @@ final class FollowCommand extends AdnCommand {
               key -> status.validator().isPresent() && own.contains(key),
               height.filter(any -> upgrade.equals(missed.getFirst())))
           .lines()
-          .forEach(shell()::say);
+          .forEach(this::say);
     }
     confirm.require(
         shell(), "This node will leave the old chains, and can never sign there again.");
@@ -290,9 +287,8 @@ final class FollowCommand extends AdnCommand {
               .filter(why -> why.startsWith(Obstacle.Kind.SIGNER_AWAITED.label()))
               .isPresent();
       if (awaitsSigner && signerPolls == 0) {
-        shell()
-            .say(
-                "Waiting for the signer. Its operator must approve the certificate that 'adn signer approvals' lists.");
+        say(
+            "Waiting for the signer. Its operator must approve the certificate that 'adn signer approvals' lists.");
       }
       try {
         if (awaitsSigner && signerPolls++ % POLLS_PER_RETRY == 0) {

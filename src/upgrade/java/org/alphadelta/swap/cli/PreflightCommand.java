@@ -101,7 +101,7 @@ final class PreflightCommand extends AdnCommand {
               "this node's journal has no proposal" + id.map(i -> " with id " + i).orElse("")));
     } else {
       SentryAdvice.forLeaving(config, proposal.get().terms().targetNetwork(), context()::runs)
-          .ifPresent(shell()::say);
+          .ifPresent(this::say);
       checks.addAll(genesis(preflight, environment, proposal.get()));
       running.ifPresent(node -> checks.add(node.split(proposal.get().id())));
     }
