@@ -13,7 +13,6 @@ import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.disk.StoreDamage;
@@ -81,7 +80,7 @@ final class LateFiles {
     }
     if (config.role() == NodeConfig.NodeRole.VALIDATOR
         && !config.hasRemoteSigner()
-        && new ValidatorKeyFiles(home.validatorKey()).present().isEmpty()) {
+        && home.validatorKeyFiles().present().isEmpty()) {
       throw notReady(
           home.validatorKey()
               + " is missing. Mount or copy the file there. After a rotation, the current key's file and validator.pub are enough. If the validator has left, set adn.role = observer.");

@@ -57,7 +57,6 @@ import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.crypto.PemTls;
-import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.crypto.VerifiedSignatures;
 import org.alphadelta.genesis.FollowRule;
@@ -429,8 +428,7 @@ final class NodeProcess {
             .with(budget)
             .with(metrics)
             .with(IpfsKeys.gateways(config.settings(), context.shell().environment()));
-    List<PublicKey> own =
-        self.isPresent() ? new ValidatorKeyFiles(home.validatorKey()).publicKeys() : List.of();
+    List<PublicKey> own = self.isPresent() ? home.validatorKeyFiles().publicKeys() : List.of();
     var names = new AtomicReference<>(ValidatorNames.NONE.withOwn(own));
     Journaling journaling =
         new Journaling(context.codecs(), clock, anchor, states)

@@ -116,8 +116,7 @@ final class StartCommand extends AdnCommand {
     return failure.reason().contains(NodeProcess.NO_SPACE)
         ? new OperatorError(
             ExitCode.NO_ROOM, FreeSpaceMonitor.withNextStep("cannot " + failure.getMessage()))
-        : new OperatorError(
-            ExitCode.SAFETY_STOP,
+        : OperatorError.safetyStop(
             "safety stop: cannot "
                 + failure.getMessage()
                 + ". Check the disk, and start the node again.");
@@ -196,8 +195,7 @@ final class StartCommand extends AdnCommand {
    */
   private void requireOnlyMachine(HomeLayout home) {
     if (SharedRecords.isMachine(home)) {
-      throw new OperatorError(
-          ExitCode.SAFETY_STOP,
+      throw OperatorError.safetyStop(
           ClusterKeys.MACHINE.key()
               + " is not set, but "
               + home.root()

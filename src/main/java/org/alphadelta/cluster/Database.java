@@ -15,7 +15,6 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.ValidatorId;
-import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 
@@ -59,7 +58,7 @@ public final class Database {
     Database database = new Database(ClusterSettings.of(config));
     try (Connection connection = database.watch()) {
       Seat seen = seat(connection);
-      Optional<ValidatorId> own = new ValidatorKeyFiles(config.home().validatorKey()).identity();
+      Optional<ValidatorId> own = config.home().validatorKeyFiles().identity();
       if (own.isPresent()) {
         database.requireNoOther(seen, own.get().hex());
       }
@@ -323,12 +322,9 @@ public final class Database {
   void requireNoOther(Seat seen, String validator) throws SQLException {
     if (!seen.validator().isEmpty() && !seen.validator().equals(validator)) {
       throw DatabaseFailures.unsuitable(
-          "database "
-              + settings.database()
-              + ": found validator "
-              + seen.validator()
-              + ", expected "
-              + validator);
+          lenientFormat(
+              "database %s: found validator %s, expected %s",
+              settings.database(), seen.validator(), validator));
     }
   }
 

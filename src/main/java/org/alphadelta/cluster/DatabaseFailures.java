@@ -1,5 +1,7 @@
 package org.alphadelta.cluster;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.net.SocketTimeoutException;
 import java.security.GeneralSecurityException;
 import java.sql.SQLException;
@@ -30,12 +32,9 @@ final class DatabaseFailures {
   /** Like {@link #unsuitable}, for a schema of another version. A newer one gives exit code 11. */
   static SQLException otherSchema(ClusterSettings settings, int found) {
     String versions =
-        "schema of database "
-            + settings.database()
-            + ": found version "
-            + found
-            + ", expected version "
-            + Schema.VERSION;
+        lenientFormat(
+            "schema of database %s: found version %s, expected version %s",
+            settings.database(), found, Schema.VERSION);
     return found < Schema.VERSION
         ? unsuitable(versions + ". Stop all machines, and run 'adn cluster schema'.")
         : new SQLException(
@@ -58,7 +57,7 @@ final class DatabaseFailures {
     String database = settings.database();
     String message = String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
     if (UNSAFE.equals(failure.getSQLState())) {
-      return new OperatorError(ExitCode.USAGE, "database " + database + ": " + message);
+      return OperatorError.usage("database " + database + ": " + message);
     }
     if (NEWER.equals(failure.getSQLState())) {
       return new OperatorError(ExitCode.WRONG_BUILD, message);

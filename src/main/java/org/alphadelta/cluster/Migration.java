@@ -10,7 +10,6 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.crypto.KeyFile;
-import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.home.JournalCopy;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.inspect.read.RecordSource;
@@ -34,14 +33,13 @@ public final class Migration {
   private static final int RECEIPT_BYTES = 256;
 
   private final Disk disk = new FileDisk();
-  private final HomeLayout stopped;
+
   private final HomeLayout home;
   private final Database database;
   private final ValidatorId validator;
 
-  public Migration(HomeLayout stopped, Database database, ValidatorId validator) {
-    this.stopped = stopped;
-    this.home = stopped;
+  public Migration(HomeLayout home, Database database, ValidatorId validator) {
+    this.home = home;
     this.database = database;
     this.validator = validator;
   }
@@ -56,7 +54,7 @@ public final class Migration {
           home.signing()
               + " holds no signing states. Run 'adn genesis import' or start the node once first.");
     }
-    if (!new ValidatorKeyFiles(home.validatorKey()).present().isEmpty()) {
+    if (!home.validatorKeyFiles().present().isEmpty()) {
       new SigningOrigin(disk, home, validator).require();
     }
   }
@@ -71,8 +69,7 @@ public final class Migration {
       database.requireEmpty();
       if (disk.exists(RollbackDetector.file(disk, home).path())
           || disk.exists(home.clusterKey()) && !hasBegun()) {
-        throw new OperatorError(
-            ExitCode.SAFETY_STOP,
+        throw OperatorError.safetyStop(
             "The database is empty, but "
                 + home.root()
                 + " already belongs to a cluster and may lack the latest signatures. Check the"
@@ -185,7 +182,7 @@ public final class Migration {
       if (disk.exists(home.follower().records())) {
         new Quarantine(disk, home).take(home.follower().records());
       }
-      EditedConfig.write(stopped, text -> EditedConfig.without(text, ClusterKeys.MACHINE.key()));
+      EditedConfig.write(home, text -> EditedConfig.without(text, ClusterKeys.MACHINE.key()));
     } catch (SQLException e) {
       throw database.failure(e);
     } catch (SeatLost e) {
@@ -209,8 +206,7 @@ public final class Migration {
       look = database.lookOrPause(home);
     }
     if (look.seat().doubt().exists()) {
-      throw new OperatorError(
-          ExitCode.SAFETY_STOP,
+      throw OperatorError.safetyStop(
           "the database may have lost signatures ("
               + look.seat().doubt().reason()
               + "); run 'adn cluster recover' on every machine first");

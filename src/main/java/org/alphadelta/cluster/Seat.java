@@ -2,7 +2,6 @@ package org.alphadelta.cluster;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 
 /**
@@ -62,7 +61,7 @@ public record Seat(
   /** Fails with exit code 10 if the validator has been moved out of this database. */
   public void requireNotHalted() {
     if (!halted.isEmpty()) {
-      throw new OperatorError(ExitCode.SAFETY_STOP, "the seat is halted: " + halted);
+      throw OperatorError.safetyStop("the seat is halted: " + halted);
     }
   }
 

@@ -18,7 +18,6 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
-import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.ledger.SharedBlocks;
@@ -326,8 +325,7 @@ public final class SharedHome {
   private boolean isOnlyForbidden(GenesisSummary known, ValidatorId validator) {
     GenesisPairId pair = known.pair();
     return Stream.concat(
-                Stream.of(validator.firstKey()),
-                new ValidatorKeyFiles(home.validatorKey()).publicKeys().stream())
+                Stream.of(validator.firstKey()), home.validatorKeyFiles().publicKeys().stream())
             .filter(known.committee().keys(Role.GOVERNOR)::contains)
             .anyMatch(
                 key ->

@@ -1,5 +1,6 @@
 package org.alphadelta.crypto;
 
+import static com.google.common.base.Strings.lenientFormat;
 import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKA_EC_POINT;
 import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKA_ID;
 import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKA_KEY_TYPE;
@@ -58,11 +59,9 @@ final class TokenKey {
     long[] found = session.findObjectsSingle(wanted, 2);
     if (found.length != 1) {
       throw OperatorError.usage(
-          "The token has "
-              + (found.length == 0 ? "no" : "more than one")
-              + " private key for "
-              + uri
-              + ". Check the object and the id.");
+          lenientFormat(
+              "The token has %s private key for %s. Check the object and the id.",
+              found.length == 0 ? "no" : "more than one", uri));
     }
     return found[0];
   }

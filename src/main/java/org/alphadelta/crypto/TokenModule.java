@@ -1,5 +1,6 @@
 package org.alphadelta.crypto;
 
+import static com.google.common.base.Strings.lenientFormat;
 import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKR_CRYPTOKI_ALREADY_INITIALIZED;
 import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKU_USER;
 
@@ -73,11 +74,9 @@ public final class TokenModule {
       return module;
     } catch (IOException failure) {
       throw away(
-          "Cannot load "
-              + file
-              + " as a PKCS#11 module ("
-              + reason(failure)
-              + "). Check the module-path.");
+          lenientFormat(
+              "Cannot load %s as a PKCS#11 module (%s). Check the module-path.",
+              file, reason(failure)));
     } catch (LinkageError failure) {
       throw away(
           "Cannot load adn's own PKCS#11 wrapper from "

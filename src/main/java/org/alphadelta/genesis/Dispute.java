@@ -26,9 +26,4 @@ public record Dispute(History one, History other) implements Rejection {
         one.differenceFrom(other),
         other.differenceFrom(one));
   }
-
-  @Override
-  public String expected() {
-    return "";
-  }
 }

@@ -282,13 +282,8 @@ public final class GenesisGenerator {
   private static Optional<Rejection> same(ChainKind kind, String field, Object is, Object wanted) {
     return Objects.equals(is, wanted)
         ? Optional.empty()
-        : Optional.of(new GenesisDifference(kind, field, text(is), text(wanted)));
-  }
-
-  private static String text(Object value) {
-    return value instanceof Optional<?> optional
-        ? optional.map(Object::toString).orElse("none")
-        : value.toString();
+        : Optional.of(
+            new GenesisDifference(kind, field, Rejection.text(is), Rejection.text(wanted)));
   }
 
   private static Genesis generate(

@@ -1,6 +1,7 @@
 package org.alphadelta.genesis;
 
 import static com.google.common.base.Preconditions.checkArgument;
+import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.List;
 import java.util.Optional;
@@ -97,11 +98,6 @@ public sealed interface Inheritance extends Canonical {
       changes = List.copyOf(changes);
     }
 
-    /** Returns the committee that certified the last blocks. */
-    public Committee committee() {
-      return changes.isEmpty() ? founders : changes.getLast().next();
-    }
-
     /** Returns the history of the source Alpha that this proof claims. */
     public History history() {
       return History.of(source.chain(), changes, Optional.of(activation.header()));
@@ -155,11 +151,9 @@ public sealed interface Inheritance extends Canonical {
               header.anchor().equals(Optional.of(anchor))
                   && block.stayers().equals(activation.stayers()),
               "inheritance-not-closing",
-              "Block "
-                  + header.height()
-                  + " is not the Delta block that closes the upgrade of Alpha block "
-                  + anchor.height()
-                  + ".")
+              lenientFormat(
+                  "Block %s is not the Delta block that closes the upgrade of Alpha block %s.",
+                  header.height(), anchor.height()))
           .or(() -> alpha.checkClosing(delta, block));
     }
   }

@@ -49,10 +49,6 @@ public record Application(
         key, rotates, signer.sign(signingBytes(chain, key, rotates, name)), name);
   }
 
-  public static Bytes signingBytes(ChainId chain, PublicKey key, Optional<PublicKey> rotates) {
-    return signingBytes(chain, key, rotates, Optional.empty());
-  }
-
   /**
    * Returns the bytes to sign. Their content is {@code key}, and then {@code rotates} or {@code
    * name}, if any. The length tells which, because a name is shorter than a key.

@@ -169,11 +169,9 @@ public final class ChangeRejections {
   static Rejection alreadyVoted(ChangeVote vote) {
     return Rejection.of(
         ALREADY_VOTED,
-        "This validator voted "
-            + vote.ballot()
-            + " at height "
-            + vote.height()
-            + ", and a vote on a validator change is final.");
+        lenientFormat(
+            "This validator voted %s at height %s, and a vote on a validator change is final.",
+            vote.ballot(), vote.height()));
   }
 
   static Rejection confirmationNotAwaited(Hash id, PublicKey sender) {

@@ -181,13 +181,9 @@ public final class ProposalRules {
       ChainKind kind, String field, Object found, Object wanted) {
     return Objects.equals(found, wanted)
         ? Optional.empty()
-        : Optional.of(GovernanceRejections.headerDiffers(kind, field, text(found), text(wanted)));
-  }
-
-  private static String text(Object value) {
-    return value instanceof Optional<?> optional
-        ? optional.map(Object::toString).orElse("none")
-        : value.toString();
+        : Optional.of(
+            GovernanceRejections.headerDiffers(
+                kind, field, Rejection.text(found), Rejection.text(wanted)));
   }
 
   /** Checks that this committee could approve the terms. */

@@ -1,5 +1,7 @@
 package org.alphadelta.governance;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -139,11 +141,9 @@ public sealed interface ValidatorChange extends Canonical {
           Parameter.differing(set.before(), set.after()).stream()
               .map(
                   one ->
-                      one.key()
-                          + " from "
-                          + one.text(set.before())
-                          + " to "
-                          + one.text(set.after()))
+                      lenientFormat(
+                          "%s from %s to %s",
+                          one.key(), one.text(set.before()), one.text(set.after())))
               .collect(Collectors.joining("; ", "change ", ""));
     };
   }

@@ -1,5 +1,7 @@
 package org.alphadelta.ipfs;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.List;
@@ -32,13 +34,8 @@ public final class Gateways {
   public record Failure(IpfsUrl gateway, Cid cid, Fault fault) implements Answer {
     /** Returns one line without a full stop. It holds no credentials and no text of the gateway. */
     public String sentence() {
-      return "the IPFS gateway "
-          + gateway
-          + " "
-          + fault.predicate()
-          + " (parameter file "
-          + cid
-          + ")";
+      return lenientFormat(
+          "the IPFS gateway %s %s (parameter file %s)", gateway, fault.predicate(), cid);
     }
   }
 

@@ -1,5 +1,7 @@
 package org.alphadelta.journal;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.Optional;
 import java.util.function.Function;
 import org.alphadelta.core.Hash;
@@ -66,23 +68,18 @@ public record LinkChain(@Field(1) String stream, @Field(2) long sequence, @Field
         || !follows
         || !record.link().equals(record.expectedLink())) {
       throw new IllegalStateException(
-          "the journal's hash chain is broken: stream "
-              + stream
-              + " is at record "
-              + sequence
-              + " with link "
-              + link
-              + ", but the next record is "
-              + record.stream()
-              + " "
-              + record.sequence()
-              + " with previous link "
-              + record.previous()
-              + " and link "
-              + record.link()
-              + " (computed: "
-              + record.expectedLink()
-              + ")");
+          lenientFormat(
+              "the journal's hash chain is broken: stream %s is at record %s with link %s,"
+                  + " but the next record is %s %s with previous link %s and link %s (computed:"
+                  + " %s)",
+              stream,
+              sequence,
+              link,
+              record.stream(),
+              record.sequence(),
+              record.previous(),
+              record.link(),
+              record.expectedLink()));
     }
     return new LinkChain(stream, record.sequence(), record.link());
   }

@@ -1,5 +1,7 @@
 package org.alphadelta.journal;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.List;
 import org.alphadelta.governance.RatifierEvent;
 import org.alphadelta.governance.RatifierEvent.ProposalApproved;
@@ -31,17 +33,14 @@ final class RatifierCodecs {
   private RatifierCodecs() {}
 
   private static String sentence(RatifierEvent event, String action, String as) {
-    return "Block "
-        + event.block().brief()
-        + " at height "
-        + event.height()
-        + " "
-        + action
-        + event.proposal().brief()
-        + as
-        + " with these votes: governors "
-        + GovernorCodecs.count(event.governors())
-        + "; public validators "
-        + GovernorCodecs.count(event.publics());
+    return lenientFormat(
+        "Block %s at height %s %s%s%s with these votes: governors %s; public validators %s",
+        event.block().brief(),
+        event.height(),
+        action,
+        event.proposal().brief(),
+        as,
+        GovernorCodecs.count(event.governors()),
+        GovernorCodecs.count(event.publics()));
   }
 }

@@ -105,12 +105,7 @@ public final class BlockRules {
   private static Optional<Rejection> same(String field, Object is, Object wanted) {
     return is.equals(wanted)
         ? Optional.empty()
-        : Optional.of(LedgerRejections.fieldDiffers(field, text(is), text(wanted)));
-  }
-
-  private static String text(Object value) {
-    return value instanceof Optional<?> optional
-        ? optional.map(Object::toString).orElse("none")
-        : value.toString();
+        : Optional.of(
+            LedgerRejections.fieldDiffers(field, Rejection.text(is), Rejection.text(wanted)));
   }
 }

@@ -98,10 +98,6 @@ public final class ChainTrust {
     return chain;
   }
 
-  public Committee founders() {
-    return committees.founders();
-  }
-
   /** Returns the committees that the followed changes prove. The split is not among them. */
   public CommitteeHistory committees() {
     return committees;

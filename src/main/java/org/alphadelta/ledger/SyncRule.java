@@ -93,10 +93,7 @@ public final class SyncRule {
    */
   public static List<DepartedSignature> evidence(
       ChainHead head, CommitCertificate certificate, SignatureVerifier verifier) {
-    return certificate.signatures().stream()
-        .map(s -> new SignedVote(certificate.vote(s.validator()), s.signature()))
-        .flatMap(vote -> evidence(head, vote, verifier).stream())
-        .toList();
+    return certificate.votes().flatMap(vote -> evidence(head, vote, verifier).stream()).toList();
   }
 
   /**
@@ -107,8 +104,7 @@ public final class SyncRule {
       ChainHead head, SignedVote signed, SignatureVerifier verifier) {
     PublicKey key = signed.vote().validator();
     long last = head.committees().leftAfter(key).orElse(Long.MAX_VALUE);
-    return signed.vote().height() > last
-            && verifier.verify(key, signed.vote().signingBytes(head.chain()), signed.signature())
+    return signed.vote().height() > last && signed.isGenuine(head.chain(), verifier)
         ? Optional.of(new DepartedSignature(head.chain(), signed, last))
         : Optional.empty();
   }

@@ -173,7 +173,7 @@ public final class SignerLink implements AutoCloseable {
         .reversed()
         .forEach(key -> keys.addEarlier(new RemoteKey(key, this)));
     keys.confirm();
-    ValidatorKeyFiles stored = new ValidatorKeyFiles(home.validatorKey());
+    ValidatorKeyFiles stored = home.validatorKeyFiles();
     List<PublicKey> all = keys.all().stream().map(Signer::publicKey).toList();
     if (all.size() > 1 && !stored.publicKeys().containsAll(all)) {
       remember(stored.signerList(), all);

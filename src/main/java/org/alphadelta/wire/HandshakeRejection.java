@@ -47,11 +47,6 @@ public sealed interface HandshakeRejection extends Rejection {
     public String found() {
       return refusal.code() + ": " + Rejection.describe(refusal.found(), refusal.expected());
     }
-
-    @Override
-    public String expected() {
-      return "";
-    }
   }
 
   static Fault wrongNetwork(NetworkId found, NetworkId expected) {

@@ -59,7 +59,11 @@ record InheritedBalances(GenesisPair source, ProposedUpgrade upgrade) {
         LongStream.rangeClosed(1, store.height())
             .mapToObj(height -> BlockJson.of(store.block(height).orElseThrow(), false))
             .toList();
-    Optional<Hash> kept = store.splitState().map(state -> state.trees().getFirst().root().hash());
+    Optional<Hash> kept =
+        store
+            .split()
+            .flatMap(last -> store.state(last.header().height()))
+            .map(state -> state.trees().getFirst().root().hash());
     try {
       BalanceAudit audit = new BalanceAudit(genesis(kind), blocks, upgrade.activation(), List.of());
       return kept.isEmpty()

@@ -210,6 +210,6 @@ class PaidOnceTest {
     add(2, pay(v(2), 1));
     block(signed(0, INVOICE));
     assertThat(drops).containsExactly("0 sequence-used", "1 nonce-used", "2 earlier-dropped");
-    assertThat(pool.nextSequence(v(1))).isEqualTo(1);
+    assertThat(pool.available(v(1)).nextSequence()).isEqualTo(1);
   }
 }

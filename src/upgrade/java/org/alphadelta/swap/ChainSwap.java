@@ -3,7 +3,6 @@ package org.alphadelta.swap;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.persistence.typed.javadsl.Effect;
 import java.util.List;
@@ -23,6 +22,7 @@ import org.alphadelta.actor.UpgradeProtocol.Occasion;
 import org.alphadelta.actor.UpgradeProtocol.Prepare;
 import org.alphadelta.actor.UpgradeProtocol.Retry;
 import org.alphadelta.actor.UpgradeProtocol.Supported;
+import org.alphadelta.actor.WithTimers;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.NetworkId;
@@ -63,12 +63,9 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
       NodeEnvironment environment,
       Journaling journaling,
       Predicate<NetworkId> runs) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    new ChainSwap(
-                        context, timers, node, new SwapWork(environment, runs), journaling)));
+    return WithTimers.setup(
+        (context, timers) ->
+            new ChainSwap(context, timers, node, new SwapWork(environment, runs), journaling));
   }
 
   private ChainSwap(

@@ -6,13 +6,13 @@ import akka.actor.typed.PostStop;
 import akka.actor.typed.Signal;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Behaviors;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.WithTimers;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
@@ -112,13 +112,11 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
       ChainHead head,
       ActorRef<ChainLedger.Command> ledger,
       ActorRef<Consensus.EvidenceFound> evidence) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  timers.startTimerWithFixedDelay(new Due(), POLL_INTERVAL);
-                  return new BlockFetcher(context, environment, head, ledger, evidence);
-                }));
+    return WithTimers.setup(
+        (context, timers) -> {
+          timers.startTimerWithFixedDelay(new Due(), POLL_INTERVAL);
+          return new BlockFetcher(context, environment, head, ledger, evidence);
+        });
   }
 
   private BlockFetcher(

@@ -3,7 +3,6 @@ package org.alphadelta.actor.chain;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -16,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.actor.FairQueue;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.WithTimers;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.MonotonicClock;
@@ -81,9 +81,8 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
   private boolean working;
 
   static Behavior<Command> create(ChainKind kind, BlockStore store, MonotonicClock clock) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(timers -> new BlockServer(context, timers, kind, store, clock)));
+    return WithTimers.setup(
+        (context, timers) -> new BlockServer(context, timers, kind, store, clock));
   }
 
   private BlockServer(

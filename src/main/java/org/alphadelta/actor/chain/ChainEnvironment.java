@@ -32,11 +32,6 @@ public record ChainEnvironment(NodeEnvironment node, ChainSettings settings) {
     return node.keys().flatMap(keys -> keys.in(committee)).map(Signer::publicKey);
   }
 
-  /** Returns this node's current validator key, or empty on an observer. */
-  Optional<PublicKey> self() {
-    return node.validator().map(Signer::publicKey);
-  }
-
   /**
    * Returns whether consensus may run at the next height. It may at a checkpoint's own height,
    * because a Byzantine validator can show that header and withhold its block.

@@ -4,7 +4,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.WithTimers;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.core.Bytes;
@@ -188,10 +188,8 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
 
   static Behavior<Command> create(
       ChainEnvironment environment, StoredChain chain, ActorRef<Notification> pair) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new ChainLedger(context, timers, environment, chain, pair)));
+    return WithTimers.setup(
+        (context, timers) -> new ChainLedger(context, timers, environment, chain, pair));
   }
 
   private ChainLedger(

@@ -7,7 +7,6 @@ import akka.actor.typed.PostStop;
 import akka.actor.typed.Signal;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -19,6 +18,7 @@ import org.alphadelta.actor.ChildFailures;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.Replies;
+import org.alphadelta.actor.WithTimers;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -215,12 +215,9 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   public static Behavior<Command> create(
       GenesisPair pair, Standings standings, ChainEnvironment environment, PairLinks links) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    new ChainPair(
-                        context, timers, new Setup(pair, environment, links), standings)));
+    return WithTimers.setup(
+        (context, timers) ->
+            new ChainPair(context, timers, new Setup(pair, environment, links), standings));
   }
 
   private record Setup(GenesisPair pair, ChainEnvironment environment, PairLinks links) {}

@@ -1,5 +1,7 @@
 package org.alphadelta.actor.chain;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.Optional;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
@@ -84,13 +86,9 @@ final class CheckpointGuard {
                 new AgainstPin(
                     Rejection.of(
                         BlockPin.CONTRADICTED,
-                        "Block "
-                            + head.height()
-                            + " of "
-                            + head.chain()
-                            + " contradicts the pinned block "
-                            + pin.height()
-                            + ".")))
+                        lenientFormat(
+                            "Block %s of %s contradicts the pinned block %s.",
+                            head.height(), head.chain(), pin.height()))))
         .orElse(new Held(Freshness.State.DIVERGED));
   }
 }

@@ -4,13 +4,13 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.WithTimers;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.consensus.engine.Effect;
 import org.alphadelta.consensus.engine.Engine;
@@ -175,8 +175,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   private Committee committee = Committee.EMPTY;
 
   static Behavior<Command> create(Setup setup, ActorRef<Notification> pair) {
-    return Behaviors.setup(
-        context -> Behaviors.withTimers(timers -> new Consensus(context, timers, setup, pair)));
+    return WithTimers.setup((context, timers) -> new Consensus(context, timers, setup, pair));
   }
 
   private Consensus(

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.WithTimers;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
@@ -209,10 +210,8 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
    * block.
    */
   static Behavior<Command> create(ChainEnvironment environment, Duration emptyBlockInterval) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new Mempool(context, timers, environment, emptyBlockInterval)));
+    return WithTimers.setup(
+        (context, timers) -> new Mempool(context, timers, environment, emptyBlockInterval));
   }
 
   private Mempool(

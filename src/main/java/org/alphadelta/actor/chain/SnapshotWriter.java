@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.OpenStores;
+import org.alphadelta.actor.WithTimers;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -140,10 +141,8 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
    */
   static Behavior<Command> create(GenesisPairId pair, ChainEnvironment environment) {
     return Behaviors.supervise(
-            Behaviors.<Command>setup(
-                context ->
-                    Behaviors.withTimers(
-                        timers -> new SnapshotWriter(context, timers, pair, environment))))
+            WithTimers.<Command>setup(
+                (context, timers) -> new SnapshotWriter(context, timers, pair, environment)))
         .onFailure(SupervisorStrategy.restart());
   }
 

@@ -3,7 +3,6 @@ package org.alphadelta.actor.genesis;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.persistence.typed.javadsl.Effect;
 import java.util.List;
@@ -13,6 +12,7 @@ import org.alphadelta.actor.JournaledBehavior;
 import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.WithTimers;
 import org.alphadelta.actor.genesis.GenesisBootstrap.Step;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.mesh.Peers;
@@ -191,10 +191,8 @@ public final class GenesisFetcher
   }
 
   public static Behavior<Command> create(Joiner joiner, Journaling journaling, Links links) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new GenesisFetcher(context, timers, joiner, journaling, links)));
+    return WithTimers.setup(
+        (context, timers) -> new GenesisFetcher(context, timers, joiner, journaling, links));
   }
 
   private GenesisFetcher(

@@ -7,7 +7,6 @@ import akka.actor.typed.PostStop;
 import akka.actor.typed.Signal;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import com.google.common.collect.Maps;
 import java.time.Duration;
@@ -22,6 +21,7 @@ import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.SignatureChecks;
+import org.alphadelta.actor.WithTimers;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.Recipient;
 import org.alphadelta.actor.peer.mesh.Peers;
@@ -212,10 +212,8 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
 
   public static Behavior<Command> create(
       NodeEnvironment environment, ActorRef<Peers.Command> peers, ActorRef<Notification> node) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new GenesisStore(context, timers, environment, peers, node)));
+    return WithTimers.setup(
+        (context, timers) -> new GenesisStore(context, timers, environment, peers, node));
   }
 
   private GenesisStore(

@@ -4,7 +4,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import com.google.common.collect.Streams;
 import java.time.Duration;
@@ -17,6 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.WithTimers;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
@@ -141,10 +141,8 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   /** Creates the actor. It verifies chunks on the threads of {@code cores}. */
   static Behavior<Command> create(
       NodeEnvironment environment, Executor cores, ActorRef<GenesisStore.Notification> node) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new StateFetcher(context, timers, environment, cores, node)));
+    return WithTimers.setup(
+        (context, timers) -> new StateFetcher(context, timers, environment, cores, node));
   }
 
   private StateFetcher(

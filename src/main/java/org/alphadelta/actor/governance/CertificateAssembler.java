@@ -4,7 +4,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +12,7 @@ import org.alphadelta.actor.BoundedMap;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Replies;
 import org.alphadelta.actor.UpgradeProtocol;
+import org.alphadelta.actor.WithTimers;
 import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.genesis.ServedGenesis;
@@ -119,10 +119,9 @@ public final class CertificateAssembler
       ActorRef<GenesisStore.Command> genesisStore,
       Optional<ActorRef<UpgradeProtocol.Command>> upgrade,
       Optional<ValidatorKeys> keys) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new CertificateAssembler(context, timers, genesisStore, upgrade, keys)));
+    return WithTimers.setup(
+        (context, timers) ->
+            new CertificateAssembler(context, timers, genesisStore, upgrade, keys));
   }
 
   private CertificateAssembler(

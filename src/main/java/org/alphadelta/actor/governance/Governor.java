@@ -3,7 +3,6 @@ package org.alphadelta.actor.governance;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.persistence.typed.javadsl.Effect;
 import java.time.Duration;
@@ -23,6 +22,7 @@ import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.UpgradeProtocol;
+import org.alphadelta.actor.WithTimers;
 import org.alphadelta.actor.chain.Submission;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.genesis.ServedGenesis;
@@ -159,10 +159,8 @@ public final class Governor
 
   public static Behavior<Command> create(
       NodeEnvironment environment, Journaling journaling, Links links) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new Governor(context, timers, environment, journaling, links)));
+    return WithTimers.setup(
+        (context, timers) -> new Governor(context, timers, environment, journaling, links));
   }
 
   private Governor(

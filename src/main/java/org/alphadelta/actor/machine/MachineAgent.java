@@ -6,7 +6,6 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.ClusterSingleton;
@@ -18,6 +17,7 @@ import java.util.stream.Collectors;
 import org.alphadelta.actor.ClusterMessage;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.WithTimers;
 import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
@@ -64,13 +64,11 @@ public final class MachineAgent extends AbstractOnMessageBehavior<MachineAgent.C
   private String coordinating = "";
 
   static Behavior<Command> create(MachinePort machine, HolderRoute route, MembershipHealth health) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  timers.startTimerWithFixedDelay(new ReportDue(), REPORT_EVERY);
-                  return new MachineAgent(context, machine, route, health);
-                }));
+    return WithTimers.setup(
+        (context, timers) -> {
+          timers.startTimerWithFixedDelay(new ReportDue(), REPORT_EVERY);
+          return new MachineAgent(context, machine, route, health);
+        });
   }
 
   private MachineAgent(

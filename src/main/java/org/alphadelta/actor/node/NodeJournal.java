@@ -4,7 +4,6 @@ import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.persistence.typed.javadsl.Effect;
 import java.time.Duration;
@@ -13,6 +12,7 @@ import java.util.List;
 import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.JournaledBehavior;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.WithTimers;
 import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvent;
@@ -57,8 +57,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
   }
 
   static Behavior<Command> create(NodeSetup setup) {
-    return Behaviors.setup(
-        context -> Behaviors.withTimers(timers -> new NodeJournal(context, timers, setup)));
+    return WithTimers.setup((context, timers) -> new NodeJournal(context, timers, setup));
   }
 
   private NodeJournal(

@@ -4,7 +4,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.WithTimers;
 import org.alphadelta.actor.chain.ChainEnvironment;
 import org.alphadelta.actor.chain.ChainLedger;
 import org.alphadelta.actor.chain.ChainSettings;
@@ -91,8 +91,7 @@ final class StateMigrator extends AbstractOnMessageBehavior<StateMigrator.Comman
   private int pausedTicks;
 
   static Behavior<Command> create(Task task, Links links) {
-    return Behaviors.setup(
-        context -> Behaviors.withTimers(timers -> new StateMigrator(context, timers, task, links)));
+    return WithTimers.setup((context, timers) -> new StateMigrator(context, timers, task, links));
   }
 
   private StateMigrator(

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.WithTimers;
 import org.alphadelta.actor.peer.budget.CostOwner;
 import org.alphadelta.actor.peer.budget.PeerMemory;
 import org.alphadelta.actor.peer.socket.IdleDetector;
@@ -163,8 +164,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
       Consumer<PeerReport> reports) {}
 
   public static Behavior<Command> create(Shared shared, PeerSocket.Connection connection) {
-    return Behaviors.setup(
-        context -> Behaviors.withTimers(timers -> new Peer(context, timers, shared, connection)));
+    return WithTimers.setup((context, timers) -> new Peer(context, timers, shared, connection));
   }
 
   private Peer(

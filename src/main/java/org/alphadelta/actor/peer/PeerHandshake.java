@@ -1,5 +1,7 @@
 package org.alphadelta.actor.peer;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -235,11 +237,9 @@ final class PeerHandshake {
         .held()
         .map(
             pair ->
-                pair.network()
-                    + " g"
-                    + pair.generation()
-                    + " with genesis "
-                    + pair.alpha().brief());
+                lenientFormat(
+                    "%s g%s with genesis %s",
+                    pair.network(), pair.generation(), pair.alpha().brief()));
   }
 
   private static boolean isOfLaterNetwork(Optional<GenesisPairId> held, Wanted wanted) {

@@ -1,5 +1,7 @@
 package org.alphadelta.api.routes;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -293,19 +295,15 @@ record ValidatorAdminRoutes(NodeClient client, ValidatorPort validator) {
       refuse(
           Rejection.of(
               "other-chain",
-              "The application is for "
-                  + json.chain().network()
-                  + " g"
-                  + json.chain().generation()
-                  + " with genesis "
-                  + json.chain().genesisHash().brief()
-                  + ", but this node runs "
-                  + chain.network()
-                  + " g"
-                  + chain.generation()
-                  + " with genesis "
-                  + chain.genesis().brief()
-                  + ". Ask for a new one from a node of this chain."));
+              lenientFormat(
+                  "The application is for %s g%s with genesis %s, but this node runs %s g%s"
+                      + " with genesis %s. Ask for a new one from a node of this chain.",
+                  json.chain().network(),
+                  json.chain().generation(),
+                  json.chain().genesisHash().brief(),
+                  chain.network(),
+                  chain.generation(),
+                  chain.genesis().brief())));
     }
     if (json.signature().length() != Signature.LENGTH
         || !json.application().verify(chain, Ed25519.verifier())) {

@@ -43,6 +43,6 @@ public final class Findings {
   }
 
   public void damaged(StoreDamage damage) {
-    add(Finding.of(Finding.Kind.DAMAGED, damage.file(), damage.offset(), damage.what()));
+    add(Finding.of(damage));
   }
 }

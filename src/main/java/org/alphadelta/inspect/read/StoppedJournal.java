@@ -42,11 +42,6 @@ public record StoppedJournal(RecordSource source, LevelFiles.Report files, List<
     public String found() {
       return "there is no journal in " + directory + "; has a node run in this home?";
     }
-
-    @Override
-    public String expected() {
-      return "";
-    }
   }
 
   public static Outcome read(HomeLayout home) {

@@ -27,7 +27,6 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.crypto.Ed25519;
-import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.Standing;
@@ -382,7 +381,7 @@ final class HomeComparison implements SemanticCheck {
     }
     ChainFacts facts = new ChainFacts(governance, chain);
     facts.compare(state, heldAlpha, findings);
-    Set<PublicKey> own = Set.copyOf(new ValidatorKeyFiles(home.validatorKey()).publicKeys());
+    Set<PublicKey> own = Set.copyOf(home.validatorKeyFiles().publicKeys());
     home.validatorId()
         .filter(id -> signing.isFirst() && !signing.isAtSigner(pair.pair().chain(ChainKind.ALPHA)))
         .map(id -> signing.raised(pair.pair().chain(ChainKind.ALPHA), id))

@@ -132,14 +132,6 @@ public final class TransactionPool {
   }
 
   /**
-   * Returns the sequence number that a sender's next transaction must carry, counting its pending
-   * transactions.
-   */
-  public long nextSequence(PublicKey sender) {
-    return available(sender).nextSequence();
-  }
-
-  /**
    * Returns an account as it will be after its pending transactions. Credits that it is about to
    * receive do not count.
    */

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.PolkaCertificate;
 import org.alphadelta.consensus.message.SignedVote;
@@ -150,7 +149,7 @@ public final class ChainGuard {
         || (header.epoch() < epoch() - 1 && header.upgrade().isEmpty())) {
       return Optional.empty();
     }
-    Optional<Rejection> behind = compare(votesIn(change.certificate()).map(OwnMessage.OfVote::new));
+    Optional<Rejection> behind = compare(change.certificate().votes().map(OwnMessage.OfVote::new));
     if (behind.isPresent()) {
       return behind;
     }
@@ -217,20 +216,10 @@ public final class ChainGuard {
 
   private static Stream<OwnMessage> evidenceIn(SignerMessage.SignConsensus asked) {
     Stream<SignedVote> parent =
-        asked.parent().stream().flatMap(block -> votesIn(block.certificate()));
-    Stream<SignedVote> polka = asked.request().polka().stream().flatMap(ChainGuard::votesIn);
+        asked.parent().stream().flatMap(block -> block.certificate().votes());
+    Stream<SignedVote> polka = asked.request().polka().stream().flatMap(PolkaCertificate::votes);
     return Stream.concat(Stream.concat(parent, polka), asked.request().roundVotes().stream())
         .map(OwnMessage.OfVote::new);
-  }
-
-  private static Stream<SignedVote> votesIn(CommitCertificate commit) {
-    return commit.signatures().stream()
-        .map(one -> new SignedVote(commit.vote(one.validator()), one.signature()));
-  }
-
-  private static Stream<SignedVote> votesIn(PolkaCertificate polka) {
-    return polka.signatures().stream()
-        .map(one -> new SignedVote(polka.vote(one.validator()), one.signature()));
   }
 
   /** Sets the terminal mark at the chain's split, if the signer has followed that. */

@@ -172,7 +172,7 @@ record Epoch(ChainId chain, int number, Committee committee, SignatureVerifier v
     Vote vote = signed.vote();
     return vote.height() == height
         && committee.contains(vote.validator())
-        && verifier.verify(vote.validator(), vote.signingBytes(chain), signed.signature());
+        && signed.isGenuine(chain, verifier);
   }
 
   private boolean isGenuine(PolkaCertificate polka) {

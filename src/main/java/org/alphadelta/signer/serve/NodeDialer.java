@@ -1,5 +1,7 @@
 package org.alphadelta.signer.serve;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.EOFException;
 import java.io.IOException;
@@ -96,11 +98,8 @@ public final class NodeDialer implements AutoCloseable {
       secure.startHandshake();
       PublicKey found = NodeTls.peerKey(secure.getSession());
       if (!found.equals(node.key())) {
-        return "found the node key "
-            + found.hex()
-            + ", expected "
-            + node.key().hex()
-            + " as in --node";
+        return lenientFormat(
+            "found the node key %s, expected %s as in --node", found.hex(), node.key().hex());
       }
       IOException reason = new NodeSession(connection, service, onFailure, this::accepted).run();
       return wasAccepted

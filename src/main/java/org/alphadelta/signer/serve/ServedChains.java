@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
@@ -57,7 +56,7 @@ public final class ServedChains implements AutoCloseable {
   public static void requireStartable(
       SignerHome home, GenesisPairId pair, List<UpgradeCertificate> verified) {
     if (!canStart(home.origin(), pair, verified)) {
-      throw new OperatorError(ExitCode.SAFETY_STOP, SignerRejections.mayHaveSigned(pair).message());
+      throw OperatorError.safetyStop(SignerRejections.mayHaveSigned(pair).message());
     }
   }
 

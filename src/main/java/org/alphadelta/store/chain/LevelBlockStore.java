@@ -530,15 +530,6 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   }
 
   /**
-   * Returns the state after the block that {@link #split} proves, whose accounts the next chain may
-   * inherit. It is never pruned. Returns empty before the split, and if the store began from a
-   * later snapshot.
-   */
-  public Optional<ChainState> splitState() {
-    return split().flatMap(split -> state(split.header().height()));
-  }
-
-  /**
    * Returns the proof with which this store began. Returns empty if the chain inherits nothing, or
    * if the store began from a snapshot.
    */

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
@@ -51,8 +50,7 @@ public final class OtherPrograms {
    */
   public static void requireClosed(Path directory) {
     if (haveOpen(directory)) {
-      throw new OperatorError(
-          ExitCode.SAFETY_STOP,
+      throw OperatorError.safetyStop(
           directory + " is open in another program; close that program, and let it use a copy");
     }
   }

@@ -20,7 +20,6 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.Ed25519;
-import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.OwnSignatures;
 import org.alphadelta.ledger.SharedBlocks;
@@ -54,7 +53,7 @@ public final class SigningCheck {
   private SigningCheck(HomeLayout home, Consumer<StoreDamage> found) {
     this.home = home;
     this.found = found;
-    this.held = new ValidatorKeyFiles(home.validatorKey()).publicKeys();
+    this.held = home.validatorKeyFiles().publicKeys();
   }
 
   /**
@@ -172,8 +171,7 @@ public final class SigningCheck {
    */
   private boolean mustHaveAttested(SignRecord record) {
     return record.last().isPresent()
-        || !(disk.exists(home.clusterKey())
-            || new ValidatorKeyFiles(home.validatorKey()).present().isEmpty());
+        || !(disk.exists(home.clusterKey()) || home.validatorKeyFiles().present().isEmpty());
   }
 
   private void logs(GenesisPairId pair, List<SignRecord> records, SharedBlocks shared) {

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.Disk;
@@ -126,7 +125,7 @@ public record SigningHold(Disk disk, HomeLayout home) {
 
   private static void refuse(Optional<String> reason) {
     if (reason.isPresent()) {
-      throw new OperatorError(ExitCode.SAFETY_STOP, reason.get());
+      throw OperatorError.safetyStop(reason.get());
     }
   }
 }

@@ -18,7 +18,6 @@ import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
@@ -26,7 +25,6 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.store.chain.ChainDirectory;
@@ -134,7 +132,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
   /** Fails with exit code 10 unless {@link #isKnown}. */
   public void require() {
     if (!isKnown()) {
-      throw new OperatorError(ExitCode.SAFETY_STOP, advice());
+      throw OperatorError.safetyStop(advice());
     }
   }
 
@@ -170,7 +168,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
 
   /** Returns whether this validator may be a whole committee. Only a home lists its keys here. */
   private boolean mayBeOwn(Committee committee) {
-    List<PublicKey> keys = new ValidatorKeyFiles(home.validatorKey()).publicKeys();
+    List<PublicKey> keys = home.validatorKeyFiles().publicKeys();
     return committee.size() == 1 && (keys.isEmpty() || keys.stream().anyMatch(committee::contains));
   }
 

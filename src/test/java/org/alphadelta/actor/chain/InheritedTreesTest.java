@@ -87,7 +87,13 @@ class InheritedTreesTest {
     LevelBlockStore source = (LevelBlockStore) source(ALPHA, REAL.source).store();
     SourceAccounts own =
         new SourceAccounts(
-            REAL.fromSource(ALPHA), source.splitState().orElseThrow().trees().getFirst(), source);
+            REAL.fromSource(ALPHA),
+            source
+                .state(source.split().orElseThrow().header().height())
+                .orElseThrow()
+                .trees()
+                .getFirst(),
+            source);
     new InheritedStores(disk, new HomeLayout(home)).fromSource(TARGET, own);
     return open(TARGET, ALPHA);
   }

@@ -135,7 +135,7 @@ class TransactionPoolTest {
     assertThat(add(pay(2, 1, 399))).as("599 and a fee are gone").isEqualTo("insufficient-balance");
     assertThat(add(pay(2, 1, 398))).isEqualTo("applies");
     assertThat(add(pay(2, 2, 1))).isEqualTo("insufficient-balance");
-    assertThat(pool.nextSequence(v(2))).isEqualTo(2);
+    assertThat(pool.available(v(2)).nextSequence()).isEqualTo(2);
   }
 
   @Test
@@ -269,17 +269,19 @@ class TransactionPoolTest {
     assertThat(fill(3, MEMBER)).as("untrusted peers weigh as one").isEqualTo(4);
     assertThat(fill(4, TransactionPool.Source.ofClients("port", false))).isEqualTo(4);
     assertThat(fill(1, UNTRUSTED) + fill(2, OTHER) + fill(3, MEMBER)).isZero();
-    assertThat(Stream.of(1, 2, 3, 4).map(i -> pool.nextSequence(v(i))))
+    assertThat(Stream.of(1, 2, 3, 4).map(i -> pool.available(v(i)).nextSequence()))
         .containsExactly(1L, 1L, 2L, 4L);
   }
 
   /** Adds a sender's transfers until there is no room, and returns their number. */
   private int fill(int sender, TransactionPool.Source source) {
     int added = 0;
-    while (add(pay(sender, pool.nextSequence(v(sender)), 1), source).equals("applies")) {
+    while (add(pay(sender, pool.available(v(sender)).nextSequence(), 1), source)
+        .equals("applies")) {
       added++;
     }
-    assertThat(add(pay(sender, pool.nextSequence(v(sender)), 1), source)).isEqualTo("mempool-full");
+    assertThat(add(pay(sender, pool.available(v(sender)).nextSequence(), 1), source))
+        .isEqualTo("mempool-full");
     return added;
   }
 
@@ -294,7 +296,7 @@ class TransactionPoolTest {
             add(new SignedTransaction(pay(2, 0, 1).transaction(), pay(2, 1, 1).signature()), OTHER))
         .isEqualTo("bad-signature");
     assertThat(add(pay(1, 4, 1), OTHER)).isEqualTo("mempool-full");
-    assertThat(pool.nextSequence(v(1))).isEqualTo(4);
+    assertThat(pool.available(v(1)).nextSequence()).isEqualTo(4);
   }
 
   @Test
@@ -413,7 +415,7 @@ class TransactionPoolTest {
         block(include(random));
       } else {
         int from = 1 + random.nextInt(4);
-        long sequence = pool.nextSequence(v(from)) + (random.nextInt(5) == 0 ? 1 : 0);
+        long sequence = pool.available(v(from)).nextSequence() + (random.nextInt(5) == 0 ? 1 : 0);
         compare(
             random.nextInt(6) == 0
                 ? vote(from, sequence, proposal, Ballot.values()[random.nextInt(3)])

@@ -85,7 +85,7 @@ class SigningPolicyTest {
         arguments("a handshake with earlier pins", handshake(NetworkId.DEVNET, 2), "Introduction"),
         arguments(
             "an application",
-            sign(Application.signingBytes(ALPHA, own, Optional.empty())),
+            sign(Application.signingBytes(ALPHA, own, Optional.empty(), Optional.empty())),
             "Attended"),
         arguments(
             "an application with a name",
@@ -192,7 +192,9 @@ class SigningPolicyTest {
             NetworkId.TESTNET, () -> new ChainList(List.of()), id -> Optional.empty(), id -> false);
     assertThat(
             Stream.of(
-                    sign(Application.signingBytes(ALPHA, KEY.publicKey(), Optional.empty())),
+                    sign(
+                        Application.signingBytes(
+                            ALPHA, KEY.publicKey(), Optional.empty(), Optional.empty())),
                     transaction(0, (Payload) new Samples(1).of(Payload.ConfirmSync.class)))
                 .map(unapproved::judge))
         .containsOnly(new Ruling.Never(SignerRejections.noState(ALPHA)));

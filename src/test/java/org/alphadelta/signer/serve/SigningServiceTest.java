@@ -84,7 +84,10 @@ class SigningServiceTest {
   @Test
   void oneApprovalCoversOneRotationToAKeyOfTheSigner() throws IOException {
     Sign application =
-        request(SECOND, Application.signingBytes(SignerStage.ALPHA, SECOND, Optional.of(FIRST)));
+        request(
+            SECOND,
+            Application.signingBytes(
+                SignerStage.ALPHA, SECOND, Optional.of(FIRST), Optional.empty()));
     Hash id = signer.approve(application);
 
     assertThat(signer.answer(application)).isEqualTo(DONE);
@@ -139,7 +142,9 @@ class SigningServiceTest {
 
     assertThat(
             signer.answer(
-                request(FIRST, Application.signingBytes(mainnet, FIRST, Optional.empty()))))
+                request(
+                    FIRST,
+                    Application.signingBytes(mainnet, FIRST, Optional.empty(), Optional.empty()))))
         .isEqualTo("signer-other-network");
     assertThat(signer.approvals.awaiting()).isEmpty();
   }

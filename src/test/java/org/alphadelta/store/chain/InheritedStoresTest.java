@@ -181,7 +181,14 @@ class InheritedStoresTest {
     try (LevelBlockStore store = LevelBlockStore.open(sourceBlocks(), SHORT)) {
       execute(store.initialize(OLD.alpha.origin()), store, OLD);
       use.accept(
-          new SourceAccounts(PROOF, store.splitState().orElseThrow().trees().getFirst(), store));
+          new SourceAccounts(
+              PROOF,
+              store
+                  .state(store.split().orElseThrow().header().height())
+                  .orElseThrow()
+                  .trees()
+                  .getFirst(),
+              store));
     }
   }
 
@@ -195,7 +202,7 @@ class InheritedStoresTest {
     assertThat(OpenState.collect(sourceBlocks())).doesNotContain(1L);
 
     try (LevelBlockStore store = LevelBlockStore.open(sourceBlocks(), SHORT)) {
-      ChainState split = store.splitState().orElseThrow();
+      ChainState split = store.state(store.split().orElseThrow().header().height()).orElseThrow();
       assertThat(split.governance()).isEqualTo(SPLIT.state().governance());
       assertInherited(split.trees().getFirst());
       assertThat(store.state(ACTIVATION - 1)).isEmpty();

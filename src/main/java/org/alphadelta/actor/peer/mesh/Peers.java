@@ -5,7 +5,6 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.Signal;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.net.SocketAddress;
 import java.time.Duration;
@@ -20,6 +19,7 @@ import java.util.stream.Collectors;
 import org.alphadelta.actor.ChildFailures;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.WithTimers;
 import org.alphadelta.actor.peer.ConnectionOrigin;
 import org.alphadelta.actor.peer.Dialing;
 import org.alphadelta.actor.peer.KeySigning;
@@ -198,9 +198,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
 
   /** Creates the actor. {@link PeerPort#bind} supplies the inbound connections. */
   public static Behavior<Command> create(PeerSettings settings, NodeEnvironment environment) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(timers -> new Peers(context, timers, settings, environment)));
+    return WithTimers.setup((context, timers) -> new Peers(context, timers, settings, environment));
   }
 
   private Peers(

@@ -1,5 +1,7 @@
 package org.alphadelta.actor.peer.mesh;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -45,11 +47,9 @@ final class UnreachablePeers {
     if (nowMillis - since >= PATIENCE_MILLIS && reported.add(address)) {
       log.accept(
           LogCode.PEER_UNREACHABLE,
-          "cannot reach the configured peer "
-              + address
-              + " (adn.p2p.peers): "
-              + reason
-              + ". The node keeps trying.");
+          lenientFormat(
+              "cannot reach the configured peer %s (adn.p2p.peers): %s. The node keeps trying.",
+              address, reason));
     }
   }
 
