@@ -2,12 +2,16 @@ package org.alphadelta;
 
 import static com.tngtech.archunit.base.DescribedPredicate.or;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.constructors;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.alphadelta.Remembered.perClass;
+import static org.alphadelta.Remembered.perTarget;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -21,6 +25,8 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.LocationProvider;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.syntax.elements.ClassesShouldConjunction;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -37,6 +43,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -75,8 +82,7 @@ public class ArchitectureTest {
           .resideOutsideOfPackages(
               in("log", "cli", "swap.cli", "harness", "testnet", "chaos", "bench", "toolbox"))
           .should()
-          .accessTargetWhere(
-              DescribedPredicate.describe("a line is written", ArchitectureTest::writesALine))
+          .accessTargetWhere(perTarget("a line is written", ArchitectureTest::writesALine))
           .because("only LogCode gives a line a listed code and a limit");
 
   private static final Pattern WRITES_A_LINE =
@@ -86,8 +92,8 @@ public class ArchitectureTest {
               + "|akka\\..*\\.(log|getLog)\\(\\)|akka\\.event\\.Logging.*|.*\\.printStackTrace\\(\\)"
               + "|org\\.alphadelta\\.cli\\.Shell\\.(say|out|err)\\(.*");
 
-  private static boolean writesALine(JavaAccess<?> access) {
-    return WRITES_A_LINE.matcher(access.getTarget().getFullName()).matches();
+  private static boolean writesALine(String target) {
+    return WRITES_A_LINE.matcher(target).matches();
   }
 
   @ArchTest
@@ -99,8 +105,7 @@ public class ArchitectureTest {
           .doNotHaveFullyQualifiedName("org.alphadelta.actor.Replies")
           .should()
           .accessTargetWhere(
-              DescribedPredicate.describe(
-                  "the common pool is used", ArchitectureTest::usesTheCommonPool))
+              perTarget("the common pool is used", ArchitectureTest::usesTheCommonPool))
           .because(
               "libraries complete their futures there; use SpareCores, Replies or an executor");
 
@@ -110,18 +115,21 @@ public class ArchitectureTest {
               + "|java\\.util\\.concurrent\\.Complet\\w+\\.(\\w+Async|delayedExecutor)\\((?!.*Executor).*"
               + "|akka\\..*\\.ask\\w*\\(.*");
 
-  private static boolean usesTheCommonPool(JavaAccess<?> access) {
-    return USES_THE_COMMON_POOL.matcher(access.getTarget().getFullName()).matches();
+  private static boolean usesTheCommonPool(String target) {
+    return USES_THE_COMMON_POOL.matcher(target).matches();
   }
 
   @ArchTest
   static final ArchRule packagesFormNoCycle =
-      slices().matching("org.alphadelta.(**)").should().beFreeOfCycles();
+      slices().assignedFrom(new ByPackage("packages", name -> name)).should().beFreeOfCycles();
 
   /** A subpackage with its own layer must not stand on a package that uses its parent. */
   @ArchTest
   static final ArchRule topLevelPackagesFormNoCycle =
-      slices().matching("org.alphadelta.(*)..").should().beFreeOfCycles();
+      slices()
+          .assignedFrom(new ByPackage("top-level packages", ArchitectureTest::topLevel))
+          .should()
+          .beFreeOfCycles();
 
   @ArchTest
   static final ArchRule constructorsTakeFiveParametersAtMost =
@@ -152,8 +160,7 @@ public class ArchitectureTest {
           .that()
           .resideOutsideOfPackage("org.alphadelta.actor.machine")
           .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage("akka.cluster..", "akka.remote..")
+          .dependOnClassesThat(perClass(resideInAnyPackage("akka.cluster..", "akka.remote..")))
           .because("signing must not wait for cluster membership");
 
   @ArchTest
@@ -186,9 +193,10 @@ public class ArchitectureTest {
           .that()
           .resideOutsideOfPackage("org.alphadelta.crypto..")
           .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage(
-              "org.bouncycastle..", "com.amazon.corretto..", "org.xipki..", "iaik..")
+          .dependOnClassesThat(
+              perClass(
+                  resideInAnyPackage(
+                      "org.bouncycastle..", "com.amazon.corretto..", "org.xipki..", "iaik..")))
           .because("one verifier with one set of frozen verdicts must judge every signature");
 
   @ArchTest
@@ -198,8 +206,7 @@ public class ArchitectureTest {
           .resideOutsideOfPackages(
               in("actor", "serial", "swap", "app", "harness.simulator", "chaos", "bench"))
           .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage("akka..", "scala..")
+          .dependOnClassesThat(perClass(resideInAnyPackage("akka..", "scala..")))
           .because("rules must be testable without actors");
 
   @ArchTest
@@ -208,19 +215,20 @@ public class ArchitectureTest {
           .that()
           .resideInAPackage("org.alphadelta.testnet..")
           .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage(
-              in(
-                  "consensus",
-                  "ledger",
-                  "wire",
-                  "journal",
-                  "actor",
-                  "serial",
-                  "api.http",
-                  "api.routes",
-                  "cluster",
-                  "swap"))
+          .dependOnClassesThat(
+              perClass(
+                  resideInAnyPackage(
+                      in(
+                          "consensus",
+                          "ledger",
+                          "wire",
+                          "journal",
+                          "actor",
+                          "serial",
+                          "api.http",
+                          "api.routes",
+                          "cluster",
+                          "swap"))))
           .because("a test network checks only what any user can observe");
 
   @ArchTest
@@ -278,8 +286,7 @@ public class ArchitectureTest {
           .that()
           .resideInAnyPackage(PURE)
           .should()
-          .dependOnClassesThat()
-          .resideInAPackage("java.nio.file..")
+          .dependOnClassesThat(perClass(resideInAnyPackage("java.nio.file..")))
           .orShould()
           .dependOnClassesThat()
           .haveNameMatching("java\\.io\\.(File.*|RandomAccessFile)")
@@ -339,8 +346,7 @@ public class ArchitectureTest {
           .that()
           .resideOutsideOfPackages(in("config", "cli", "app", "harness", "testnet"))
           .should()
-          .dependOnClassesThat()
-          .areAssignableTo(BuildInfo.class)
+          .dependOnClassesThat(perClass(assignableTo(BuildInfo.class)))
           .because("no build is more trusting than another");
 
   /** JDK methods whose result depends on the locale or character set, each with its replacement. */
@@ -384,15 +390,14 @@ public class ArchitectureTest {
           .resideOutsideOfPackages(in("harness", "testnet", "chaos", "bench"))
           .should()
           .accessTargetWhere(
-              DescribedPredicate.describe(
+              perTarget(
                   "the machine's locale or character set decides on the result ("
                       + new TreeMap<>(LOCAL_CUSTOMS)
                       + ")",
-                  access ->
+                  target ->
                       // Unicode normalization takes no locale.
-                      !access.getTargetOwner().getName().startsWith("java.text.Normalizer")
-                          && LOCAL_CUSTOMS.keySet().stream()
-                              .anyMatch(access.getTarget().getFullName()::startsWith)))
+                      !target.startsWith("java.text.Normalizer")
+                          && LOCAL_CUSTOMS.keySet().stream().anyMatch(target::startsWith)))
           .because("output must be the same on every machine");
 
   private static ClassesShouldConjunction knowsNone(String subpackage, String... others) {
@@ -400,8 +405,7 @@ public class ArchitectureTest {
         .that()
         .resideInAPackage("org.alphadelta.actor." + subpackage + "..")
         .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage(subpackages(others));
+        .dependOnClassesThat(perClass(resideInAnyPackage(subpackages(others))));
   }
 
   private static String[] subpackages(String... names) {
@@ -424,7 +428,29 @@ public class ArchitectureTest {
   /** Returns the class's package if the table lists it, and otherwise its top-level package. */
   private static String listedPackage(JavaClass type) {
     String name = type.getPackageName().substring("org.alphadelta.".length());
-    return LAYERS.containsKey(name) ? name : name.split("\\.", -1)[0];
+    return LAYERS.containsKey(name) ? name : topLevel(name);
+  }
+
+  private static String topLevel(String name) {
+    int dot = name.indexOf('.');
+    return dot < 0 ? name : name.substring(0, dot);
+  }
+
+  /** Slices adn by its packages. ArchUnit would compile a pattern again for every dependency. */
+  private record ByPackage(String description, UnaryOperator<String> slice)
+      implements SliceAssignment {
+    @Override
+    public SliceIdentifier getIdentifierOf(JavaClass type) {
+      String name = type.getPackageName();
+      return name.startsWith("org.alphadelta.")
+          ? SliceIdentifier.of(slice.apply(name.substring("org.alphadelta.".length())))
+          : SliceIdentifier.ignore();
+    }
+
+    @Override
+    public String getDescription() {
+      return description;
+    }
   }
 
   private static String[] in(String... names) {

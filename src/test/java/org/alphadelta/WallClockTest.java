@@ -112,9 +112,9 @@ class WallClockTest {
     JavaClass owner = access.getTargetOwner();
     String name = access.getTarget().getName();
     return owner.isEquivalentTo(System.class) && name.equals("currentTimeMillis")
-        || owner.isAssignableTo(InstantSource.class) && CLOCK_METHODS.contains(name)
+        || CLOCK_METHODS.contains(name) && owner.isAssignableTo(InstantSource.class)
         || owner.getPackageName().startsWith("java.time") && name.equals("now")
-        || owner.isAssignableTo(Calendar.class) && Set.of("getInstance", "<init>").contains(name)
+        || Set.of("getInstance", "<init>").contains(name) && owner.isAssignableTo(Calendar.class)
         || access.getTarget().getFullName().equals("java.util.Date.<init>()");
   }
 

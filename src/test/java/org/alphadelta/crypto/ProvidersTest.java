@@ -7,6 +7,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsid
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.alphadelta.Remembered.perClass;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -104,8 +105,7 @@ class ProvidersTest {
             .or()
             .haveSimpleName("Offender")
             .should()
-            .dependOnClassesThat()
-            .resideInAPackage("org.bouncycastle..")
+            .dependOnClassesThat(perClass(resideInAnyPackage("org.bouncycastle..")))
             .because("crypto is the one place that signs and verifies"));
     rules.put(
         "no signature of the JDK",
@@ -116,7 +116,7 @@ class ProvidersTest {
             .and()
             .doNotBelongToAnyOf(NativeEd25519.class) // names its provider
             .should()
-            .dependOnClassesThat(assignableTo(Signature.class))
+            .dependOnClassesThat(perClass(assignableTo(Signature.class)))
             .because("the JDK verifies only inside TLS, and verifiers differ on edge cases"));
     rules.put(
         "no provider is registered",
@@ -124,7 +124,7 @@ class ProvidersTest {
             .that()
             .doNotBelongToAnyOf(NativeEd25519.class) // a test below covers it
             .should()
-            .dependOnClassesThat(assignableTo(Provider.class))
+            .dependOnClassesThat(perClass(assignableTo(Provider.class)))
             .orShould(
                 ArchConditions.accessTargetWhere(
                     DescribedPredicate.describe(
@@ -136,11 +136,12 @@ class ProvidersTest {
         noClasses()
             .should()
             .dependOnClassesThat(
-                resideInAnyPackage(
-                    "org.bouncycastle.crypto..",
-                    "org.bouncycastle.jcajce..",
-                    "org.bouncycastle.jce..",
-                    "com.google.common.hash.."))
+                perClass(
+                    resideInAnyPackage(
+                        "org.bouncycastle.crypto..",
+                        "org.bouncycastle.jcajce..",
+                        "org.bouncycastle.jce..",
+                        "com.google.common.hash..")))
             .because("hashing is the JDK's"));
     rules.put(
         HASHES_IN_CORE,
@@ -149,7 +150,8 @@ class ProvidersTest {
             .resideOutsideOfPackage("org.alphadelta.core")
             .should()
             .callMethodWhere(
-                target(owner(assignableTo(MessageDigest.class))).and(target(name("getInstance"))))
+                target(owner(perClass(assignableTo(MessageDigest.class))))
+                    .and(target(name("getInstance"))))
             .because("every hash has a purpose tag or is RFC 6962's, and core.Sha256 makes both"));
     return rules;
   }

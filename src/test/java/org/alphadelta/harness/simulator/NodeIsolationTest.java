@@ -9,8 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.alphadelta.Remembered;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.objectweb.asm.ClassReader;
@@ -58,6 +60,9 @@ class NodeIsolationTest {
               "Runtime\\.(exec|halt|\\w+Hook|\\w+Memory)",
               "java/util/Hash(Map|Set)\\.(<init>|new)"));
 
+  private static final Predicate<String> REACHES_MACHINE =
+      Remembered.perText(MACHINE.asPredicate());
+
   /** Tables whose content depends on no node, and the native modules of tokens. */
   private static final List<String> SHARED_TABLES =
       List.of("EventJson", "FrameKind", "NativeEd25519", "TokenModule");
@@ -95,7 +100,7 @@ class NodeIsolationTest {
           public void visitMethodInsn(
               int opcode, String owner, String name, String descriptor, boolean isInterface) {
             String call = owner + "." + name + descriptor;
-            if (owner.startsWith("java/") && MACHINE.matcher(call).find()) {
+            if (owner.startsWith("java/") && REACHES_MACHINE.test(call)) {
               calls.add(reader.getClassName() + " calls " + call);
             }
           }
