@@ -1,13 +1,10 @@
 package org.alphadelta.actor;
 
-import akka.actor.BootstrapSetup;
-import akka.actor.setup.ActorSystemSetup;
 import akka.actor.testkit.typed.FishingOutcome;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.FishingOutcomes;
 import akka.actor.testkit.typed.javadsl.ManualTime;
 import akka.actor.testkit.typed.javadsl.TestProbe;
-import akka.actor.typed.javadsl.Adapter;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
@@ -74,25 +71,16 @@ public final class ActorSystemRun implements AutoCloseable {
   private static ActorTestKit system(Path home, Config clock) {
     new FileDisk().mkdirs(home);
     Config config =
-        clock
-            .withFallback(
-                ConfigFactory.parseMap(
-                    Map.of(
-                        "akka.persistence.journal.leveldb.dir",
-                        home.resolve("journal").toString(),
-                        "akka.actor.testkit.typed.single-expect-default",
-                        PATIENCE,
-                        "akka.loglevel",
-                        "ERROR")))
-            .withFallback(ConfigFactory.parseResources("adn-akka.conf"))
-            .withFallback(ConfigFactory.defaultReferenceUnresolved())
-            .resolve();
-    return ActorTestKit.create(
-        Adapter.toTyped(
-            akka.actor.ActorSystem.create(
-                "adn",
-                ActorSystemSetup.create(
-                    BootstrapSetup.create(config), AdnSerialization.ofEvents(CODECS)))));
+        clock.withFallback(
+            ConfigFactory.parseMap(
+                Map.of(
+                    "akka.persistence.journal.leveldb.dir",
+                    home.resolve("journal").toString(),
+                    "akka.actor.testkit.typed.single-expect-default",
+                    PATIENCE,
+                    "akka.loglevel",
+                    "ERROR")));
+    return TestSystems.start("adn", config, AdnSerialization.ofEvents(CODECS));
   }
 
   public <T> TestProbe<T> probe() {

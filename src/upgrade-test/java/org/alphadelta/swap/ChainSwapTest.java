@@ -3,17 +3,13 @@ package org.alphadelta.swap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import akka.actor.BootstrapSetup;
-import akka.actor.setup.ActorSystemSetup;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.FishingOutcomes;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
-import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.Props;
-import akka.actor.typed.javadsl.Adapter;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.nio.file.Files;
@@ -29,6 +25,7 @@ import java.util.stream.Stream;
 import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.StreamStates;
+import org.alphadelta.actor.TestSystems;
 import org.alphadelta.actor.UpgradeProtocol.Activate;
 import org.alphadelta.actor.UpgradeProtocol.ChainAdvanced;
 import org.alphadelta.actor.UpgradeProtocol.ClockCompared;
@@ -96,21 +93,12 @@ class ChainSwapTest {
     Life() {
       Config config =
           ConfigFactory.parseMap(
-                  Map.of(
-                      "akka.persistence.journal.leveldb.dir",
-                      environment.home().journal().toString(),
-                      "akka.loglevel",
-                      "WARNING"))
-              .withFallback(ConfigFactory.parseResources("adn-akka.conf"))
-              .withFallback(ConfigFactory.defaultReferenceUnresolved())
-              .resolve();
-      akka.actor.ActorSystem system =
-          akka.actor.ActorSystem.create(
-              "adn",
-              ActorSystemSetup.create(
-                  BootstrapSetup.create(config), AdnSerialization.ofEvents(CODECS)));
-      ActorSystem<Void> typed = Adapter.toTyped(system);
-      kit = ActorTestKit.create(typed);
+              Map.of(
+                  "akka.persistence.journal.leveldb.dir",
+                  environment.home().journal().toString(),
+                  "akka.loglevel",
+                  "WARNING"));
+      kit = TestSystems.start("adn", config, AdnSerialization.ofEvents(CODECS));
       node = kit.createTestProbe();
       Behavior<Command> behavior =
           ChainSwap.create(
@@ -404,7 +392,8 @@ class ChainSwapTest {
             List.of(() -> new SuccessionCheck(Ed25519.verifier())),
             List.of());
     int is =
-        Commands.root(context, List.of(new UpgradeCommand()))
+        Commands.named(context, verb[0])
+            .orElseGet(() -> Commands.of(context, List.of(new UpgradeCommand())))
             .execute(arguments.toArray(new String[0]));
     assertThat(is).as(typed.err()).isEqualTo(exitCode);
     return typed.out();

@@ -18,6 +18,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.actor.TestSystems;
 import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.chain.Committee;
@@ -51,13 +52,8 @@ public final class ListeningNode implements AutoCloseable {
   }
 
   public final ActorTestKit kit =
-      ActorTestKit.create(
-          "peers",
-          ConfigFactory.parseString(
-                  "akka.actor.provider = local, akka.loglevel = ERROR, akka.stdout-loglevel = OFF")
-              .withFallback(ConfigFactory.parseResources("adn-akka.conf"))
-              .withFallback(ConfigFactory.defaultReferenceUnresolved())
-              .resolve());
+      TestSystems.startTyped(
+          "peers", ConfigFactory.parseString("akka.actor.provider = local, akka.loglevel = ERROR"));
   public final int port;
   public final KeyPair nodeKey;
   public final ActorRef<Peers.Command> peers;
