@@ -4,10 +4,25 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
+import java.util.List;
 
 /** Copies of records in which one component is another. */
 public final class Records {
+  /** Reflection makes new components, and links their accessors again, for every question. */
+  private static final ClassValue<List<RecordComponent>> COMPONENTS =
+      new ClassValue<>() {
+        @Override
+        protected List<RecordComponent> computeValue(Class<?> type) {
+          return List.of(type.getRecordComponents());
+        }
+      };
+
   private Records() {}
+
+  /** Returns the components of a record class. */
+  public static RecordComponent[] components(Class<?> type) {
+    return COMPONENTS.get(type).toArray(RecordComponent[]::new);
+  }
 
   /**
    * A copy of {@code original} whose {@code component} is {@code value}. What its constructor
@@ -16,7 +31,7 @@ public final class Records {
   public static <R extends Record> R with(R original, String component, Object value) {
     @SuppressWarnings("unchecked")
     Class<R> type = (Class<R>) original.getClass();
-    RecordComponent[] components = type.getRecordComponents();
+    RecordComponent[] components = components(type);
     if (Arrays.stream(components).noneMatch(c -> c.getName().equals(component))) {
       throw new IllegalArgumentException(type + " has no component " + component);
     }

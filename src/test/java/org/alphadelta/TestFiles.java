@@ -1,6 +1,7 @@
 package org.alphadelta;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,5 +46,16 @@ public final class TestFiles {
     byte[] content = Files.readAllBytes(file);
     content[Math.toIntExact(offset)] ^= 1;
     Files.write(file, content);
+  }
+
+  /**
+   * Gives a file this content, for tests that do so in a loop. Emptying it first would make ext4
+   * write it to the disk each time.
+   */
+  public static void overwrite(Path file, byte[] content) throws IOException {
+    try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
+      open.write(content);
+      open.setLength(content.length);
+    }
   }
 }

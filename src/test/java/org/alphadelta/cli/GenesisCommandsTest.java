@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 /**
  * Tests the commands that create, verify and import a genesis, and each way in which they refuse a
@@ -372,16 +375,19 @@ class GenesisCommandsTest {
   @Test
   void aGenesisWithOneFlippedBitIsRefused() throws Exception {
     byte[] whole = Files.readAllBytes(pair);
+    Path file = directory.resolve("flipped");
+    StringWriter err = new StringWriter();
+    CommandLine adn = cli.root(new PrintWriter(new StringWriter()), new PrintWriter(err, true));
     for (int at = 0; at < whole.length; at += 7) {
       byte[] flipped = whole.clone();
       flipped[at] ^= (byte) (1 << (at % 8));
-      Path file = directory.resolve("flipped");
-      Files.write(file, flipped);
+      TestFiles.overwrite(file, flipped);
+      err.getBuffer().setLength(0);
 
-      Cli.Outcome verified = cli.run("genesis", "show", file, "--pins", pins);
+      int exitCode = adn.execute("genesis", "show", file.toString(), "--pins", pins.toString());
 
-      assertThat(verified.exitCode()).describedAs("byte " + at + ": " + verified).isEqualTo(3);
-      assertThat(verified.errLines()).hasSize(1);
+      assertThat(exitCode).as("byte %d: %s", at, err).isEqualTo(3);
+      assertThat(err.toString()).hasLineCount(1);
     }
   }
 

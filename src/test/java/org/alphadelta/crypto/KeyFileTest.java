@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
+import org.alphadelta.TestFiles;
 import org.alphadelta.core.Bytes;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.bouncycastle.asn1.pkcs.EncryptedPrivateKeyInfo;
@@ -344,7 +345,7 @@ class KeyFileTest {
 
   /** Writes a file that only its owner may use. */
   private static Path secret(Path file, CharSequence text, Charset charset) throws IOException {
-    Files.writeString(file, text, charset);
+    TestFiles.overwrite(file, text.toString().getBytes(charset));
     return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
   }
 }

@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.security.KeyPairGenerator;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -160,7 +161,9 @@ class NodeTlsTest {
   }
 
   static List<ForeignTlsPeer> refused() throws Exception {
-    java.security.KeyPair rsa = ForeignTlsPeer.generate("RSA");
+    KeyPairGenerator rsaKeys = KeyPairGenerator.getInstance("RSA");
+    rsaKeys.initialize(2048); // the default size takes seconds
+    java.security.KeyPair rsa = rsaKeys.generateKeyPair();
     java.security.KeyPair ec = ForeignTlsPeer.generate("EC");
     java.security.KeyPair one = ForeignTlsPeer.generate("Ed25519");
     java.security.KeyPair two = ForeignTlsPeer.generate("Ed25519");

@@ -4,12 +4,14 @@ import static org.alphadelta.governance.Actors.committee;
 import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Maps;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
@@ -100,12 +102,15 @@ class ApprovalTest {
   void agreesWithTheRuleAsWrittenForEverySmallCase() {
     long cases = 0;
     long approvals = 0;
-    for (Committee c : committees(4, 4)) {
-      for (Committee n : committees(5, 4)) {
-        for (int minimum = 1; minimum <= 2; minimum++) {
-          ProposalTerms terms =
-              TermsBuilder.from(Polls.CHAIN, n).minimum(minimum, minimum - 1).build();
-          for (Set<PublicKey> yes : subsets(c.keys())) {
+    Map<Committee, List<Set<PublicKey>>> sources =
+        Maps.toMap(committees(4, 4), c -> subsets(c.keys()));
+    for (Committee n : committees(5, 4)) {
+      for (int minimum = 1; minimum <= 2; minimum++) {
+        ProposalTerms terms =
+            TermsBuilder.from(Polls.CHAIN, n).minimum(minimum, minimum - 1).build();
+        for (var source : sources.entrySet()) {
+          Committee c = source.getKey();
+          for (Set<PublicKey> yes : source.getValue()) {
             SortedSet<PublicKey> voters = new TreeSet<>(yes);
             SortedSet<PublicKey> committed = new TreeSet<>(yes);
             committed.removeIf(k -> !n.contains(k));
@@ -124,21 +129,23 @@ class ApprovalTest {
   /** Restates the approval rule independently, using fractions. */
   private static boolean asWritten(
       ProposalTerms terms, Committee c, Committee n, Set<PublicKey> yes) {
-    double governors = count(c, Role.GOVERNOR, c.keys());
-    double yesGovernors = count(c, Role.GOVERNOR, yes);
+    double governors = count(c, Role.GOVERNOR, key -> true);
+    double yesGovernors = count(c, Role.GOVERNOR, yes::contains);
     List<PublicKey> committed = yes.stream().filter(n::contains).toList();
-    double newGovernors = count(n, Role.GOVERNOR, n.keys());
+    double newGovernors = count(n, Role.GOVERNOR, key -> true);
     return governors > 0
         && yesGovernors / governors >= 0.67
-        && count(c, Role.GOVERNOR, committed) >= terms.minGovernorValidators()
-        && count(c, Role.PUBLIC, committed) >= terms.minPublicValidators()
+        && count(c, Role.GOVERNOR, committed::contains) >= terms.minGovernorValidators()
+        && count(c, Role.PUBLIC, committed::contains) >= terms.minPublicValidators()
         && committed.size() / (double) n.size() > 2 / 3.0
         && newGovernors > 0
-        && count(n, Role.GOVERNOR, committed) / newGovernors >= 0.67;
+        && count(n, Role.GOVERNOR, committed::contains) / newGovernors >= 0.67;
   }
 
-  private static long count(Committee of, Role role, Collection<PublicKey> keys) {
-    return keys.stream().filter(of.keys(role)::contains).count();
+  private static long count(Committee of, Role role, Predicate<PublicKey> counts) {
+    return of.members().stream()
+        .filter(one -> one.role() == role && counts.test(one.key()))
+        .count();
   }
 
   /**

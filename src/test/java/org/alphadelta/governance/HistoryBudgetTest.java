@@ -23,12 +23,11 @@ class HistoryBudgetTest {
   private static final ValidatorChange ROLE =
       new ValidatorChange.SetRole(v(4), Role.PUBLIC, Optional.empty());
 
-  private static String outcome(NetworkId network, int past, ValidatorChange change) {
-    return outcome(network, Actors.committee(4, 0), past, change);
+  private static String outcome(NetworkId network, GovernanceState state, ValidatorChange change) {
+    return outcome(network, Actors.committee(4, 0), state, change);
   }
 
-  private static String outcome(
-      NetworkId network, Committee committee, int past, ValidatorChange change) {
+  private static GovernanceState after(int past) {
     GovernanceState state = GovernanceState.EMPTY;
     for (int i = 1; i <= past; i++) {
       Hash id = Sha256.plain(Bytes.utf8("change " + i));
@@ -38,6 +37,11 @@ class HistoryBudgetTest {
                       id, ROLE, v(1), i, i, List.of(), List.of(), 0, ChangeStatus.OPEN, 0)
                   .closed(ChangeStatus.EFFECTIVE, i));
     }
+    return state;
+  }
+
+  private static String outcome(
+      NetworkId network, Committee committee, GovernanceState state, ValidatorChange change) {
     ChainId chain = new ChainId(network, 0, ChainKind.ALPHA, Sha256.plain(Bytes.EMPTY));
     var context = new GovernanceContext(chain, TestChains.PARAMETERS, committee, 100_000, 0);
     return ChangeRules.propose(context, state, v(1), 0, change)
@@ -56,15 +60,18 @@ class HistoryBudgetTest {
   })
   void requestsStopFirstAndMainnetHasFarMoreRoom(
       NetworkId network, int past, String request, String proposal) {
-    assertThat(outcome(network, past, new ValidatorChange.Leave(v(1)))).isEqualTo(request);
-    assertThat(outcome(network, past, ROLE)).isEqualTo(proposal);
+    GovernanceState state = after(past);
+
+    assertThat(outcome(network, state, new ValidatorChange.Leave(v(1)))).isEqualTo(request);
+    assertThat(outcome(network, state, ROLE)).isEqualTo(proposal);
   }
 
   @Test
   void votedParametersTakeRoomInTheProofs() {
+    GovernanceState state = after(4_500);
     Committee voted = Actors.committee(4, 0).with(TestChains.PARAMETERS);
 
-    assertThat(outcome(NetworkId.TESTNET, 4_500, ROLE)).isEqualTo("accepted");
-    assertThat(outcome(NetworkId.TESTNET, voted, 4_500, ROLE)).isEqualTo("history-full");
+    assertThat(outcome(NetworkId.TESTNET, state, ROLE)).isEqualTo("accepted");
+    assertThat(outcome(NetworkId.TESTNET, voted, state, ROLE)).isEqualTo("history-full");
   }
 }

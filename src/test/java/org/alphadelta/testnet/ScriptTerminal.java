@@ -8,7 +8,7 @@ import org.alphadelta.config.BuildInfo;
 import org.alphadelta.journal.NodeEvents;
 import picocli.CommandLine;
 
-/** Types commands of the whole tree, {@code testnet} included, as a script would. */
+/** Types {@code testnet} commands as a script would. */
 final class ScriptTerminal {
   private final BuildInfo.Kind build;
 
@@ -37,6 +37,6 @@ final class ScriptTerminal {
   }
 
   private static CommandLine tree(CliContext context) {
-    return Commands.root(context, List.of(new TestnetCommand()));
+    return Commands.of(context, List.of(new TestnetCommand()));
   }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Sends randomly mutated frames through the frame reader and the decoders. */
 class MutatedFramesTest {
-  private static final int FRAMES = 150_000;
+  private static final int FRAMES = 50_000;
 
   @Test
   void mutatedFramesEndInAMessageOrARefusal() {

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.alphadelta.Records;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -144,10 +145,10 @@ public final class Samples {
   }
 
   private Object record(Class<?> type) {
-    RecordComponent[] components = type.getRecordComponents();
-    if (components == null) {
+    if (!type.isRecord()) {
       throw new IllegalStateException("no way to sample " + type);
     }
+    RecordComponent[] components = Records.components(type);
     Class<?>[] types = new Class<?>[components.length];
     for (int i = 0; i < types.length; i++) {
       types[i] = components[i].getType();

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.RestartedActorTest;
@@ -203,13 +206,12 @@ class EvidenceKeeperTest extends RestartedActorTest {
 
   @Test
   void limitsTheTotalAmountOfEvidence() {
-    EvidenceKeeper.State state = EvidenceKeeper.State.EMPTY;
-    for (int i = 0; i < EvidenceKeeper.State.MAX_TOTAL; i++) {
-      Evidence found = unsigned(i);
-      assertThat(state.wants(found, false)).isTrue();
-      state = state.after(new Offence(ALPHA, found));
-    }
-    assertThat(state.wants(unsigned(EvidenceKeeper.State.MAX_TOTAL), false)).isFalse();
+    List<Evidence> held = Collections.nCopies(EvidenceKeeper.State.MAX_TOTAL - 1, unsigned(0));
+    var almostFull = new EvidenceKeeper.State(held, new TreeSet<>(), Map.of());
+
+    assertThat(almostFull.wants(unsigned(1), false)).isTrue();
+    assertThat(almostFull.after(new Offence(ALPHA, unsigned(1))).wants(unsigned(2), false))
+        .isFalse();
   }
 
   /** Returns unsigned evidence against a different key for each number. */

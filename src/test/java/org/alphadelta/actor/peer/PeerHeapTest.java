@@ -7,6 +7,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.alphadelta.consensus.message.ConsensusMessage;
@@ -48,13 +50,19 @@ class PeerHeapTest {
   @Test
   void unfinishedFramesOfMembersTakeNoMoreThanTheirPartAndVotesArrive() throws Exception {
     long before = heldBytes();
+    List<Thread> writers = new ArrayList<>();
     for (int i = 0; i < 24; i++) {
       Dialer member = node.member(1 + i % 3);
-      writes(
-          () ->
-              member.begin(
-                  FrameKind.PROPOSAL, ConsensusMessage.MAX_PROPOSAL_BYTES, 2 * 1024 * 1024),
-          Duration.ofMillis(300));
+      writers.add(
+          writes(
+              () ->
+                  member.begin(
+                      FrameKind.PROPOSAL, ConsensusMessage.MAX_PROPOSAL_BYTES, 2 * 1024 * 1024)));
+      writers.getLast().join(Duration.ofMillis(50));
+    }
+    long end = System.nanoTime() + Duration.ofSeconds(1).toNanos();
+    for (Thread writer : writers) {
+      writer.join(Duration.ofNanos(end - System.nanoTime()));
     }
     Dialer honest = node.member(4);
     honest.send(BLOCKS);
@@ -82,8 +90,7 @@ class PeerHeapTest {
               member.write(piece);
               written.incrementAndGet();
             }
-          },
-          Duration.ZERO);
+          });
     }
     AtomicInteger last = new AtomicInteger(-1);
     await()
@@ -94,18 +101,16 @@ class PeerHeapTest {
   }
 
   /** Writes on a thread of its own, because the other side may not read. */
-  private static void writes(Writing writing, Duration patience) throws InterruptedException {
-    Thread writer =
-        Thread.ofVirtual()
-            .start(
-                () -> {
-                  try {
-                    writing.write();
-                  } catch (IOException ended) {
-                    // the test is over, or the node has closed the connection
-                  }
-                });
-    writer.join(patience);
+  private static Thread writes(Writing writing) {
+    return Thread.ofVirtual()
+        .start(
+            () -> {
+              try {
+                writing.write();
+              } catch (IOException ended) {
+                // the test is over, or the node has closed the connection
+              }
+            });
   }
 
   /** Returns the lowest of several heap measurements, to exclude short-lived allocations. */

@@ -20,13 +20,24 @@ class OperationsMatrixTest {
 
   @Test
   void everyKindOfValidatorGoesThroughEveryOperationInSomeLife() throws IOException {
-    List<Scenario> lives = lives();
+    var parts =
+        lives().stream()
+            .flatMap(
+                life ->
+                    IntStream.rangeClosed(1, life.life().size())
+                        .boxed()
+                        .flatMap(number -> Features.parts(life, number).stream()))
+            .toList();
 
     for (String key : List.of("key-file", "token")) {
       for (String deployment : List.of("local", "signer", "cluster", "cluster-with-signer")) {
         for (String operation : OPERATIONS) {
           assertThat(
-                  lives.stream().anyMatch(life -> covers(life, operation, Set.of(key, deployment))))
+                  parts.stream()
+                      .anyMatch(
+                          part ->
+                              part.operation().equals(operation)
+                                  && part.features().containsAll(Set.of(key, deployment))))
               .as("a life with %s, %s and %s", key, deployment, operation)
               .isTrue();
         }
@@ -42,13 +53,5 @@ class OperationsMatrixTest {
           .map(file -> catalog.read(ScenarioSource.file(file), Set.of(Mode.REAL)))
           .toList();
     }
-  }
-
-  private static boolean covers(Scenario life, String operation, Set<String> features) {
-    return IntStream.rangeClosed(1, life.life().size())
-        .boxed()
-        .flatMap(number -> Features.parts(life, number).stream())
-        .anyMatch(
-            part -> part.operation().equals(operation) && part.features().containsAll(features));
   }
 }

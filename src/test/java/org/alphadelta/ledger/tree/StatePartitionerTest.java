@@ -23,6 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class StatePartitionerTest {
+  private static final List<Leaf> MANY = leaves(20_000);
+
   private final Map<StatePart, StateChunk> chunks = new HashMap<>();
 
   private static List<Leaf> leaves(int count) {
@@ -65,7 +67,7 @@ class StatePartitionerTest {
 
   @Test
   void partsAreAsLargeAsAChunkMayBeAndNoLarger() {
-    StateOutline outline = divide(leaves(20_000));
+    StateOutline outline = divide(MANY);
     assertThat(outline.parts()).hasSizeBetween(8, 16);
     assertThat(chunks.values())
         .allMatch(chunk -> chunk.canonical().length() <= StateChunk.MAX_BYTES);
@@ -93,10 +95,10 @@ class StatePartitionerTest {
   /** An attacker chooses keys whose paths share a long prefix. */
   @Test
   void aCrowdedPartOfTheTreeIsDividedFurther() {
-    List<Leaf> crowded =
-        leaves(200_000).stream().filter(leaf -> leaf.path().bytes().at(0) == 7).toList();
-    Bytes large = Bytes.of(new byte[1_000]);
+    List<Leaf> crowded = MANY.stream().filter(leaf -> leaf.path().bytes().at(0) == 7).toList();
+    Bytes large = Bytes.of(new byte[10_000]);
     List<Leaf> leaves = crowded.stream().map(leaf -> Leaf.of(leaf.key(), large)).toList();
+    assertThat(leaves.size() * large.length()).isGreaterThan(StateChunk.MAX_BYTES);
     StateOutline outline = divide(leaves);
     assertThat(outline.isOf(root(leaves))).isTrue();
     assertThat(chunks.values())
@@ -105,7 +107,7 @@ class StatePartitionerTest {
 
   @Test
   void aPartRefusesEveryOtherChunk() {
-    StateOutline outline = divide(leaves(20_000));
+    StateOutline outline = divide(MANY);
     StatePart part = outline.parts().get(3);
     List<StateChunk.Entry> right = chunks.get(part).entries();
     List<StateChunk.Entry> swapped = new ArrayList<>(right.reversed());
@@ -153,8 +155,8 @@ class StatePartitionerTest {
 
   @Test
   void partsThatOverlapOrLeaveSomethingOutAreNoOutline() {
-    List<Leaf> leaves = leaves(20_000);
-    List<StatePart> parts = divide(leaves).parts();
+    Hash root = root(MANY);
+    List<StatePart> parts = divide(MANY).parts();
     List<StatePart> twice = new ArrayList<>(parts);
     twice.add(parts.getLast());
     StatePart first = parts.getFirst();
@@ -163,7 +165,7 @@ class StatePartitionerTest {
         0, new StatePart(parts.get(1).prefix(), first.depth(), first.entries(), first.hash()));
     for (List<StatePart> wrong :
         List.of(twice, moved, parts.subList(1, parts.size()), List.<StatePart>of())) {
-      assertThat(new StateOutline(wrong).isOf(root(leaves))).isFalse();
+      assertThat(new StateOutline(wrong).isOf(root)).isFalse();
     }
   }
 

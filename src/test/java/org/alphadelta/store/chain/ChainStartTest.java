@@ -50,6 +50,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ChainStartTest {
   private static final int ACCOUNTS = 10_000;
+  private static final List<Leaf> LEAVES =
+      IntStream.range(0, ACCOUNTS)
+          .mapToObj(ChainStartTest::leaf)
+          .sorted(Comparator.comparing(Leaf::path))
+          .toList();
   private static final GenesisPairId PAIR = Pairs.testnet(4).id();
 
   @TempDir private Path directory;
@@ -71,12 +76,7 @@ class ChainStartTest {
   }
 
   private StateOutline accounts() {
-    List<Leaf> leaves =
-        IntStream.range(0, ACCOUNTS)
-            .mapToObj(ChainStartTest::leaf)
-            .sorted(Comparator.comparing(Leaf::path))
-            .toList();
-    StateOutline outline = StatePartitioner.divide(leaves.iterator(), files()::write);
+    StateOutline outline = StatePartitioner.divide(LEAVES.iterator(), files()::write);
     files().write(outline);
     return outline;
   }
@@ -110,7 +110,7 @@ class ChainStartTest {
   void aTreeWithSectionsIsLoaded() {
     Iterator<Leaf> leaves =
         Stream.concat(
-                IntStream.range(0, ACCOUNTS).mapToObj(ChainStartTest::leaf),
+                LEAVES.stream(),
                 IntStream.range(1, 100)
                     .mapToObj(i -> Leaf.of(owner(-i).bytes(), Bytes.of(new byte[40_000]))))
             .sorted(Comparator.comparing(Leaf::path))

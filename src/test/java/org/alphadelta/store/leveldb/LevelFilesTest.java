@@ -61,7 +61,7 @@ class LevelFilesTest {
           int bit = i < 60 ? i % (sound.length * 8) : random.nextInt(sound.length * 8);
           byte[] changed = sound.clone();
           changed[bit / 8] ^= (byte) (1 << (bit % 8));
-          Files.write(file, changed);
+          TestFiles.overwrite(file, changed);
           LevelFiles.Report report = LevelFiles.look(directory);
           assertThat(report.damages()).as(file + " bit " + bit).isNotEmpty();
           assertThat(LevelFiles.checkBlocks(directory, entry -> {}).damages())
@@ -87,7 +87,7 @@ class LevelFilesTest {
     for (int at = 0; at < bytes.length; at += 37) {
       byte[] changed = bytes.clone();
       changed[at] ^= 4;
-      Files.write(log, changed);
+      TestFiles.overwrite(log, changed);
       assertThat(damages()).containsExactly(new LevelFiles.Damage(log, at, "one bit is flipped"));
       assertThatThrownBy(() -> LevelFiles.checkBeforeOpening(directory).requireUndamaged())
           .isInstanceOf(StoreDamage.class)
@@ -109,7 +109,7 @@ class LevelFilesTest {
     for (int at = footer % 997; at < bytes.length; at += at < footer ? 997 : 1) {
       byte[] changed = bytes.clone();
       changed[at] ^= 1;
-      Files.write(table, changed);
+      TestFiles.overwrite(table, changed);
       long expected = at < footer ? at : at < bytes.length - 8 ? footer : bytes.length - 8;
       assertThat(damages())
           .as("byte %d of %d", at, bytes.length)
@@ -128,7 +128,7 @@ class LevelFilesTest {
     int last = lastRecord(whole);
     assertThat(last).isPositive();
     for (int cut = last + 1; cut < whole.length; cut += 3) {
-      Files.write(log, Arrays.copyOf(whole, cut));
+      TestFiles.overwrite(log, Arrays.copyOf(whole, cut));
       assertThat(LevelFiles.look(directory))
           .as("cut at " + cut)
           .isEqualTo(new LevelFiles.Report(List.of(), List.of(new LevelFiles.Torn(log, last))));
@@ -197,7 +197,7 @@ class LevelFilesTest {
           what = "a piece removed";
         }
       }
-      Files.write(log, changed);
+      TestFiles.overwrite(log, changed);
       LevelFiles.Report report = LevelFiles.look(directory);
       assertThat(report.damages()).as(what + " at " + at).isNotEmpty();
       assertThat(report.damages().get(0).file()).isEqualTo(log);
@@ -344,7 +344,7 @@ class LevelFilesTest {
           lost++;
         }
       }
-      Files.write(log, torn);
+      TestFiles.overwrite(log, torn);
       LevelFiles.Report report = LevelFiles.look(directory);
       assertThat(report.damages()).as(lost + " sectors lost in round " + i).isEmpty();
       boolean nothingCame =
