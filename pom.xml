@@ -845,12 +845,14 @@
         </configuration>
         <executions>
           <execution>
+            <!-- The goal "compile" would make the tools the project's artifact. -->
             <id>tools</id>
             <phase>process-classes</phase>
             <goals>
-              <goal>compile</goal>
+              <goal>testCompile</goal>
             </goals>
             <configuration>
+              <skip>false</skip>
               <compileSourceRoots>
                 <compileSourceRoot>${project.basedir}/src/tools/java</compileSourceRoot>
               </compileSourceRoots>
@@ -1399,10 +1401,7 @@
     </profile>
 
     <profile>
-      <!--
-        Static checks. They run after the quick tests and write no classes, so `mvn test` does not wait for them. -Dadn.quick skips
-        them.
-      -->
+      <!-- Static checks, which the compiler makes on the files that it compiles. -Dadn.quick skips them. -->
       <id>checked</id>
       <activation>
         <property>
@@ -1411,9 +1410,7 @@
       </activation>
       <properties>
         <!-- Only checks that fail the build are enabled. Warnings go unread and double the time. -->
-        <errorprone.common>-XepDisableAllWarnings</errorprone.common>
-        <errorprone.main>${errorprone.common} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=org.alphadelta</errorprone.main>
-        <errorprone.test>${errorprone.common} -Xep:NullAway:OFF -XepOpt:NullAway:AnnotatedPackages=org.alphadelta</errorprone.test>
+        <errorprone>-Xplugin:ErrorProne -XepDisableAllWarnings -XepOpt:NullAway:AnnotatedPackages=org.alphadelta</errorprone>
       </properties>
       <build>
         <plugins>
@@ -1434,6 +1431,7 @@
                 </path>
               </annotationProcessorPaths>
               <compilerArgs combine.children="append">
+                <arg>-Xlint:all,-processing,-serial,-try,-classfile</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
@@ -1452,43 +1450,26 @@
             </configuration>
             <executions>
               <execution>
-                <id>check-sources</id>
-                <phase>prepare-package</phase>
-                <goals>
-                  <goal>testCompile</goal>
-                </goals>
+                <id>default-compile</id>
                 <configuration>
-                  <!-- The plugin writes a class for each package-info.java, and those of the tools belong in no node's jar. -->
-                  <outputDirectory>${project.build.directory}/checked/classes</outputDirectory>
-                  <compileSourceRoots>
-                    <compileSourceRoot>${project.basedir}/src/main/java</compileSourceRoot>
-                    <compileSourceRoot>${project.basedir}/${adn.variant}/java</compileSourceRoot>
-                    <compileSourceRoot>${project.basedir}/src/tools/java</compileSourceRoot>
-                  </compileSourceRoots>
                   <compilerArgs combine.children="append">
-                    <arg>--should-stop=ifNoError=FLOW</arg>
-                    <arg>-Xlint:all,-processing,-serial,-try,-classfile</arg>
-                    <arg>-Xplugin:ErrorProne ${errorprone.main}</arg>
+                    <arg>${errorprone} -Xep:NullAway:ERROR</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
               <execution>
-                <id>check-tests</id>
-                <phase>prepare-package</phase>
-                <goals>
-                  <goal>testCompile</goal>
-                </goals>
+                <id>tools</id>
                 <configuration>
-                  <!-- No classes are written, so nothing counts as up to date and every run checks all files. -->
-                  <outputDirectory>${project.build.directory}/checked/test-classes</outputDirectory>
-                  <compileSourceRoots>
-                    <compileSourceRoot>${project.basedir}/src/test/java</compileSourceRoot>
-                    <compileSourceRoot>${project.basedir}/${adn.variant.test}/java</compileSourceRoot>
-                  </compileSourceRoots>
                   <compilerArgs combine.children="append">
-                    <arg>--should-stop=ifNoError=FLOW</arg>
-                    <arg>-Xlint:all,-processing,-serial,-try,-classfile</arg>
-                    <arg>-Xplugin:ErrorProne ${errorprone.test}</arg>
+                    <arg>${errorprone} -Xep:NullAway:ERROR</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${errorprone} -Xep:NullAway:OFF</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
@@ -1518,7 +1499,6 @@
                 <googleJavaFormat>
                   <version>1.30.0</version>
                 </googleJavaFormat>
-                <removeUnusedImports/>
               </java>
             </configuration>
             <executions>

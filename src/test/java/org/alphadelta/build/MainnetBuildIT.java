@@ -12,14 +12,12 @@ import java.util.Enumeration;
 import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Searches the bytes of the jars to check that the mainnet build contains no upgrade or testnet
  * code. It does not run the jars.
  */
-@Tag("mission")
 class MainnetBuildIT {
   private static final List<String> MARKS =
       List.of("org/alphadelta/swap", "org.alphadelta.swap", "alphadelta.swap", "adn.upgrade");
