@@ -122,6 +122,13 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
+      <dependency>
+        <!-- The PostgreSQL driver's annotations. The compiler warns where it cannot read them. -->
+        <groupId>org.checkerframework</groupId>
+        <artifactId>checker-qual</artifactId>
+        <version>3.55.1</version>
+        <scope>compile</scope>
+      </dependency>
       <!-- Overrides: several libraries ask for different versions of these. -->
       <dependency>
         <groupId>com.typesafe.akka</groupId>

@@ -14,6 +14,18 @@ report_failure() {
 }
 trap report_failure EXIT
 
+# side_by_side SCRIPT SCRIPT: runs two scripts that need one core each, and prints the second one's output after the first one's.
+side_by_side() {
+  local log second code=0
+  log=$(mktemp)
+  bash -ec "$2" >"$log" 2>&1 &
+  second=$!
+  bash -ec "$1" || code=$?
+  wait "$second" || code=$?
+  cat "$log" && rm "$log"
+  return $code
+}
+
 maven() { mvn -B -ntp "$@"; }
 
 # Runs process tests on the jar and the test classes that an earlier build left in target/dev.
