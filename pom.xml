@@ -943,8 +943,6 @@
             <configuration>
               <groups>slow</groups>
               <excludedGroups>heap, full</excludedGroups>
-              <!-- These check many signatures and run long enough for the optimizing compiler to pay off. -->
-              <argLine>@{adn.test.agent} ${adn.test.jvm} ${adn.test.heap}</argLine>
               <skip>${adn.test.slow.skip}</skip>
             </configuration>
           </execution>
@@ -962,14 +960,16 @@
             </configuration>
           </execution>
           <execution>
-            <!-- Tests that measure the heap need a JVM that no other test has used: @Tag("heap"). -->
+            <!-- Tests that measure the heap need a JVM that no other test has used. They are tagged slow and heap. -->
             <id>heap</id>
             <phase>integration-test</phase>
             <goals>
               <goal>test</goal>
             </goals>
             <configuration>
-              <groups>heap</groups>
+              <includes>
+                <include>**/*HeapTest.java</include>
+              </includes>
               <skip>${adn.test.slow.skip}</skip>
             </configuration>
           </execution>
