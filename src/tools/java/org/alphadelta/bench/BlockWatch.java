@@ -49,13 +49,8 @@ final class BlockWatch implements AutoCloseable {
       while (height < newest) {
         height++;
         String path =
-            "/"
-                + chain.network().label()
-                + "/"
-                + kind.label()
-                + "/block/"
-                + height
-                + "?canonical=true";
+            "/%s/%s/block/%s?canonical=true"
+                .formatted(chain.network().label(), kind.label(), height);
         Optional<CertifiedBlock> block = known.apply(height);
         reader.accept(
             block.isPresent()

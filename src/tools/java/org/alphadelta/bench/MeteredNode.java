@@ -1,7 +1,6 @@
 package org.alphadelta.bench;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -69,13 +68,9 @@ final class MeteredNode {
    * Reads a node's current numbers of disk syncs and signature verifications from the file in which
    * it publishes them.
    */
-  static Counts read(Path file) {
-    try {
-      ByteBuffer counts = ByteBuffer.wrap(Files.readAllBytes(file));
-      return new Counts(counts.getLong(), counts.getLong());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  static Counts read(Path file) throws IOException {
+    ByteBuffer counts = ByteBuffer.wrap(Files.readAllBytes(file));
+    return new Counts(counts.getLong(), counts.getLong());
   }
 
   private void used(String operation) {

@@ -2,6 +2,7 @@ package org.alphadelta.bench;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.LiveMember;
@@ -24,11 +25,11 @@ record NetworkSample(
     PeerTraffic traffic) {
   static NetworkSample of(LiveNetwork network, List<LiveMember> members) throws IOException {
     LiveMember first = members.getFirst();
-    List<MeteredNode.Counts> counts =
-        members.stream().map(m -> MeteredNode.read(counts(m))).toList();
+    List<MeteredNode.Counts> counts = new ArrayList<>();
     long diskBytes = 0;
-    for (LiveMember member : Consumption.isAvailable() ? members : List.<LiveMember>of()) {
-      diskBytes += Consumption.of(network.pid(member)).diskBytes();
+    for (LiveMember member : members) {
+      counts.add(MeteredNode.read(counts(member)));
+      diskBytes += Consumption.isAvailable() ? Consumption.of(network.pid(member)).diskBytes() : 0;
     }
     return new NetworkSample(
         ProcessorTime.of(members.stream().map(network::pid).toList()),

@@ -25,7 +25,7 @@ record LocalDirectory(MissionDirectory run, HomeLock lock) implements AutoClosea
     if (Files.isSymbolicLink(root)) {
       throw OperatorError.usage(root + " is a link. Choose another --dir.");
     }
-    if (!isMarked(run)) {
+    if (!Files.exists(root.resolve(MARKER))) {
       requireOutsideOthers(root);
       HomeFiles.requireFree(root);
       Files.write(Files.createDirectories(root).resolve(MARKER), new byte[0]);
@@ -47,10 +47,6 @@ record LocalDirectory(MissionDirectory run, HomeLock lock) implements AutoClosea
                 .formatted(above, above.getParent()));
       }
     }
-  }
-
-  private static boolean isMarked(MissionDirectory run) {
-    return Files.exists(run.root().resolve(MARKER));
   }
 
   /** Stops the nodes that {@code adn testnet up} has started here. */

@@ -133,18 +133,15 @@ record LocalNetwork(
           Optional.empty(),
           kind -> {
             BalanceCopy copy = state.copy(kind, funded, directory.genesis());
+            Optional<Address> payer = copy.payer().map(key -> new Address(network, key));
             notes.add(
                 "%s of %s at height %s%s"
                     .formatted(
                         Quantities.counted(copy.accounts(), "account"),
                         state.pair().id().chain(kind),
                         state.height(kind),
-                        copy.payer()
-                            .map(
-                                key ->
-                                    "; "
-                                        + new Address(network, key)
-                                        + " has paid for the new accounts")
+                        payer
+                            .map(one -> "; " + one + " has paid for the new accounts")
                             .orElse("")));
             return standIns
                 .first(network, kind, state.parameters(kind), List.of())

@@ -40,12 +40,8 @@ record MissionDirectory(Path root) {
       }
     }
     throw new IOException(
-        base
-            + ": too many runs in one second ("
-            + MAX_IN_ONE_SECOND
-            + " are named "
-            + name
-            + "). Try again.");
+        "%s: too many runs in one second (%s are named %s). Try again."
+            .formatted(base, MAX_IN_ONE_SECOND, name));
   }
 
   /**

@@ -52,12 +52,8 @@ final class RunCommand extends AdnCommand {
     print(summary.lines(), summary);
     if (keep && !directory.alive().isEmpty()) {
       summary.console().ifPresent(address -> shell().say("Web console: " + address));
-      shell()
-          .say(
-              "The network is still running in "
-                  + directory
-                  + ". To stop it, run: adn testnet stop"
-                  + where.typed());
+      String stop = "adn testnet stop" + where.typed();
+      shell().say("The network is still running in " + directory + ". To stop it, run: " + stop);
     }
     return summary.passed() ? ExitCode.DONE : ExitCode.NO;
   }

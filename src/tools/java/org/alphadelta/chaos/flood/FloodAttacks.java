@@ -1,9 +1,10 @@
 package org.alphadelta.chaos.flood;
 
 import com.google.common.base.Suppliers;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntFunction;
+import java.util.Random;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
@@ -27,6 +28,9 @@ final class FloodAttacks {
   private static final int REQUESTS = 64;
   private static final int MAX_BLOCKS = 50;
   private static final long SLOWLY_MILLIS = 100;
+
+  /** So many records arrive several times faster than the rate limit for untrusted peers allows. */
+  private static final int TINY_RECORDS_PER_PAUSE = 50;
 
   /**
    * What only a network that was built for floods offers. In any other network, the attacker pays
@@ -62,7 +66,7 @@ final class FloodAttacks {
     this.parameters =
         prepared.map(Prepared::parameters).orElseGet(() -> new Cid(alpha.header().parameters()));
     this.transactions = new FloodTransactions(target, accounts, prepared.isPresent());
-    this.statements = new FloodStatements(target.pair(), accounts, target.seed());
+    this.statements = new FloodStatements(target.pair(), accounts, new Random(target.seed()));
     this.fullBlocks = Suppliers.memoize(() -> new FullBlocks(alpha, target.key()));
   }
 
@@ -79,18 +83,12 @@ final class FloodAttacks {
       case BLOCKS_REQUESTS -> FloodFrames.requests(blocks(), FrameKind.BLOCKS_RESPONSE, 0);
       case SLOW_READER -> FloodFrames.requests(blocks(), FrameKind.BLOCKS_RESPONSE, SLOWLY_MILLIS);
       case GENESIS_REQUESTS ->
-          FloodFrames.requests(
-              requests(
-                  i ->
-                      new GenesisMessage.AttestationsRequest(
-                          target.pair().network(), target.pair().generation())),
-              FrameKind.ATTESTATIONS,
-              0);
+          repeated(
+              new GenesisMessage.AttestationsRequest(
+                  target.pair().network(), target.pair().generation()),
+              FrameKind.ATTESTATIONS);
       case PARAMETERS_REQUESTS ->
-          FloodFrames.requests(
-              requests(i -> new GenesisMessage.ParametersRequest(parameters)),
-              FrameKind.PARAMETERS_RESPONSE,
-              0);
+          repeated(new GenesisMessage.ParametersRequest(parameters), FrameKind.PARAMETERS_RESPONSE);
       case BAD_TRANSACTIONS -> FloodFrames.unsolicited(transactions.badSignatures());
       case ONE_ACCOUNT_QUEUE -> FloodFrames.unsolicited(transactions.oneQueue());
       case MANY_ACCOUNTS -> FloodFrames.unsolicited(transactions.manyAccounts());
@@ -124,8 +122,8 @@ final class FloodAttacks {
       case HALF_OPEN -> FloodDeadlines.unfinishedHandshakes(accounts.getFirst());
       case IDLE_PLACES -> FloodConnections.idleConnections();
       case HANDSHAKE_STORM -> FloodConnections.handshakes(accounts.getFirst());
-      case BYTE_AT_A_TIME -> FloodConnections.byteAtATime();
-      case TINY_RECORDS -> FloodConnections.tinyRecords();
+      case BYTE_AT_A_TIME -> FloodConnections.singleBytes(1);
+      case TINY_RECORDS -> FloodConnections.singleBytes(TINY_RECORDS_PER_PAUSE);
       case REST_REQUESTS -> FloodConnections.requests();
       case RECONNECT_STORM -> FloodConnections.reconnecting();
       case SLOW_REST -> FloodConnections.slowRequests(Victim::rest);
@@ -162,16 +160,15 @@ final class FloodAttacks {
     return governance.get();
   }
 
-  private static List<PeerMessage> requests(IntFunction<PeerMessage> request) {
-    return IntStream.range(0, REQUESTS).mapToObj(request).toList();
+  private static FloodAttack repeated(PeerMessage request, FrameKind answer) {
+    return FloodFrames.requests(Collections.nCopies(REQUESTS, request), answer, 0);
   }
 
-  private static List<PeerMessage> blocks() {
-    return requests(i -> new PeerMessage.BlocksRequest(chain(i), 1 + i / 2, MAX_BLOCKS));
-  }
-
-  private static ChainKind chain(int request) {
-    return ChainKind.values()[request % 2];
+  private static List<PeerMessage.BlocksRequest> blocks() {
+    return IntStream.range(0, REQUESTS)
+        .mapToObj(
+            i -> new PeerMessage.BlocksRequest(ChainKind.values()[i % 2], 1 + i / 2, MAX_BLOCKS))
+        .toList();
   }
 
   /** Returns one sample frame for most message kinds that an untrusted peer may send. */

@@ -125,11 +125,8 @@ public final class FloodCommand extends ToolCommand {
     }
     if (committee < FloodNetwork.REAL_COMMITTEE || committee > PlayedCommittee.MAX_MEMBERS) {
       throw OperatorError.usage(
-          "--committee must be from "
-              + FloodNetwork.REAL_COMMITTEE
-              + " to "
-              + PlayedCommittee.MAX_MEMBERS
-              + ".");
+          "--committee must be from %s to %s."
+              .formatted(FloodNetwork.REAL_COMMITTEE, PlayedCommittee.MAX_MEMBERS));
     }
     List<FloodKind> kinds = new ArrayList<>(kind.kinds());
     if (committee > FloodNetwork.REAL_COMMITTEE && kinds.remove(FloodKind.FULL_BLOCKS)) {

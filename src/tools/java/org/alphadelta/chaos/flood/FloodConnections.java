@@ -138,23 +138,10 @@ final class FloodConnections {
   }
 
   /**
-   * Returns an attack that sends pings slowly, one byte at a time. The attack counts the node's
-   * pongs.
+   * Returns an attack that sends pings with only one byte in each TLS record, and pauses after so
+   * many records. The attack counts the node's pongs.
    */
-  static FloodAttack byteAtATime() {
-    return singleBytes(1);
-  }
-
-  /**
-   * Returns an attack that sends pings with only one byte in each TLS record. The records arrive
-   * several times faster than the node's rate limit for untrusted peers allows. The attack counts
-   * the node's pongs.
-   */
-  static FloodAttack tinyRecords() {
-    return singleBytes(50);
-  }
-
-  private static FloodAttack singleBytes(int betweenPauses) {
+  static FloodAttack singleBytes(int betweenPauses) {
     byte[] frame = FloodBatch.frame(new PeerMessage.Ping(1));
     return session -> {
       try (WireClient connection = session.handshake()) {

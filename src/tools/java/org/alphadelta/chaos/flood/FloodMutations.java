@@ -1,9 +1,9 @@
 package org.alphadelta.chaos.flood;
 
-import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.wire.Envelope;
@@ -31,20 +31,19 @@ final class FloodMutations {
     Random random = new Random(seed);
     List<FloodBatch> batches = new ArrayList<>();
     while (batches.size() < BATCHES) {
-      ByteArrayOutputStream meaningful = new ByteArrayOutputStream();
+      List<byte[]> meaningful = new ArrayList<>();
       byte[] malformed = {0, 0, 0, 0};
-      for (int count = 0; count < PER_BATCH; ) {
+      while (meaningful.size() < PER_BATCH) {
         byte[] mutated = mutated(frames.get(random.nextInt(frames.size())), random);
         if (decodes(mutated)) {
-          meaningful.writeBytes(mutated);
-          count++;
+          meaningful.add(mutated);
         } else {
           malformed = mutated;
         }
       }
-      batches.add(new FloodBatch(meaningful.toByteArray(), PER_BATCH, new int[0]));
+      batches.add(FloodBatch.of(meaningful.stream(), PER_BATCH));
       if (batches.size() % BATCHES_PER_MALFORMED == 0) {
-        batches.add(new FloodBatch(malformed, 1, new int[0]));
+        batches.add(FloodBatch.of(Stream.of(malformed), 1));
       }
     }
     return batches;

@@ -29,20 +29,10 @@ import org.alphadelta.wire.SignedEndpoint;
  * Creates signed messages that attackers send without a request: announcements of node addresses,
  * attestations and block proposals.
  */
-final class FloodStatements {
+record FloodStatements(GenesisPairId pair, List<KeyPair> untrustedPeers, Random random) {
   private static final int PER_FRAME = 100;
   private static final int DISCARD_PORT = 9;
   private static final int BODY_BYTES = 1 << 20;
-
-  private final GenesisPairId pair;
-  private final List<KeyPair> untrustedPeers;
-  private final Random random;
-
-  FloodStatements(GenesisPairId pair, List<KeyPair> untrustedPeers, long seed) {
-    this.pair = pair;
-    this.untrustedPeers = untrustedPeers;
-    this.random = new Random(seed);
-  }
 
   /**
    * Returns address announcements for nodes that do not exist, signed by keys outside the

@@ -121,7 +121,7 @@ final class FrameGenerator {
           ? any(target.genesis().committee().keys())
           : target.key().publicKey();
     } else if (type == Bytes.class) {
-      return bytes(room > 0 ? takeRoom() : any(List.of(0, 8, 16, 32)));
+      return Bytes.of(new byte[room > 0 ? takeRoom() : any(List.of(0, 8, 16, 32))]);
     }
     Object[] known = {
       chain,
@@ -211,10 +211,6 @@ final class FrameGenerator {
     int all = room;
     room = 0;
     return all;
-  }
-
-  private static Bytes bytes(int length) {
-    return Bytes.of(new byte[length]);
   }
 
   private <T> T any(List<T> choices) {

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.report;
 
+import com.google.common.base.Joiner;
 import com.google.common.html.HtmlEscapers;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +46,11 @@ final class Element {
     return add(child).with("class", style);
   }
 
+  /** Appends an SVG picture with a description for screen readers, and returns it. */
+  Element picture(String description) {
+    return add("svg").with("role", "img").with("aria-label", description);
+  }
+
   /** Gives an SVG shape the text that a browser shows under the pointer. */
   void tip(String text) {
     add("title").text(text);
@@ -80,20 +86,6 @@ final class Element {
 
   @Override
   public String toString() {
-    StringBuilder out = new StringBuilder();
-    appendTo(out);
-    return out.toString();
-  }
-
-  private void appendTo(StringBuilder out) {
-    out.append('<').append(name).append(attributes).append('>');
-    for (Object child : children) {
-      if (child instanceof Element element) {
-        element.appendTo(out);
-      } else {
-        out.append(child);
-      }
-    }
-    out.append("</").append(name).append('>');
+    return "<" + name + attributes + ">" + Joiner.on("").join(children) + "</" + name + ">";
   }
 }

@@ -102,15 +102,12 @@ final class HeightStory {
     }
     for (var tampered : messages.tamperings().entrySet()) {
       Copy copy = tampered.getKey();
+      MessageLog.Tampering what = tampered.getValue();
       if (copy.place().equals(place)
           && !sent.contains(copy)
           && !timeline.roster.isHonest(copy.from())) {
-        String why = "withheld by " + tampered.getValue().rule();
-        join(
-            broadcasts,
-            tampered.getValue().millis(),
-            copy,
-            new Arrow(copy.to(), Fate.WITHHELD, why));
+        Arrow withheld = new Arrow(copy.to(), Fate.WITHHELD, "withheld by " + what.rule());
+        join(broadcasts, what.millis(), copy, withheld);
       }
     }
     List<Row> rows = new ArrayList<>(broadcasts);

@@ -30,8 +30,7 @@ final class MessageDiagram {
   MessageDiagram(Element parent, Roster roster) {
     this.roster = roster;
     this.nodes = roster.nodes().stream().map(Roster.Node::name).toList();
-    this.svg =
-        parent.add("svg").with("role", "img").with("aria-label", "The messages of one height");
+    this.svg = parent.picture("The messages of one height");
   }
 
   /** Draws the rows. If there are too many, it leaves out some in the middle. */

@@ -90,14 +90,9 @@ final class Page {
     fact(facts, "Network", Quantities.counted(scenario.network().members().size(), "validator"));
     fact(facts, "Byzantine", byzantine.isEmpty() ? "nobody" : String.join(", ", byzantine));
     fact(facts, simulated ? "Virtual time" : "Time", Words.seconds(timeline.endMillis));
-    timeline
-        .chains()
-        .forEach(
-            chain ->
-                fact(
-                    facts,
-                    Words.chain(chain),
-                    Quantities.counted(timeline.height(chain), "block")));
+    for (ChainName chain : timeline.chains()) {
+      fact(facts, Words.chain(chain), Quantities.counted(timeline.height(chain), "block"));
+    }
     String traffic =
         Quantities.number(messages.sent()) + ", " + Quantities.number(messages.lost()) + " lost";
     fact(facts, "Messages", scenario.deployment().relays() ? traffic : "not recorded");

@@ -36,7 +36,7 @@ final class TimelineChart {
     this.timeline = timeline;
     this.messages = messages;
     this.axis = new TimeAxis(0, timeline.endMillis);
-    this.svg = parent.add("svg").with("role", "img").with("aria-label", "The run over time");
+    this.svg = parent.picture("The run over time");
     this.behind = svg.add("g");
   }
 

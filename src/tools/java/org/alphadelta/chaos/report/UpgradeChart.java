@@ -23,11 +23,7 @@ final class UpgradeChart {
 
   static void draw(Element parent, RunTimeline timeline) {
     TimeAxis axis = new TimeAxis(0, timeline.endMillis);
-    Element svg =
-        parent
-            .add("svg")
-            .with("role", "img")
-            .with("aria-label", "The steps of the upgrade on each node");
+    Element svg = parent.picture("The steps of the upgrade on each node");
     for (Stage stage : STAGES) {
       double x = TimeAxis.LEFT + STAGES.indexOf(stage) * LEGEND_WIDTH;
       svg.box(stage.style(), x, x + 12, 4, 12);
