@@ -56,6 +56,8 @@ class LeftChainsIT {
       upgrade.approve(network.members());
       assertThat(openFiles(validator, network.pair())).isPositive();
       upgrade.activate();
+      await("the upgrade", validator::hasUpgraded);
+      upgrade.trigger().close(); // it is a client of the old Alpha
 
       for (LiveMember node : List.of(validator, observer)) {
         awaitRest(node, network.pair());

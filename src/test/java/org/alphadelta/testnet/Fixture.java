@@ -8,8 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.ChainStatusJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
@@ -18,6 +20,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
 
@@ -72,8 +75,17 @@ public final class Fixture {
     var chains =
         List.of(
             chain(generation, ChainKind.ALPHA, alpha), chain(generation, ChainKind.DELTA, delta));
+    var pair = new GenesisPairId(NetworkId.TESTNET, generation, hash("alpha"), hash("delta"));
     return of(
-        StatusJson.class, "network", NetworkId.TESTNET, "generation", generation, "chains", chains);
+        StatusJson.class,
+        "network",
+        NetworkId.TESTNET,
+        "generation",
+        generation,
+        "pair",
+        Optional.of(PairJson.of(pair)),
+        "chains",
+        chains);
   }
 
   private static ChainStatusJson chain(int generation, ChainKind kind, long height) {
