@@ -142,8 +142,8 @@ class HelpExamplesIT {
         "http://[^ ]+",
         Json.parse(Files.readString(sole.home().resolve("run/admin.json"))).path("rest").asText());
     words.put("axtest1[^ ]+|alice", sole.address());
-    words.put(
-        "--voting-period 2d", "--voting-period 2h"); // two days of quick blocks pass the horizon
+    // Two days of quick blocks pass the horizon, and traffic can shorten any period of them.
+    words.put("--voting-period 2d", "--voting-period 2h --yes");
     words.put("--network testnet", "--network " + SoleValidator.NETWORK);
     words.put("--activation-height [0-9]+", "--activation-height " + SoleValidator.FAR);
     words.put("(--min-governors|--min-height) [0-9]+", "$1 1");

@@ -175,7 +175,7 @@ class AttacksIT {
 
   static List<String> realFloods() {
     return ShortRun.size(
-        allFloods(), List.of("byzantine.x = [{ does = size-liar, at.height = 4, for = 3s }]"));
+        allFloods(), List.of("byzantine.x = [{ does = size-liar, at.height = 4, for = 15s }]"));
   }
 
   private static String read(String name) throws IOException {
