@@ -159,6 +159,7 @@ class AttacksIT {
 
   static List<String> others() throws IOException {
     return List.of(
+        read("forger"),
         read("joining-1"),
         read("joining-2"),
         read("attested-twice"),
