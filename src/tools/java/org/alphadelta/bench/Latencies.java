@@ -16,6 +16,10 @@ final class Latencies {
     nanos[count++] = duration;
   }
 
+  void clear() {
+    count = 0;
+  }
+
   /** Returns the nearest-rank percentile in milliseconds, or 0 if there are no samples. */
   double percentile(int percent) {
     if (count == 0) {

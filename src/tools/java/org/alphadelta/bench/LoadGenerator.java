@@ -49,7 +49,7 @@ final class LoadGenerator implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("bench-timer").factory());
   private final MonotonicClock clock = MonotonicClock.system();
-  private Latencies latencies = new Latencies();
+  private final Latencies latencies = new Latencies();
   private Loop loop = Loop.ENDING;
   private Optional<IOException> failure = Optional.empty();
 
@@ -233,7 +233,7 @@ final class LoadGenerator implements AutoCloseable {
 
     refused = 0;
     unsent = 0;
-    latencies = new Latencies();
+    latencies.clear();
     return progress;
   }
 
