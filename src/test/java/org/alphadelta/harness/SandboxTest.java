@@ -75,12 +75,16 @@ class SandboxTest {
       Runnable collide =
           () -> {
             AtomicBoolean isHeld = new AtomicBoolean();
+            Thread simulated = Thread.currentThread();
             Thread.ofPlatform()
                 .start(
                     () ->
                         holding.accept(
                             () -> {
                               isHeld.set(true);
+                              while (simulated.getState() == Thread.State.RUNNABLE) {
+                                Thread.yield();
+                              }
                               LockSupport.parkNanos(2_000_000);
                             }));
             while (!isHeld.get()) {

@@ -173,7 +173,8 @@ final class SimulatedThread {
 
   /**
    * Returns whether the thread waits for a lock that a real thread holds, such as the JDK's
-   * cleaner. That must take no virtual time.
+   * cleaner. That must take no virtual time. One gap remains: if the lock is released while the
+   * thread unmounts, the carrier submits it again, and {@link #schedule} takes that for a yield.
    */
   private boolean needsARealThread() {
     Object blocker = LockSupport.getBlocker(thread);
