@@ -77,6 +77,13 @@ final class Adn {
     return run(command, arguments);
   }
 
+  /** Runs a command as a process, at the place of {@code "$@"} in a line for bash. */
+  static Outcome inShell(String line, String... arguments) {
+    List<String> command = new ArrayList<>(List.of("bash", "-o", "pipefail", "-c", line, "bash"));
+    command.addAll(Launch.ofBuiltJar().adn(List.of(arguments), false));
+    return run(command, arguments);
+  }
+
   private static Outcome run(List<String> command, String... arguments) {
     try {
       Path out = Files.createTempFile("adn", ".out");

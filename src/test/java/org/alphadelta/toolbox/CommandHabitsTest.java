@@ -8,6 +8,7 @@ import java.io.BufferedReader;
 import java.io.PrintWriter;
 import java.io.Reader;
 import java.io.StringWriter;
+import java.io.Writer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.Setting;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -247,6 +249,20 @@ class CommandHabitsTest {
 
     assertThat(screen.toString()).endsWith(ESCAPE + "[K");
     assertThat(script.err()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"version", "version -o json", "journal show --help", "completion bash"})
+  void outputThatCannotBeWrittenIsAFailure(String line) {
+    Typed script = new Typed();
+    PrintWriter failing = new PrintWriter(Writer.nullWriter());
+    failing.close();
+    Shell shell =
+        new Shell(
+            failing, script.shell().err(), Map.of(), Optional.empty(), script.shell().random());
+
+    assertThat(Main.run(shell, line.split(" ", -1))).isEqualTo(ExitCode.NO_ROOM);
+    assertThat(script.err()).startsWith("adn: ").hasLineCount(1);
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.util.Map;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.StandardOutput;
 import org.alphadelta.cli.Table;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.ExitCode;
@@ -42,8 +43,7 @@ public final class VersionCommand extends AdnCommand {
   /** Runs the command without options. It needs no codecs and no parser, which are slow to load. */
   public static int printTitle(Shell shell, BuildInfo build) {
     shell.out().println(title(build));
-    shell.out().flush();
-    return ExitCode.DONE;
+    return StandardOutput.checked(ExitCode.DONE, shell.out(), shell.err());
   }
 
   @Override

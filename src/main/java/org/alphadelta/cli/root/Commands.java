@@ -22,6 +22,7 @@ import org.alphadelta.cli.HomeDefault;
 import org.alphadelta.cli.ProcessText;
 import org.alphadelta.cli.RootCommand;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.StandardOutput;
 import org.alphadelta.cli.TimeInput;
 import org.alphadelta.cli.backup.BackupCommand;
 import org.alphadelta.cli.cluster.ClusterCommand;
@@ -186,7 +187,8 @@ public final class Commands {
         }
       }
     }
-    return new RunLast().execute(parsed);
+    CommandLine root = parsed.commandSpec().commandLine();
+    return StandardOutput.checked(new RunLast().execute(parsed), root.getOut(), root.getErr());
   }
 
   private static void requireNotNegative(CommandSpec command, OptionSpec option) {

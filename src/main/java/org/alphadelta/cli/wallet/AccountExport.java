@@ -11,6 +11,7 @@ import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.ScratchFolder;
+import org.alphadelta.cli.StandardOutput;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Quantities;
@@ -187,9 +188,7 @@ final class AccountExport extends AdnCommand {
     shell().out().append(unwritten);
     unwritten.setLength(0);
     if (shell().out().checkError()) {
-      throw new OperatorError(
-          ExitCode.FAILURE,
-          "The output is incomplete, because it was closed or its disk is full. Do not use it.");
+      throw StandardOutput.cut(shell().out());
     }
   }
 }
