@@ -3,7 +3,6 @@ package org.alphadelta.app;
 import akka.actor.typed.ActorSystem;
 import java.time.Duration;
 import java.util.function.Consumer;
-import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 
 /**
@@ -18,12 +17,6 @@ final class FreeSpaceMonitor {
 
   private FreeSpaceMonitor() {}
 
-  /** Adds what the operator should do to the description of a full disk. */
-  static String withNextStep(String shortage) {
-    ConditionCode code = ConditionCode.DISK_LOW;
-    return shortage + ". " + code.nextStep() + " See " + code.page();
-  }
-
   /** Starts polling each volume. {@code stop} receives the reason when too little space is left. */
   static void start(ActorSystem<?> system, FreeSpaceCheck freeSpace, Consumer<String> stop) {
     system
@@ -31,7 +24,7 @@ final class FreeSpaceMonitor {
         .scheduleWithFixedDelay(
             Duration.ZERO,
             POLL_INTERVAL,
-            () -> freeSpace.shortage().map(FreeSpaceMonitor::withNextStep).ifPresent(stop),
+            () -> freeSpace.shortage().ifPresent(stop),
             system.executionContext());
   }
 }

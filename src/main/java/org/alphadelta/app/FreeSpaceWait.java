@@ -22,7 +22,7 @@ final class FreeSpaceWait {
 
   /** Returns when the node has enough space to start, with the public port closed again. */
   static void await(NodeConfig config, FreeSpaceCheck space) {
-    Optional<String> shortage = space.shortage();
+    Optional<String> shortage = shortage(space);
     if (shortage.isEmpty()) {
       return;
     }
@@ -31,11 +31,14 @@ final class FreeSpaceWait {
         RestServer.ofFullDisk(space::freeBytes, RestSettings.of(config))
             .bind(config.rest().host(), config.rest().port());
     try (port) {
-      LogCode.NODE_WAITING.log(
-          "waiting for space, because {}", FreeSpaceMonitor.withNextStep(shortage.get()));
-      while (space.shortage().isPresent()) {
+      LogCode.NODE_WAITING.log("waiting for space, because {}", shortage.get());
+      while (shortage(space).isPresent()) {
         LockSupport.parkNanos(POLL.toNanos());
       }
     }
+  }
+
+  private static Optional<String> shortage(FreeSpaceCheck space) {
+    return space.shortage().or(space::inodeShortage);
   }
 }

@@ -81,9 +81,6 @@ import org.alphadelta.wire.ListenAddress;
 final class NodeProcess {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-  /** The operating system's message for a full disk (ENOSPC). */
-  static final String NO_SPACE = "No space left on device";
-
   private final CliContext context;
   private final NodeConfig config;
   private final Pins pins;
@@ -212,7 +209,7 @@ final class NodeProcess {
     }
     Optional<String> full = freeSpace.shortage();
     if (full.isPresent()) {
-      return new Node.Stop(ExitCode.NO_ROOM, FreeSpaceMonitor.withNextStep(full.get()));
+      return new Node.Stop(ExitCode.NO_ROOM, full.get());
     }
     RestSettings rest;
     try {
@@ -318,12 +315,13 @@ final class NodeProcess {
    */
   private Node.Stop fullOr(Node.Stop why) {
     // With UNREACHABLE, the full disk is that of a clustered validator's database.
-    return why.exitCode() != ExitCode.DONE
-            && why.exitCode() != ExitCode.UNREACHABLE
-            && why.reason().contains(NO_SPACE)
-        ? new Node.Stop(
-            ExitCode.NO_ROOM, "the disk of " + freeSpace.fullest() + " is full: " + why.reason())
-        : why;
+    if (why.exitCode() == ExitCode.DONE || why.exitCode() == ExitCode.UNREACHABLE) {
+      return why;
+    }
+    return freeSpace
+        .explain(why.reason())
+        .map(line -> new Node.Stop(ExitCode.NO_ROOM, line))
+        .orElse(why);
   }
 
   /**

@@ -105,21 +105,18 @@ final class StartCommand extends AdnCommand {
   }
 
   /**
-   * Gives a failing disk the exit code that it has in a running node. A wrong path and a cluster's
-   * database keep theirs.
+   * Gives a failing disk the exit code that it has in a running node. A wrong path, a full disk and
+   * a cluster's database keep theirs.
    */
   private static RuntimeException asWhileRunning(DiskFailure failure) {
     if (Failures.told(failure).exitCode() != ExitCode.FAILURE
         || Throwables.getCausalChain(failure).stream().anyMatch(SQLException.class::isInstance)) {
       return failure;
     }
-    return failure.reason().contains(NodeProcess.NO_SPACE)
-        ? new OperatorError(
-            ExitCode.NO_ROOM, FreeSpaceMonitor.withNextStep("cannot " + failure.getMessage()))
-        : OperatorError.safetyStop(
-            "safety stop: cannot "
-                + failure.getMessage()
-                + ". Check the disk, and start the node again.");
+    return OperatorError.safetyStop(
+        "safety stop: cannot "
+            + failure.getMessage()
+            + ". Check the disk, and start the node again.");
   }
 
   private int start() throws IOException, ConfigException, KeyFileException {

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.store.disk.FreeSpaceCheck;
@@ -66,6 +67,10 @@ final class Room {
             lenientFormat(
                 "The disk of %s is full (%s). Free some space, and run the command again.",
                 need.folder(), failure.getMessage()));
+      }
+      Optional<String> noInodes = FreeSpaceCheck.at(need.folder()).inodeShortage();
+      if (noInodes.isPresent()) {
+        throw new OperatorError(ExitCode.NO_ROOM, noInodes.get());
       }
     }
   }

@@ -1,5 +1,6 @@
 package org.alphadelta.cli;
 
+import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -9,6 +10,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,6 +23,8 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Printable;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.StoreDamage;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
@@ -93,6 +97,36 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
 
   /** Returns the message and exit code for an exception. An unknown exception gets exit code 1. */
   public static OperatorError told(Throwable failure) {
+    return fullDisk(failure).orElseGet(() -> byType(failure));
+  }
+
+  /** Returns exit code 12 for a local write that has found no room. */
+  private static Optional<OperatorError> fullDisk(Throwable failure) {
+    List<Throwable> causes = Throwables.getCausalChain(failure);
+    if (failure instanceof OperatorError
+        || causes.stream().anyMatch(SQLException.class::isInstance)) {
+      return Optional.empty();
+    }
+    return causes.stream()
+        .flatMap(cause -> fullDiskLine(cause).stream())
+        .findFirst()
+        .map(line -> new OperatorError(ExitCode.NO_ROOM, line));
+  }
+
+  private static Optional<String> fullDiskLine(Throwable failure) {
+    String message = String.valueOf(failure.getMessage());
+    return switch (failure) {
+      case DiskFailure disk -> FreeSpaceCheck.at(disk.file()).explain("cannot " + message);
+      case FileSystemException file when file.getFile() != null ->
+          FreeSpaceCheck.at(Path.of(file.getFile())).explain("cannot write " + message);
+      case IOException unnamed when message.contains(FreeSpaceCheck.NO_SPACE) ->
+          Optional.of(
+              "Cannot write a file: " + message + ". Free some space or inodes, and try again.");
+      default -> Optional.empty();
+    };
+  }
+
+  private static OperatorError byType(Throwable failure) {
     return switch (failure) {
       case OperatorError told -> told;
       case ConfigException config -> new OperatorError(ExitCode.USAGE, config.lines());

@@ -1,15 +1,21 @@
 package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.TestVolumes;
 import org.alphadelta.config.ConfigKeys;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -78,6 +84,61 @@ class VolumesIT {
       TestVolumes.link(folder.resolve(name), folder.resolve("..data").resolve(name));
     }
     volumes.bind(folder, "ro");
+  }
+
+  @Test
+  void outputToAFullVolumeFailsAndOutputToAClosedPipeDoesNot() throws IOException {
+    String[] export = {"journal", "export", "--home", SoleValidator.used(directory).home() + ""};
+
+    Adn.Outcome full = Adn.inShell("\"$@\" >/dev/full", export);
+    Adn.Outcome closed = Adn.inShell("\"$@\" | true", export);
+
+    assertThat(full.exitCode()).isEqualTo(ExitCode.NO_ROOM);
+    assertThat(full.complaints()).singleElement().asString().contains("incomplete");
+    assertThat(closed.exitCode()).as(closed.err()).isZero();
+    assertThat(closed.complaints()).isEmpty();
+  }
+
+  /** The home's own volume has fewer free bytes, and must not get the blame. */
+  @Test
+  void aVolumeWithoutInodesIsNamedAndAwaited() throws IOException {
+    Path home = volumes.mount(SoleValidator.used(directory).home(), "size=200m");
+    Path chains = volumes.mount(new HomeLayout(home).chains(), "size=2g,nr_inodes=400");
+    Path small = Files.createDirectory(chains.resolve("lost+found").resolve("small"));
+    assertThatIOException()
+        .isThrownBy(
+            () -> {
+              for (int i = 0; i < 400; i++) {
+                Files.createFile(small.resolve("file" + i));
+              }
+            });
+
+    Adn.Outcome start = Adn.process("start", "--home", home.toString());
+    Adn.Outcome init = Adn.run("init", "--network", "devnet", "--home", chains + "/other");
+
+    for (Adn.Outcome refused : List.of(start, init)) {
+      assertThat(refused.exitCode()).as(refused.err()).isEqualTo(ExitCode.NO_ROOM);
+      assertThat(refused.complaints())
+          .singleElement()
+          .asString()
+          .contains("the disk of " + chains, "run out of inodes")
+          .doesNotContain("Free space");
+    }
+
+    Path log = Files.createFile(directory.resolve("waiting.log"));
+    CompletableFuture<Void> freed =
+        CompletableFuture.runAsync(
+            () -> {
+              await()
+                  .atMost(Duration.ofMinutes(1))
+                  .until(() -> Files.readString(log).contains("inodes"));
+              Directories.delete(small);
+            });
+    try (Adn.RunningNode node =
+        Adn.RunningNode.start(Main.class.getName(), List.of(), home, log, "--wait-for-space")) {
+      freed.join();
+      SoleValidator.of(home).until(node, "/devnet/alpha/height/latest", a -> a.status() == 200);
+    }
   }
 
   @Test

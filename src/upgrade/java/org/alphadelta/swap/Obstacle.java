@@ -160,7 +160,7 @@ public record Obstacle(
         Kind.DISK_FAILED,
         failure.operation() + " " + failure.file(),
         String.valueOf(failure.getMessage()),
-        "a writable disk with free space");
+        "a writable disk with free space and free inodes");
   }
 
   /**

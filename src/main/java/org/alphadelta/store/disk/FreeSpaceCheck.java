@@ -1,12 +1,20 @@
 package org.alphadelta.store.disk;
 
 import static com.google.common.base.Strings.lenientFormat;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
+import static java.nio.file.StandardOpenOption.WRITE;
 
+import com.google.common.io.Closer;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.core.condition.ConditionCode;
 
 /**
  * Checks the free space of one or more volumes. It warns below {@code warnBelowMib} and asks for a
@@ -26,6 +34,12 @@ public record FreeSpaceCheck(List<Path> folders, int warnBelowMib) {
 
   private static final long MIB = 1L << 20;
 
+  /** The number of files that a volume must have room for. A start creates fewer. */
+  private static final int SPARE_INODES = 64;
+
+  /** The operating system's message for ENOSPC, which means a lack of bytes or of inodes. */
+  public static final String NO_SPACE = "No space left on device";
+
   public FreeSpaceCheck {
     folders = List.copyOf(folders);
   }
@@ -33,6 +47,13 @@ public record FreeSpaceCheck(List<Path> folders, int warnBelowMib) {
   /** Checks only the volume of {@code folder}, which need not exist yet. */
   public FreeSpaceCheck(Path folder, int warnBelowMib) {
     this(List.of(folder), warnBelowMib);
+  }
+
+  /** Checks the volume of a file, which need not exist. It never warns. */
+  public static FreeSpaceCheck at(Path file) {
+    Path existing = Volumes.nearestExisting(file);
+    return new FreeSpaceCheck(
+        Files.isDirectory(existing) ? existing : AtomicFile.directory(existing), 0);
   }
 
   /** Checks every volume on which a node stores data. */
@@ -45,14 +66,59 @@ public record FreeSpaceCheck(List<Path> folders, int warnBelowMib) {
     return folders.stream().mapToLong(Volumes::freeBytes).min().orElse(0);
   }
 
-  /** Returns the directory on the volume with the least free space. */
-  public Path fullest() {
-    return Collections.min(folders, Comparator.comparingLong(Volumes::freeBytes));
+  /** Returns the reason to stop the node and the next step, or empty if there is enough space. */
+  public Optional<String> shortage() {
+    return below(FLOOR_MIB, "is full").map(FreeSpaceCheck::withNextStep);
   }
 
-  /** Returns the reason to stop the node, or empty if there is enough free space. */
-  public Optional<String> shortage() {
-    return below(FLOOR_MIB, "is full");
+  /**
+   * Returns the reason and the next step if a volume has free bytes, but no room for more files.
+   * Java cannot read the number of free inodes, so this creates files. Do not call it often.
+   */
+  public Optional<String> inodeShortage() {
+    return folders.stream()
+        .filter(folder -> Volumes.freeBytes(folder) >= MIB && lacksInodes(folder))
+        .findFirst()
+        .map(
+            folder ->
+                lenientFormat(
+                    "the disk of %s has %s MiB free, but has run out of inodes (see 'df -i')."
+                        + " Delete files there that are not adn's, however small. See %s",
+                    folder, Volumes.freeBytes(folder) / MIB, ConditionCode.DISK_LOW.page()));
+  }
+
+  /**
+   * Returns what is lacking and the next step, if a write to these volumes has failed for lack of
+   * room. Returns empty for any other failure.
+   *
+   * @param failure a sentence about the write that contains the operating system's message
+   */
+  public Optional<String> explain(String failure) {
+    if (!failure.contains(NO_SPACE)) {
+      return Optional.empty();
+    }
+    Path fullest = Collections.min(folders, Comparator.comparingLong(Volumes::freeBytes));
+    return inodeShortage()
+        .or(() -> Optional.of(withNextStep("the disk of " + fullest + " is full")))
+        .map(cause -> failure + ": " + cause);
+  }
+
+  /** Each file loses its name as soon as it is open, so not even a crash leaves it behind. */
+  private static boolean lacksInodes(Path folder) {
+    Path probe = folder.resolve(".inode-probe");
+    try (Closer files = Closer.create()) {
+      for (int i = 0; i < SPARE_INODES; i++) {
+        files.register(FileChannel.open(probe, CREATE, WRITE, DELETE_ON_CLOSE));
+      }
+      return false;
+    } catch (IOException e) {
+      return String.valueOf(e.getMessage()).contains(NO_SPACE);
+    }
+  }
+
+  private static String withNextStep(String shortage) {
+    ConditionCode code = ConditionCode.DISK_LOW;
+    return shortage + ". " + code.nextStep() + " See " + code.page();
   }
 
   /** Returns a warning that names each volume that is low on space, or empty if there is none. */
