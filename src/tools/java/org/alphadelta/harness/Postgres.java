@@ -25,11 +25,13 @@ public final class Postgres implements AutoCloseable {
   private final Path folder;
   private final int port;
   private final Thread atExit = new Thread(this::close, "stop-postgres");
+  private final ExitGuard guard;
 
   private Postgres(Path programs, Path folder, int port) {
     this.programs = programs;
     this.folder = folder;
     this.port = port;
+    this.guard = new ExitGuard(removal("immediate"));
   }
 
   /**
@@ -122,13 +124,17 @@ public final class Postgres implements AutoCloseable {
    */
   public List<String> keeper() {
     Runtime.getRuntime().removeShutdownHook(atExit);
-    String stop =
-        SystemCommand.quoted(
-            ownersCommand(programs.resolve("pg_ctl"), List.of("-D", data(), "-m", "fast", "stop")));
-    String end =
-        "kill $!; " + stop + "; " + SystemCommand.quoted(List.of("rm", "-rf", folder.toString()));
-    return List.of(
-        "sh", "-c", "cd /; trap " + SystemCommand.quoted(end) + " TERM; sleep infinity & wait");
+    guard.cancel();
+    String end = SystemCommand.quoted("kill $!; " + removal("fast"));
+    return List.of("sh", "-c", "cd /; trap " + end + " TERM; sleep infinity & wait");
+  }
+
+  /** Returns a script that stops the server in this shutdown mode, and deletes its files. */
+  private String removal(String mode) {
+    List<String> stop = List.of("-D", data(), "-m", mode, "stop");
+    return SystemCommand.quoted(ownersCommand(programs.resolve("pg_ctl"), stop))
+        + "; "
+        + SystemCommand.quoted(List.of("rm", "-rf", folder.toString()));
   }
 
   /**
@@ -277,5 +283,6 @@ public final class Postgres implements AutoCloseable {
       kill();
     }
     SystemCommand.run(List.of("rm", "-rf", folder.toString()));
+    guard.cancel();
   }
 }

@@ -10,10 +10,19 @@ import java.util.List;
  * A small tmpfs that holds one node's home directory, so that a test can fill up the node's disk.
  * Mounting it requires root.
  */
-public record SmallDisk(Path home) implements AutoCloseable {
+public final class SmallDisk implements AutoCloseable {
   private static final String SIZE = "256m";
   private static final int CHUNK = 1 << 20;
   private static final long LEFT = 16L * CHUNK;
+
+  private final Path home;
+  private final ExitGuard guard;
+
+  private SmallDisk(Path home) {
+    this.home = home;
+    this.guard =
+        new ExitGuard("umount -l " + SystemCommand.quoted(home.toAbsolutePath().toString()));
+  }
 
   /** Mounts a new tmpfs at a stopped node's home directory and moves the node's files onto it. */
   public static SmallDisk under(Path home) {
@@ -52,6 +61,7 @@ public record SmallDisk(Path home) implements AutoCloseable {
     Path after = home.resolveSibling(home.getFileName() + ".after");
     run("cp", "-a", home, after);
     run("umount", home);
+    guard.cancel();
     run("rmdir", home);
     run("mv", after, home);
   }

@@ -1,0 +1,38 @@
+package org.alphadelta.harness;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
+
+/**
+ * Runs a shell script when this process ends, even by SIGKILL. A shell waits for the end of its
+ * input. It has a session of its own, so it also survives a signal to the whole process group.
+ */
+final class ExitGuard {
+  private final Process shell;
+
+  ExitGuard(String script) {
+    try {
+      shell =
+          new ProcessBuilder("setsid", "sh", "-c", "read -r cancelled || { " + script + "; }")
+              .directory(new File("/"))
+              .redirectErrorStream(true)
+              .redirectOutput(Redirect.DISCARD)
+              .start();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Ends the shell without running the script. Further calls do nothing. */
+  void cancel() {
+    try (OutputStream input = shell.getOutputStream()) {
+      input.write('\n');
+    } catch (IOException alreadyCancelled) {
+      return;
+    }
+    Processes.exits(shell, Processes.PATIENCE);
+  }
+}
