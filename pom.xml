@@ -1397,6 +1397,8 @@
               <excludedGroups>slow,campaign,full</excludedGroups>
               <!-- The ways in which a check gets lost: it is skipped, is off by one, or always gives the same answer. -->
               <mutators>REMOVE_CONDITIONALS,VOID_METHOD_CALLS,CONDITIONALS_BOUNDARY,MATH,TRUE_RETURNS,FALSE_RETURNS,EMPTY_RETURNS</mutators>
+              <!-- This filter skips the lambdas in static fields, although they run long after the class is loaded. -->
+              <features>-FSTATI</features>
               <argLine>${adn.test.jvm} ${adn.test.heap} ${adn.test.jit}</argLine>
               <parseSurefireConfig>false</parseSurefireConfig>
               <parseSurefireArgLine>false</parseSurefireArgLine>
