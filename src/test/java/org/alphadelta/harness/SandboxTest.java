@@ -82,10 +82,11 @@ class SandboxTest {
                         holding.accept(
                             () -> {
                               isHeld.set(true);
-                              while (simulated.getState() == Thread.State.RUNNABLE) {
-                                Thread.yield();
+                              // Some of these wake-ups come just while the waiting thread unmounts.
+                              long end = System.nanoTime() + 2_000_000;
+                              while (System.nanoTime() - end < 0) {
+                                LockSupport.unpark(simulated);
                               }
-                              LockSupport.parkNanos(2_000_000);
                             }));
             while (!isHeld.get()) {
               Thread.onSpinWait();
@@ -94,6 +95,24 @@ class SandboxTest {
           };
       assertThat(race(1, collide)).isEqualTo(race(1, () -> {}));
     }
+  }
+
+  /** Spins until another simulated thread has run. */
+  static final class Spin implements Function<Boolean, Boolean> {
+    @Override
+    public Boolean apply(Boolean awaited) {
+      AtomicBoolean flag = new AtomicBoolean(!awaited);
+      Thread.ofPlatform().start(() -> flag.set(awaited));
+      while (flag.get() != awaited) {
+        Thread.yield();
+      }
+      return flag.get();
+    }
+  }
+
+  @Test
+  void aYieldLetsOtherThreadsRun() {
+    assertThat(sandbox.run(1, Spin.class, true)).isTrue();
   }
 
   @Test

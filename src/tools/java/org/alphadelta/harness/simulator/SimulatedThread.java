@@ -59,6 +59,8 @@ final class SimulatedThread {
   private @Nullable Runnable forCarrier;
   private boolean isScheduled;
   private boolean isUrgent;
+  private boolean isMounted;
+  private boolean isPreempted;
   private boolean hasTimedOut;
 
   /** Counts the waits that have ended, so that their timers do nothing. */
@@ -123,8 +125,8 @@ final class SimulatedThread {
   private void schedule(Runnable continuation) {
     Thread caller = Thread.currentThread();
     SimulatedThread now = running;
-    if (isUrgent
-        || (caller != process.simulation.carrier && (now == null || caller != now.thread))) {
+    boolean isCarrier = caller == process.simulation.carrier;
+    if (isUrgent || (isCarrier ? wasWokenWhileUnmounting() : now == null || caller != now.thread)) {
       wokenFromOutside.add(continuation);
       if (now != this) {
         process.simulation.fail(
@@ -140,10 +142,25 @@ final class SimulatedThread {
         () -> resume(continuation));
   }
 
+  /**
+   * Returns whether the carrier submits this thread again although it has not asked to let others
+   * run. A real thread has then released a lock just as this one began to wait for it. That must
+   * take no virtual time, like any other wait for a real thread.
+   */
+  private boolean wasWokenWhileUnmounting() {
+    return isMounted && !isPreempted;
+  }
+
+  private void mount(Runnable continuation) {
+    isMounted = true;
+    continuation.run();
+    isMounted = false;
+  }
+
   private void resume(Runnable continuation) {
     isScheduled = false;
     running = this;
-    continuation.run();
+    mount(continuation);
     while (!isScheduled && (needsARealThread() || !wokenFromOutside.isEmpty())) {
       Runnable work = forCarrier;
       forCarrier = null;
@@ -151,7 +168,7 @@ final class SimulatedThread {
       if (work != null) {
         work.run();
       }
-      awaitRealWakeUp().run();
+      mount(awaitRealWakeUp());
     }
     if (TRACES) {
       System.err.println(
@@ -173,8 +190,7 @@ final class SimulatedThread {
 
   /**
    * Returns whether the thread waits for a lock that a real thread holds, such as the JDK's
-   * cleaner. That must take no virtual time. One gap remains: if the lock is released while the
-   * thread unmounts, the carrier submits it again, and {@link #schedule} takes that for a yield.
+   * cleaner. That must take no virtual time.
    */
   private boolean needsARealThread() {
     Object blocker = LockSupport.getBlocker(thread);
@@ -224,7 +240,9 @@ final class SimulatedThread {
   /** Lets other threads run first, with a chance of one in {@code oneIn}. */
   void preempt(int oneIn) {
     if (random.nextInt(oneIn) == 0) {
+      isPreempted = true;
       Thread.yield();
+      isPreempted = false;
     }
   }
 

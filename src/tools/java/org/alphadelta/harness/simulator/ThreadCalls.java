@@ -49,6 +49,11 @@ public final class ThreadCalls {
     simulated(self).start();
   }
 
+  @Replaces(value = Thread.class, name = "yield")
+  public static void letOthersRun() {
+    SimulatedThread.current().preempt(1);
+  }
+
   @Replaces(Thread.class)
   public static void setDaemon(Thread self, boolean daemon) {}
 
