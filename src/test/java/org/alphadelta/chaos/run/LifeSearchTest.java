@@ -3,10 +3,14 @@ package org.alphadelta.chaos.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Comparators;
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
@@ -151,8 +155,41 @@ class LifeSearchTest {
                 Verdict.VALID));
     explorer.explore(hasBegun::get, () -> true);
     assertThat(explorer.runs()).isZero();
-    explorer.explore(() -> false, () -> explorer.runs() < 1);
+    explorer.explore(() -> false, () -> explorer.begun() < 1);
     assertThat(explorer.inconclusive()).hasSize(1);
+  }
+
+  /** With two jobs, the first life cannot end before the third has begun. */
+  @Test
+  @Tag("campaign")
+  void aSlowLifeHoldsUpNoOtherAndChangesNoChoice() {
+    List<List<Long>> seeds = new ArrayList<>();
+    for (int jobs = 1; jobs <= 2; jobs++) {
+      int atOnce = jobs;
+      CountDownLatch begun = new CountDownLatch(jobs == 1 ? 1 : 3);
+      Runner lives = new Fake((life, n) -> false, Verdict.VALID);
+      Explorer explorer =
+          explorer(
+              new Runner() {
+                @Override
+                public Result run(Scenario life, Consumer<Entry> reader, BooleanSupplier stop) {
+                  begun.countDown();
+                  if (!seeds.getFirst().isEmpty() && life.seed() == seeds.getFirst().getFirst()) {
+                    Uninterruptibles.awaitUninterruptibly(begun);
+                  }
+                  return lives.run(life, reader, stop);
+                }
+
+                @Override
+                public int atOnce() {
+                  return atOnce;
+                }
+              });
+      seeds.add(new CopyOnWriteArrayList<>());
+      explorer.onRun(run -> seeds.getLast().add(run.trial().scenario().seed()));
+      explorer.explore(() -> false, () -> explorer.begun() < 20);
+    }
+    assertThat(seeds.getLast()).hasSize(20).isEqualTo(seeds.getFirst());
   }
 
   @Test
@@ -168,7 +205,7 @@ class LifeSearchTest {
                   return false;
                 },
                 Verdict.VALID));
-    explorer.explore(() -> false, () -> explorer.runs() < 20);
+    explorer.explore(() -> false, () -> explorer.begun() < 20);
     for (int seed = 0; seed < 20; seed++) {
       uniform.addAll(Features.planned(LifeGenerator.draw(CATALOG.names(), seed)));
     }

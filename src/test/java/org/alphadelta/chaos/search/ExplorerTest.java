@@ -13,7 +13,7 @@ class ExplorerTest {
 
   private static Optional<Failure> explore(Runner runner) {
     Explorer explorer = new Explorer(runner, new ConsensusGuide(GENERATOR, 1));
-    return explorer.explore(() -> false, () -> explorer.runs() < 60);
+    return explorer.explore(() -> false, () -> explorer.begun() < 60);
   }
 
   @Test

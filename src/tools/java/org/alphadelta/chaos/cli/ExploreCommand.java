@@ -17,6 +17,7 @@ import org.alphadelta.chaos.run.Interruption;
 import org.alphadelta.chaos.run.Outcome;
 import org.alphadelta.chaos.run.RunDirectory;
 import org.alphadelta.chaos.run.ScenarioSource;
+import org.alphadelta.chaos.run.Simulators;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
@@ -90,12 +91,20 @@ public final class ExploreCommand extends SearchCommand {
       description = "The same seed tries the same scenarios in the same order (default: 1).")
   private long seed = 1;
 
+  @Option(
+      names = "--jobs",
+      paramLabel = "N",
+      description =
+          "How many simulated lives run at once, each in a JVM of its own (default: one for each core and 2 GiB of memory).")
+  private Optional<Integer> jobs = Optional.empty();
+
   private BooleanSupplier noteDue = Shrinker.after(NOTE_EVERY);
 
   @Override
   public Integer call() throws IOException {
     require(runs.isEmpty() || time.isEmpty(), "Give either --runs or --for.");
     require(runs.orElse(1) > 0, "--runs must be at least 1.");
+    require(jobs.orElse(1) > 0, "--jobs must be at least 1.");
     ChaosCatalog catalog = catalog();
     Optional<ScenarioSource> source = name.map(ScenarioSource::find);
     Mode wanted = on().orElse(Mode.SIM);
@@ -103,12 +112,15 @@ public final class ExploreCommand extends SearchCommand {
     require(
         !storms || (mode == Mode.ENGINE && name.isEmpty()),
         "--storms needs --on engine, and no file.");
+    require(jobs.isEmpty() || mode == Mode.SIM, "--jobs needs --on sim.");
     Optional<Scenario> given = source.map(file -> catalog.read(file, Set.of(mode)));
     RunDirectory directory = out("explored");
-    Runner runner = catalog.runner(mode, directory.path(), this::say);
-    Explorer.Guide guide = guide(catalog, mode, runner, given);
-    Explorer explorer = new Explorer(runner, guide);
-    try (Interruption interruption = new Interruption()) {
+    int atOnce = Math.min(jobs.orElseGet(Simulators::mostAtOnce), runs.orElse(Integer.MAX_VALUE));
+    try (Interruption interruption = new Interruption();
+        Simulators simulators = new Simulators(atOnce)) {
+      Runner runner = catalog.runner(mode, directory.path(), this::say, simulators);
+      Explorer.Guide guide = guide(catalog, mode, runner, given);
+      Explorer explorer = new Explorer(runner, guide);
       say("Exploring with seed " + seed + ", " + mode.words() + ". Ctrl-C ends the search.");
       List<Failure> failures = search(explorer, guide, directory, interruption);
       if (guide instanceof LifeGuide lives) {
@@ -122,6 +134,7 @@ public final class ExploreCommand extends SearchCommand {
               failures.getFirst(),
               catalog,
               mode,
+              runner,
               directory,
               Shrinker.after(shrinkFor.orElse(shrinkingTime(mode)), interruption));
       print(lines(json), withProgress(json, explorer, 1));
@@ -132,29 +145,31 @@ public final class ExploreCommand extends SearchCommand {
   private Explorer.Guide guide(
       ChaosCatalog catalog, Mode mode, Runner runner, Optional<Scenario> given) {
     if (given.isPresent()) {
-      return Explorer.Guide.ofSeeds(seed, runner.atOnce(), given.get()::withSeed);
+      return Explorer.Guide.ofSeeds(seed, given.get()::withSeed);
     }
     if (mode != Mode.ENGINE) {
       return new LifeGuide(catalog.names(), runner::accepts, seed);
     }
     ScenarioGenerator generator = new ScenarioGenerator(catalog.behaviors().entries());
     return storms
-        ? Explorer.Guide.ofSeeds(seed, runner.atOnce(), generator::storms)
+        ? Explorer.Guide.ofSeeds(seed, generator::storms)
         : new ConsensusGuide(generator, seed);
   }
 
   private List<Failure> search(
       Explorer explorer, Explorer.Guide guide, RunDirectory directory, BooleanSupplier cancelled) {
     BooleanSupplier isOver =
-        runs.<BooleanSupplier>map(most -> () -> explorer.runs() >= most)
+        runs.<BooleanSupplier>map(most -> () -> explorer.begun() >= most)
             .orElse(Shrinker.after(time.orElse(Duration.ofMinutes(1))));
     explorer.onRun(run -> report(run, explorer, guide, directory));
     List<Failure> failures = new ArrayList<>();
     Optional<Failure> found;
-    do {
-      found = explorer.explore(cancelled, () -> !isOver.getAsBoolean());
-      found.ifPresent(failures::add);
-    } while (keepGoing && found.isPresent());
+    try (explorer) {
+      do {
+        found = explorer.explore(cancelled, () -> !isOver.getAsBoolean());
+        found.ifPresent(failures::add);
+      } while (keepGoing && found.isPresent());
+    }
     return failures;
   }
 

@@ -84,15 +84,13 @@ abstract class SearchCommand extends ChaosCommand {
       Failure found,
       ChaosCatalog catalog,
       Mode mode,
+      Runner runner,
       RunDirectory directory,
       BooleanSupplier timeUp)
       throws IOException {
     Files.writeString(
         directory.path().resolve("unshrunk.conf"), ScenarioWriter.write(found.scenario()));
-    Failure smallest =
-        timeUp.getAsBoolean()
-            ? found
-            : shrink(found, catalog.runner(mode, directory.path(), this::say), timeUp);
+    Failure smallest = timeUp.getAsBoolean() ? found : shrink(found, runner, timeUp);
     String text = ScenarioWriter.write(smallest.scenario());
     Path file = Files.writeString(directory.smallest(), text);
     Outcome outcome =

@@ -75,10 +75,9 @@ public final class ShrinkCommand extends SearchCommand {
     RunDirectory directory = out(scenario.name());
     try (Interruption interruption = new Interruption()) {
       BooleanSupplier cancelled = Shrinker.after(limit.orElse(shrinkingTime(mode)), interruption);
-      Failure found =
-          reproduce(
-              scenario, catalog.runner(mode, directory.path(), this::say), violated, cancelled);
-      ObjectNode json = shrinkAndRecord(found, catalog, mode, directory, cancelled);
+      Runner runner = catalog.runner(mode, directory.path(), this::say);
+      Failure found = reproduce(scenario, runner, violated, cancelled);
+      ObjectNode json = shrinkAndRecord(found, catalog, mode, runner, directory, cancelled);
       print(lines(json), json);
       return ExitCode.DONE;
     }

@@ -157,8 +157,13 @@ public record ChaosCatalog(
 
   /** Returns the runner of a search, whose runs may leave files in {@code directory}. */
   public Runner runner(Mode mode, Path directory, Consumer<String> notes) {
+    return runner(mode, directory, notes, new Simulators(1));
+  }
+
+  /** Returns a runner that simulates whole nodes in these simulators. The caller closes them. */
+  public Runner runner(Mode mode, Path directory, Consumer<String> notes, Simulators simulators) {
     return mode == Mode.ENGINE
         ? engine()
-        : new NodeRunner(this, mode, directory.resolve("run"), notes);
+        : new NodeRunner(this, mode, directory.resolve("run"), notes, simulators);
   }
 }

@@ -30,7 +30,8 @@ import org.alphadelta.harness.Directories;
  * in the {@linkplain RunDirectory#next next} directory of a series, without its homes if it
  * violates nothing.
  */
-record NodeRunner(ChaosCatalog catalog, Mode mode, Path series, Consumer<String> notes)
+record NodeRunner(
+    ChaosCatalog catalog, Mode mode, Path series, Consumer<String> notes, Simulators simulators)
     implements Runner {
   /** LevelDB syncs for real when it opens, which takes a tenth of a life's time on a disk. */
   private static final Path MEMORY = Path.of("/dev/shm");
@@ -78,7 +79,8 @@ record NodeRunner(ChaosCatalog catalog, Mode mode, Path series, Consumer<String>
               new ScenarioRunner(catalog, watch.andThen(reader), cancelled, line -> {}),
               scenario,
               new RunDirectory(scratch),
-              false);
+              false,
+              simulators);
       isValid = watch.verdict(scenario, result) == Verdict.VALID;
       return result;
     } finally {
@@ -99,6 +101,11 @@ record NodeRunner(ChaosCatalog catalog, Mode mode, Path series, Consumer<String>
         Files.copy(file, target.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
       }
     }
+  }
+
+  @Override
+  public int atOnce() {
+    return mode == Mode.SIM ? simulators.count() : 1;
   }
 
   @Override

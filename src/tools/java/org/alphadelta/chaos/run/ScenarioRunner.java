@@ -67,7 +67,7 @@ public record ScenarioRunner(
     Files.writeString(directory.scenario(), ScenarioWriter.write(scenario));
     Result result =
         switch (mode) {
-          case SIM -> SimulatedRun.run(this, scenario, directory, true);
+          case SIM -> SimulatedRun.run(this, scenario, directory, true, new Simulators(1));
           case ENGINE -> withHistory(directory, reader -> simulate(scenario, reader));
           case REAL ->
               withHistory(directory, reader -> launch(scenario, reader, directory, narrators));

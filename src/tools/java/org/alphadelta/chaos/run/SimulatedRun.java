@@ -54,7 +54,11 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
    * @throws OperatorError if the network cannot be set up
    */
   static Result run(
-      ScenarioRunner runner, Scenario scenario, RunDirectory directory, boolean writesHistory) {
+      ScenarioRunner runner,
+      Scenario scenario,
+      RunDirectory directory,
+      boolean writesHistory,
+      Simulators simulators) {
     List<Path> jars = runner.catalog().jars();
     Job job =
         new Job(
@@ -80,9 +84,7 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
           }
           return String.valueOf(runner.interrupted().getAsBoolean());
         };
-    Ending ending =
-        Json.read(
-            Sandbox.with(jars).run(scenario.seed(), SimulatedRun.class, outside), Ending.class);
+    Ending ending = Json.read(simulators.run(jars, scenario.seed(), outside), Ending.class);
     return ending.result().orElseThrow(() -> new OperatorError(ending.exitCode(), ending.errors()));
   }
 

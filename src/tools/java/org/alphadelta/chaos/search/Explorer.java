@@ -5,27 +5,31 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
-import java.util.stream.LongStream;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.chaos.sim.Parallel;
 
 /**
  * Searches for scenarios that violate a property. A {@link Guide} chooses them, and their order
  * depends only on its seed.
  */
-public final class Explorer {
+public final class Explorer implements AutoCloseable {
   /** Chooses the scenarios of a search, and learns from their runs. */
   @FunctionalInterface
   public interface Guide {
     /** Returns the next trials, which may run side by side. */
     List<Trial> plan();
+
+    /** Returns how many of the latest trials may be unfinished when {@link #plan} is called. */
+    default int lookahead() {
+      return 0;
+    }
 
     /**
      * Returns a phrase that says what the runs have reached, or "" if the guide does not keep
@@ -35,15 +39,20 @@ public final class Explorer {
       return "";
     }
 
-    /** Returns a guide that tries consecutive seeds, so many at a time, and learns nothing. */
-    static Guide ofSeeds(long first, int atOnce, LongFunction<Scenario> scenarios) {
+    /** Returns a guide that tries consecutive seeds, and learns nothing. */
+    static Guide ofSeeds(long first, LongFunction<Scenario> scenarios) {
       AtomicLong seed = new AtomicLong(first);
-      return () ->
-          LongStream.generate(seed::getAndIncrement)
-              .limit(atOnce)
-              .mapToObj(scenarios)
-              .map(one -> new Trial(one, entry -> {}, () -> {}))
-              .toList();
+      return new Guide() {
+        @Override
+        public List<Trial> plan() {
+          return List.of(new Trial(scenarios.apply(seed.getAndIncrement()), entry -> {}, () -> {}));
+        }
+
+        @Override
+        public int lookahead() {
+          return MOST_AHEAD;
+        }
+      };
     }
   }
 
@@ -63,13 +72,18 @@ public final class Explorer {
    */
   public record Run(Trial trial, Result result, Verdict verdict, Optional<Failure> failure) {}
 
+  /** The most runs that begin while an earlier one still runs. */
+  static final int MOST_AHEAD = 15;
+
   private final Runner runner;
   private final Guide guide;
-  private final Deque<Run> unread = new ArrayDeque<>();
+  private final Deque<Trial> planned = new ArrayDeque<>();
+  private final Deque<CompletableFuture<Optional<Run>>> uncounted = new ArrayDeque<>();
   private final List<Scenario> inconclusive = new ArrayList<>();
   private Consumer<Run> listener = run -> {};
   private long runs;
   private long validInARow;
+  private volatile boolean isClosed;
 
   public Explorer(Runner runner, Guide guide) {
     this.runner = runner;
@@ -90,6 +104,11 @@ public final class Explorer {
     return runs;
   }
 
+  /** Returns the number of runs, including those that have begun and do not count yet. */
+  public long begun() {
+    return runs + uncounted.size();
+  }
+
   /**
    * Returns the scenarios that violated nothing, but did not reach their end or could not be
    * checked.
@@ -99,24 +118,58 @@ public final class Explorer {
   }
 
   /**
-   * Searches until the next failure. A later call goes on from there.
+   * Searches until the next failure. Runs count in the order of their plan, whichever ends first.
+   * Later runs may go on after a failure, until the next call or {@link #close}.
    *
    * @param cancelled also ends the present runs, which then do not count
-   * @param goOn is asked between runs
+   * @param goOn is asked before a run begins
    */
   public Optional<Failure> explore(BooleanSupplier cancelled, BooleanSupplier goOn) {
-    while (!cancelled.getAsBoolean() && goOn.getAsBoolean()) {
-      if (unread.isEmpty()) {
-        List<Trial> trials = guide.plan();
-        Parallel.map(trials.size(), i -> run(trials.get(i), cancelled))
-            .forEach(run -> run.ifPresent(unread::add));
-      }
-      Optional<Failure> failure = Optional.ofNullable(unread.poll()).flatMap(this::count);
-      if (failure.isPresent()) {
-        return failure;
+    while (!cancelled.getAsBoolean()) {
+      CompletableFuture<?>[] running =
+          uncounted.stream().filter(run -> !run.isDone()).toArray(CompletableFuture<?>[]::new);
+      if (!uncounted.isEmpty() && uncounted.element().isDone()) {
+        Optional<Failure> failure = uncounted.remove().join().flatMap(this::count);
+        if (failure.isPresent()) {
+          return failure;
+        }
+      } else if (running.length < runner.atOnce()
+          && (!planned.isEmpty() || uncounted.size() <= guide.lookahead())
+          && goOn.getAsBoolean()) {
+        beginNext(() -> isClosed || cancelled.getAsBoolean());
+      } else if (uncounted.isEmpty()) {
+        break;
+      } else {
+        CompletableFuture.anyOf(running).join();
       }
     }
+    abandonRuns();
     return Optional.empty();
+  }
+
+  private void beginNext(BooleanSupplier cancelled) {
+    if (planned.isEmpty()) {
+      planned.addAll(guide.plan());
+    }
+    Trial trial = planned.poll();
+    if (trial != null) {
+      uncounted.add(
+          CompletableFuture.supplyAsync(
+              () -> run(trial, cancelled), Thread.ofPlatform().name("explorer")::start));
+    }
+  }
+
+  private void abandonRuns() {
+    while (!uncounted.isEmpty()) {
+      uncounted.remove().join();
+    }
+  }
+
+  /** Cancels the runs that do not count yet, and waits for their end. */
+  @Override
+  public void close() {
+    isClosed = true;
+    abandonRuns();
   }
 
   private Optional<Failure> count(Run run) {

@@ -5,8 +5,10 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
 import com.google.common.collect.TreeMultiset;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,6 +33,14 @@ public final class LifeGuide implements Explorer.Guide {
   private final Dice dice;
   private final Set<String> drawn = new TreeSet<>();
   private final Set<String> met = new TreeSet<>();
+
+  /**
+   * The pairs that count as met for the next choice. They lag by a fixed number of lives, so that
+   * the choice does not depend on how many lives run at once.
+   */
+  private final Set<String> known = new TreeSet<>();
+
+  private final Deque<Features> recent = new ArrayDeque<>();
   private final Multiset<String> tried = TreeMultiset.create();
 
   public LifeGuide(Catalog catalog, Predicate<Scenario> canRun, long seed) {
@@ -40,7 +50,15 @@ public final class LifeGuide implements Explorer.Guide {
   }
 
   @Override
+  public int lookahead() {
+    return Explorer.MOST_AHEAD;
+  }
+
+  @Override
   public List<Explorer.Trial> plan() {
+    while (recent.size() > lookahead()) {
+      known.addAll(recent.remove().met());
+    }
     List<Scenario> lives =
         Stream.generate(() -> LifeGenerator.draw(catalog, dice.seed())).limit(CANDIDATES).toList();
     Map<Scenario, Set<String>> pairs = Maps.toMap(lives, Features::planned);
@@ -58,19 +76,15 @@ public final class LifeGuide implements Explorer.Guide {
   /** A pair that was planned in vain counts less each time. */
   private double novelty(Set<String> pairs) {
     return pairs.stream()
-        .mapToDouble(pair -> met.contains(pair) ? 0 : Math.pow(0.25, tried.count(pair)))
+        .mapToDouble(pair -> known.contains(pair) ? 0 : Math.pow(0.25, tried.count(pair)))
         .sum();
   }
 
   private Explorer.Trial trial(Scenario life) {
     Features features = new Features(life);
-    return new Explorer.Trial(
-        life,
-        features,
-        () -> {
-          tried.addAll(Features.planned(life));
-          met.addAll(features.met());
-        });
+    recent.add(features);
+    tried.addAll(Features.planned(life));
+    return new Explorer.Trial(life, features, () -> met.addAll(features.met()));
   }
 
   @Override

@@ -1,0 +1,163 @@
+package org.alphadelta.chaos.run;
+
+import com.google.common.base.Throwables;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BinaryOperator;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.harness.simulator.Sandbox;
+
+/**
+ * The JVMs in which a search runs {@link SimulatedRun}. A JVM simulates one machine at a time, and
+ * its first run costs four times as much as a later one. So several runs at once need several
+ * worker processes, which stay until {@link #close}. A single run at a time stays in this JVM.
+ *
+ * <p>A worker speaks in lines of JSON on its standard streams, and exits when its input ends.
+ */
+public final class Simulators implements AutoCloseable {
+  private static final long BYTES_PER_WORKER = 2L << 30;
+  private static final String ENDED = "ENDED";
+  private static final String FAILED = "FAILED";
+
+  private record Order(List<String> jars, long seed) {}
+
+  /** A call of the run to the outside, its reply, or the end of the run. */
+  private record Message(String topic, String text) {}
+
+  private final int count;
+  private final Queue<Process> idle = new ConcurrentLinkedQueue<>();
+
+  /** Prepares for {@code count} runs at once. A worker starts when a run needs it. */
+  public Simulators(int count) {
+    this.count = count;
+  }
+
+  /** Returns the number of workers for which this machine has cores and memory, at least 1. */
+  public static int mostAtOnce() {
+    long bytes =
+        ManagementFactory.getPlatformMXBean(com.sun.management.OperatingSystemMXBean.class)
+            .getTotalMemorySize();
+    return Math.clamp(bytes / BYTES_PER_WORKER, 1, Runtime.getRuntime().availableProcessors());
+  }
+
+  int count() {
+    return count;
+  }
+
+  /**
+   * Does what {@link Sandbox#run} does for a {@link SimulatedRun}.
+   *
+   * @throws IllegalStateException if the simulation or its worker fails. The worker is replaced.
+   */
+  String run(List<Path> jars, long seed, BinaryOperator<String> outside) {
+    if (count == 1) {
+      return Sandbox.with(jars).run(seed, SimulatedRun.class, outside);
+    }
+    Process worker = Objects.requireNonNullElseGet(idle.poll(), Simulators::start);
+    boolean isReusable = false;
+    try {
+      String ending = serve(worker, new Order(Json.list(jars, Path::toString), seed), outside);
+      isReusable = idle.add(worker);
+      return ending;
+    } catch (IOException e) {
+      throw new IllegalStateException("The simulator's process has failed: " + e.getMessage(), e);
+    } finally {
+      if (!isReusable) {
+        worker.destroyForcibly().onExit().join();
+      }
+    }
+  }
+
+  private static String serve(Process worker, Order order, BinaryOperator<String> outside)
+      throws IOException {
+    BufferedReader in = worker.inputReader(StandardCharsets.UTF_8);
+    PrintWriter out = new PrintWriter(worker.outputWriter(StandardCharsets.UTF_8), true);
+    out.println(Json.tree(order));
+    for (String line = in.readLine(); line != null; line = in.readLine()) {
+      if (!line.startsWith("{")) {
+        System.err.println(line); // from the JVM itself
+        continue;
+      }
+      Message call = Json.read(line, Message.class);
+      switch (call.topic()) {
+        case ENDED -> {
+          return call.text();
+        }
+        case FAILED -> throw new IllegalStateException(call.text());
+        default ->
+            out.println(
+                Json.tree(new Message(call.topic(), outside.apply(call.topic(), call.text()))));
+      }
+    }
+    throw new IOException("it has exited with code " + worker.onExit().join().exitValue());
+  }
+
+  /** A worker ignores Ctrl-C, so that its parent can end the run in good order. */
+  private static Process start() {
+    List<String> command =
+        new ArrayList<>(List.of("sh", "-c", "trap '' HUP INT TERM; exec \"$@\"", "sh"));
+    command.add(Path.of(System.getProperty("java.home", ""), "bin", "java").toString());
+    command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+    command.addAll(
+        List.of("-cp", System.getProperty("java.class.path", ""), Simulators.class.getName()));
+    try {
+      return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Ends the workers. No run may be in progress. */
+  @Override
+  public void close() {
+    for (Process worker = idle.poll(); worker != null; worker = idle.poll()) {
+      worker.destroyForcibly().onExit().join();
+    }
+  }
+
+  /** Runs a worker. */
+  public static void main(String[] arguments) {
+    BufferedReader in =
+        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+    PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
+    System.setOut(System.err);
+    BinaryOperator<String> outside =
+        (topic, text) -> {
+          out.println(Json.tree(new Message(topic, text)));
+          return receive(in, Message.class).text();
+        };
+    while (true) {
+      Order order = receive(in, Order.class);
+      try {
+        Sandbox sandbox = Sandbox.with(Json.list(order.jars(), Path::of));
+        String ending = sandbox.run(order.seed(), SimulatedRun.class, outside);
+        out.println(Json.tree(new Message(ENDED, ending)));
+      } catch (OperatorError | IllegalStateException e) {
+        out.println(Json.tree(new Message(FAILED, String.valueOf(e.getMessage()))));
+      } catch (RuntimeException | Error e) {
+        out.println(Json.tree(new Message(FAILED, Throwables.getStackTraceAsString(e))));
+      }
+    }
+  }
+
+  private static <T> T receive(BufferedReader parent, Class<T> type) {
+    String line = parent.lines().findFirst().orElse("");
+    if (line.isEmpty()) {
+      Runtime.getRuntime().halt(ExitCode.DONE);
+    }
+    return Json.read(line, type);
+  }
+}
