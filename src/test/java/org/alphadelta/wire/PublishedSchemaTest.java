@@ -8,6 +8,8 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +23,7 @@ import org.alphadelta.core.codec.Family;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that the published .proto files match the records' fields, and that a parser generated from
@@ -68,6 +71,18 @@ class PublishedSchemaTest {
   private static String line(
       boolean repeated, Object type, String message, String name, int number) {
     return "%s%s %s %s = %s".formatted(repeated ? "repeated " : "", type, message, name, number);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Transaction", "ValidatorChange"})
+  void theJournalsPageListsAllAlternatives(String message) throws IOException {
+    List<FieldDescriptor> fields =
+        AllCodecs.messages().get(message).getOneofs().getFirst().getFields();
+
+    assertThat(Files.readString(Path.of("docs/reference/journal-format.md")))
+        .contains(
+            "`%s` has exactly one of the fields %s to %s."
+                .formatted(message, fields.getFirst().getNumber(), fields.getLast().getNumber()));
   }
 
   @Test
