@@ -19,11 +19,18 @@ import org.alphadelta.consensus.round.RoundValue;
 import org.alphadelta.consensus.round.VoteKeeper;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.Committee;
 
 /** Chooses the block bodies that a height keeps (consensus rule 33). */
 final class BlockRoom {
   /** No valid block has more bytes. The blocks without reserved room share this many. */
   static final int BLOCK_BYTES = ConsensusMessage.MAX_BODY_BYTES;
+
+  /** The blocks with reserved room and the shared room together take this many full blocks. */
+  private static final int FULL_BLOCKS = 5;
+
+  /** Limits the small blocks that pile up while none may be dropped. */
+  private static final int MAX_BLOCKS = 2 * Committee.MAX_MEMBERS;
 
   private BlockRoom() {}
 
@@ -54,11 +61,41 @@ final class BlockRoom {
   static boolean admits(HeightState height, Hash value, Bytes body) {
     SortedMap<Hash, Bytes> more = new TreeMap<>(height.bodies);
     more.put(value, body);
-    return body.length() <= BLOCK_BYTES && !surplus(height, more).contains(value);
+    return body.length() <= BLOCK_BYTES
+        && hasRoom(height)
+        && !surplus(height, more).contains(value);
+  }
+
+  /** Returns whether one more block can be added, at the expense of others if those may go. */
+  static boolean hasRoom(HeightState height) {
+    return !keepsAll(height)
+        || (height.bodies.size() < MAX_BLOCKS && bytes(height) <= (FULL_BLOCKS - 1) * BLOCK_BYTES);
+  }
+
+  /** Returns the blocks to drop now. */
+  static Set<Hash> toDrop(HeightState height) {
+    return keepsAll(height) && bytes(height) <= FULL_BLOCKS * BLOCK_BYTES
+        ? Set.of()
+        : surplus(height, height.bodies);
+  }
+
+  /**
+   * A remote signer that has not answered may be locked on any block. The log cannot tell, because
+   * it may have lost its end or come from a backup. No lock matters once a block has a quorum of
+   * precommits.
+   */
+  private static boolean keepsAll(HeightState height) {
+    return height.awaitsSigner
+        && height.recalledCommit.isEmpty()
+        && height.driver.votes.quorums(VoteType.PRECOMMIT).isEmpty();
+  }
+
+  private static int bytes(HeightState height) {
+    return height.bodies.values().stream().mapToInt(Bytes::length).sum();
   }
 
   /** Returns those of the bodies that are of no use or do not fit. */
-  static Set<Hash> surplus(HeightState height, SortedMap<Hash, Bytes> bodies) {
+  private static Set<Hash> surplus(HeightState height, SortedMap<Hash, Bytes> bodies) {
     SortedMap<Hash, Bytes> rest = new TreeMap<>(bodies);
     rest.keySet().removeAll(reserved(height));
     int room = BLOCK_BYTES;
@@ -75,7 +112,8 @@ final class BlockRoom {
   /**
    * Returns the blocks that may be needed later, the most important first. A member that has
    * precommitted a block is locked on it, and may lose its own copy (consensus rule 23). Anybody
-   * can precommit, so the prevotes rank those blocks.
+   * can precommit, so the prevotes rank those blocks. Before them comes the lock of this
+   * validator's signing state, which is older than the driver's if a precommit was never signed.
    */
   private static List<Hash> spare(HeightState height) {
     VoteKeeper votes = height.driver.votes;
@@ -93,6 +131,7 @@ final class BlockRoom {
     }
     List<Hash> spare = new ArrayList<>(prevotes.keySet());
     spare.sort(Comparator.comparing(value -> -prevotes.getOrDefault(value, 0L)));
+    height.signedLock.ifPresent(lock -> spare.addFirst(lock.value()));
     int next = height.driver.round().round().map(round -> round + 1).orElse(0);
     for (int age = 0; age <= 2 * RecentRounds.KEPT; age++) {
       spare.addAll(proposed(height, next - age));

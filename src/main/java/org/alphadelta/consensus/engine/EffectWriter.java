@@ -310,7 +310,7 @@ final class EffectWriter {
    */
   private void settleBeforeSigning(boolean everything) throws IOException {
     if (signsRemotely && !unsyncedBody) {
-      return; // the signer stores the messages and the polka
+      return; // the signer stores the lock, and no block is dropped before it has been recalled
     }
     if (everything ? unsynced : unsyncedOwn) {
       sync();
@@ -378,7 +378,7 @@ final class EffectWriter {
   /** Keeps an open height within its bounds, between two inputs (consensus rules 33 to 35). */
   void prune(HeightState height) throws IOException {
     if (height.bodies.size() > 1) {
-      for (Hash value : BlockRoom.surplus(height, height.bodies)) {
+      for (Hash value : BlockRoom.toDrop(height)) {
         drop(height, value);
       }
     }

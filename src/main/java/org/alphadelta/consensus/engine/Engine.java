@@ -103,6 +103,7 @@ public final class Engine {
       collect();
       current.ifPresent(this::decideRecalled);
       if (current.isPresent() && !current.get().isClosed()) {
+        current.get().awaitsSigner = awaitsSigner();
         writer.prune(current.get());
       }
       askForMissing();
@@ -450,7 +451,7 @@ public final class Engine {
     Optional<HeightState> acting =
         open(in.height())
             .filter(height -> height.is(HeightState.Phase.ACTING))
-            .filter(height -> height.driver.awaits(in.round()));
+            .filter(height -> height.driver.awaits(in.round()) && BlockRoom.hasRoom(height));
     if (acting.isEmpty()) {
       return;
     }
@@ -487,7 +488,13 @@ public final class Engine {
    */
   private void askForMissing() {
     current.filter(height -> !height.isClosed()).ifPresent(this::askForMissing);
-    current.ifPresent(height -> height.missing.clear());
+    // A block for which there is no room yet is requested when there is.
+    current.ifPresent(
+        height ->
+            height
+                .missing
+                .keySet()
+                .removeIf(value -> BlockRoom.hasRoom(height) || !height.misses(value)));
   }
 
   private void askForMissing(HeightState height) {
@@ -496,13 +503,15 @@ public final class Engine {
           if (!BlockRoom.reserved(height).contains(value)) {
             return;
           }
-          if (!height.bodies.containsKey(value)) {
+          if (height.lacks(value)) {
             height.requests.retain(height::lacks);
             height
                 .requests
                 .need(value, holders, height.driver)
                 .ifPresent(request -> writer.request(height, request));
-          } else if (!height.driver.validated(value) && height.needsValidation(value)) {
+          } else if (height.bodies.containsKey(value)
+              && !height.driver.validated(value)
+              && height.needsValidation(value)) {
             writer.emit(height.validation(value));
           }
         });

@@ -15,12 +15,14 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.consensus.round.Driver;
 import org.alphadelta.consensus.round.DriverOutput;
 import org.alphadelta.consensus.round.RecentRounds;
+import org.alphadelta.consensus.round.RoundValue;
 import org.alphadelta.consensus.round.Timeout;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -137,6 +139,12 @@ final class HeightState {
   /** The certificate of this height, if the remote signer has verified one. */
   Optional<CommitCertificate> recalledCommit = Optional.empty();
 
+  /** The newest precommit for a block that the signing state is known to hold. */
+  Optional<RoundValue> signedLock = Optional.empty();
+
+  /** Whether a remote signer owed an answer after the last input. Its lock is then unknown. */
+  boolean awaitsSigner;
+
   /** The timer that was set to zero because of a silent proposer, until it expires. */
   Optional<Timeout> cutShort = Optional.empty();
 
@@ -157,8 +165,12 @@ final class HeightState {
     return driver.setup.self().orElseThrow();
   }
 
-  /** Returns whether consensus needs this block and does not have its body. */
+  /** Returns whether consensus needs this block, and has room for its missing body. */
   boolean lacks(Hash value) {
+    return misses(value) && BlockRoom.hasRoom(this);
+  }
+
+  boolean misses(Hash value) {
     return !bodies.containsKey(value) && BlockRoom.reserved(this).contains(value);
   }
 
@@ -171,6 +183,16 @@ final class HeightState {
   void signed(OwnMessage message) {
     own.add(message);
     unsigned.removeIf(due -> OwnMessages.says(due, message));
+    if (message instanceof OwnMessage.OfVote(SignedVote signed)
+        && signed.vote().type() == VoteType.PRECOMMIT) {
+      signed.vote().value().ifPresent(value -> signerLocked(signed.vote().round(), value));
+    }
+  }
+
+  void signerLocked(int round, Hash value) {
+    if (signedLock.filter(lock -> lock.round() > round).isEmpty()) {
+      signedLock = Optional.of(new RoundValue(round, value));
+    }
   }
 
   /** Returns this state without its old rounds. No output may be queued. */
@@ -207,7 +229,7 @@ final class HeightState {
     missing.merge(
         block.value(),
         block.holders(),
-        (known, more) -> Stream.concat(known.stream(), more.stream()).toList());
+        (known, more) -> Stream.concat(known.stream(), more.stream()).distinct().toList());
   }
 
   boolean is(Phase candidate) {

@@ -113,6 +113,7 @@ final class Replay {
       height.recalledCommit = memory.commit();
       height.missing.put(memory.commit().get().value(), List.copyOf(height.committee.keys()));
     }
+    memory.lock().ifPresent(polka -> height.signerLocked(polka.round(), polka.value()));
     Optional<PolkaCertificate> lock =
         memory
             .lock()

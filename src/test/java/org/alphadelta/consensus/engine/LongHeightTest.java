@@ -189,6 +189,20 @@ class LongHeightTest {
     assertThat(held(List.of(BODY_A, BODY_B))).containsExactly(0);
   }
 
+  /** A machine that takes over a cluster's seat has just these entries, and the signing state. */
+  @Test
+  void keepsTheLockedBlockIfNothingAfterItsPrecommitBecameDurable() {
+    Bytes full = Bytes.of(new byte[BlockRoom.BLOCK_BYTES]);
+    stage.hearsProposal(0, BODY_A).hearsVotes(PREVOTE, 0, Optional.of(A), 0, 1);
+    stage
+        .powerLossAfterSignature()
+        .ready()
+        .hearsVotes(PREVOTE, 1, Optional.of(Sha256.plain(full)), 0, 1);
+    stage.hearsProposal(1, full).hearsVotes(PRECOMMIT, 1, Optional.of(Sha256.plain(full)), 1);
+    skipTo(20);
+    assertThat(held(List.of(BODY_A, full))).containsExactly(0, 1);
+  }
+
   private void fail(int round) {
     stage
         .elapses(TimeoutKind.PROPOSE, round)

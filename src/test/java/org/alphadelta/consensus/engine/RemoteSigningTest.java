@@ -7,9 +7,14 @@ import static org.alphadelta.consensus.message.VoteType.PRECOMMIT;
 import static org.alphadelta.consensus.message.VoteType.PREVOTE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.CommitCertificate;
@@ -28,9 +33,11 @@ import org.alphadelta.consensus.signing.HeightMemory;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.consensus.signing.SignRequest;
 import org.alphadelta.consensus.signing.SignerChannel;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
@@ -365,5 +372,149 @@ class RemoteSigningTest {
             stage.hearsVotes(PREVOTE, 200, NIL, 0, 1).elapses(TimeoutKind.REPAIR, 200).broadcasts())
         .contains(new ConsensusMessage.PolkaMessage(state.memory().lock().orElseThrow()));
     assertThat(answered()).isEmpty();
+  }
+
+  /** How the log of a locked validator comes to lack its lock. */
+  private enum Loss {
+    /** A machine that takes over a cluster's seat also gets only the synced entries. */
+    POWER_CUT_OR_TAKEOVER,
+    RESTORED_LOG,
+    EMPTY_LOG
+  }
+
+  private static Bytes fullBlock(int number) {
+    return Bytes.of(ByteBuffer.allocate(BlockRoom.BLOCK_BYTES).putInt(number).array());
+  }
+
+  private boolean holds(Bytes body) {
+    return stage
+        .hears(2, new ConsensusMessage.ValueRequest(1, Sha256.plain(body)))
+        .effects()
+        .stream()
+        .anyMatch(Effect.Send.class::isInstance);
+  }
+
+  /** Returns the sizes of the blocks that a replay of the log would hold. */
+  private List<Integer> loggedBlocks() {
+    Map<Hash, Integer> sizes = new HashMap<>();
+    for (LogEntry entry : Iterables.concat(stage.durable, stage.buffered)) {
+      switch (entry) {
+        case LogEntry.BodyReceived e -> sizes.put(e.value(), e.body().length());
+        case LogEntry.Built e -> sizes.put(e.value(), e.body().length());
+        case LogEntry.BodyDropped e -> sizes.remove(e.value());
+        default -> {}
+      }
+    }
+    return List.copyOf(sizes.values());
+  }
+
+  /** Every round has a new block. Validator 1 precommits it, so that it outranks older blocks. */
+  private void attack(int fromRound, int toRound, IntFunction<Bytes> blocks) {
+    for (int round = fromRound; round <= toRound; round++) {
+      Bytes body = blocks.apply(round);
+      Optional<Hash> value = Optional.of(Sha256.plain(body));
+      stage.hearsVotes(PREVOTE, round, value, 0, 1);
+      if (round % 4 == 3) {
+        stage.on(new EngineInput.ValueBuilt(1, round, value.orElseThrow(), body));
+      } else {
+        stage.hearsProposal(round, body);
+      }
+      stage.hearsVotes(PRECOMMIT, round, value, 1).doesNotStop();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void keepsTheBlockOfALockThatOnlyItsAbsentSignerKnows(Loss loss) {
+    Bytes locked = fullBlock(0);
+    Optional<Hash> value = Optional.of(Sha256.plain(locked));
+    startedWhile(Mood.PROMPT).hearsProposal(0, locked);
+    int backup = stage.durable.size();
+    stage.hearsVotes(PREVOTE, 0, value, 0, 1);
+    assertThat(state.memory().lock().map(PolkaCertificate::value)).isEqualTo(value);
+
+    switch (loss) {
+      case POWER_CUT_OR_TAKEOVER -> stage.powerLoss();
+      case RESTORED_LOG -> stage.restart().logCutTo(backup);
+      case EMPTY_LOG -> stage.restart().logCutTo(0);
+    }
+    startedWhile(Mood.AWAY);
+    if (loss == Loss.EMPTY_LOG) {
+      stage.hearsProposal(0, locked); // its last other holder sends it once more
+    }
+    attack(1, 7, RemoteSigningTest::fullBlock);
+    assertThat(loggedBlocks()).hasSizeLessThanOrEqualTo(5);
+    stage.powerLoss().ready();
+    attack(8, 10, RemoteSigningTest::fullBlock);
+    assertThat(holds(locked)).isTrue();
+    assertThat(loggedBlocks()).hasSize(5);
+
+    answered();
+    assertThat(loggedBlocks()).hasSizeLessThan(4);
+    stage.hearsVotes(PREVOTE, 11, value, 0, 1);
+    answered();
+    stage.hearsVotes(PRECOMMIT, 11, value, 0, 1);
+    assertThat(Said.decisions(stage)).containsExactly(value.orElseThrow());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void keepsTheSignersBlockAfterALaterLockThatWasNeverSigned(boolean logLacksTheFirst) {
+    Bytes locked = fullBlock(0);
+    startedWhile(Mood.PROMPT)
+        .hearsProposal(0, locked)
+        .hearsVotes(PREVOTE, 0, Optional.of(Sha256.plain(locked)), 0, 1);
+    if (!logLacksTheFirst) {
+      stage.restart();
+    }
+    stage.powerLoss();
+    startedWhile(Mood.AWAY)
+        .hearsVotes(PREVOTE, 1, Optional.of(EngineStage.B), 0, 1, 2)
+        .hearsProposal(1, BODY_B)
+        .hearsVotes(PREVOTE, 20, NIL, 0, 1, 2)
+        .elapses(TimeoutKind.PROPOSE, 20);
+    answered();
+    assertThat(state.memory().lock().orElseThrow().round()).isZero();
+
+    for (int round = 21; round <= 22; round++) {
+      attack(round, round, RemoteSigningTest::fullBlock);
+      stage.hearsVotes(PREVOTE, round, NIL, 2);
+    }
+    stage.hearsVotes(PREVOTE, 24, NIL, 0, 1);
+    assertThat(holds(locked)).isTrue();
+    assertThat(holds(BODY_B)).isTrue();
+  }
+
+  @Test
+  void decidesWithoutItsSignerAlthoughItHasNoRoomLeft() {
+    startedWhile(Mood.AWAY);
+    attack(0, 7, RemoteSigningTest::fullBlock);
+    stage.hearsVotes(PREVOTE, 8, VALUE, 0, 1, 2).hearsProposal(8, BODY_A);
+    assertThat(holds(BODY_A)).isFalse();
+    assertThat(stage.elapses(TimeoutKind.REPAIR, 8).askedFor(A)).isEmpty();
+
+    assertThat(stage.hearsVotes(PRECOMMIT, 8, VALUE, 0, 1, 2).askedFor(A)).hasSize(1);
+    stage
+        .hears(0, new ConsensusMessage.ValueResponse(1, A, BODY_A))
+        .on(new EngineInput.ValueValidated(1, A, Optional.empty()));
+    assertThat(Said.decisions(stage)).containsExactly(A);
+  }
+
+  @Test
+  void fetchesTheLockedBlockForWhichItHadNoRoomOnceItsSignerIsBack() {
+    lockOnA();
+    rebuiltWhile(Mood.AWAY);
+    attack(1, 6, RemoteSigningTest::fullBlock);
+    mood = Mood.SLOW;
+    assertThat(stage.on(new EngineInput.AskSigner()).askedFor(A)).isEmpty();
+    mood = Mood.PROMPT;
+    assertThat(stage.on(new EngineInput.AskSigner()).askedFor(A)).hasSize(1);
+  }
+
+  @Test
+  void smallBlocksDoNotPileUpWhileTheSignerIsAway() {
+    startedWhile(Mood.AWAY);
+    attack(0, 420, round -> Bytes.utf8("block " + round));
+    assertThat(loggedBlocks()).hasSizeLessThanOrEqualTo(400);
   }
 }
