@@ -377,9 +377,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
 
     @Override
     public Optional<SignedTransaction> last(PublicKey sender) {
-      return pool.orElseThrow().candidates().stream()
-          .filter(one -> one.transaction().sender().equals(sender))
-          .reduce((earlier, later) -> later);
+      return pool.orElseThrow().last(sender);
     }
 
     @Override

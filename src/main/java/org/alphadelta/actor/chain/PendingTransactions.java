@@ -96,7 +96,7 @@ final class PendingTransactions implements AutoCloseable {
   /** Counts a rejection. The public port counts its own, because it has further reasons. */
   private Check counted(Check check, Source source) {
     if (check instanceof Check.Refused(Rejection reason) && !Mempool.isPort(source)) {
-      metrics.rejected(kind, isClient(source) ? Origin.CLIENT : Origin.PEER, reason.code());
+      metrics.rejected(kind, source.isClient() ? Origin.CLIENT : Origin.PEER, reason.code());
     }
     return check;
   }
@@ -144,6 +144,7 @@ final class PendingTransactions implements AutoCloseable {
   /** Returns those of a source's new transactions that may be gossiped at once. */
   List<SignedTransaction> paced(List<SignedTransaction> fresh, Source source) {
     return unpaid.isInDebt(source.share(), clock.nanos())
+            || tracker.holdsBack(source, clock.millis())
         ? fresh.stream().filter(signed -> !signed.isTransfer()).toList()
         : fresh;
   }
@@ -158,10 +159,11 @@ final class PendingTransactions implements AutoCloseable {
 
   /** Runs the cheap checks. A pending transaction that a client sends again is offered again. */
   List<Check> screen(Mempool.Batch batch) {
-    List<Check> checks = pool.check(batch.transactions(), batch.source());
+    List<Check> checks = new ArrayList<>(pool.check(batch.transactions(), batch.source()));
     for (int i = 0; i < checks.size(); i++) {
+      checks.set(i, pool.claimIfKnown(batch.transactions().get(i), batch.source(), checks.get(i)));
       if (counted(checks.get(i), batch.source()) instanceof Check.Known
-          && isClient(batch.source())) {
+          && batch.source().isClient()) {
         tracker.submitted(batch.transactions().get(i), true, clock.millis());
       }
     }
@@ -179,7 +181,7 @@ final class PendingTransactions implements AutoCloseable {
 
   private Check add(SignedTransaction signed, Source source) {
     long now = clock.millis();
-    if (!isClient(source) && tracker.hasJustExpired(signed, now)) {
+    if (!source.isClient() && tracker.hasJustExpired(signed, now)) {
       return counted(new Check.Refused(DropReasons.EXPIRED), source);
     }
     Check check =
@@ -189,14 +191,14 @@ final class PendingTransactions implements AutoCloseable {
     if (check instanceof Check.Applies) {
       tracker.added(signed, source, now);
     }
-    if (isClient(source) && !(check instanceof Check.Refused)) {
+    if (source.isClient() && !(check instanceof Check.Refused)) {
       tracker.submitted(signed, check instanceof Check.Known, now);
     }
     return counted(check, source);
   }
 
-  private static boolean isClient(Source source) {
-    return source.share().kind() == Share.Kind.CLIENTS;
+  Optional<SignedTransaction> last(PublicKey sender) {
+    return pool.last(sender);
   }
 
   List<SignedTransaction> candidates() {

@@ -21,7 +21,8 @@ import org.alphadelta.ledger.pool.TransactionPool.Source;
  *
  * <p>Each transfer is charged to the {@link Share} of its source. In a full mempool, a newcomer
  * evicts from the largest share of a peer, unless its own would then be the larger one. This node's
- * clients always evict, and nobody evicts from them. Remote clients may therefore fill only half.
+ * clients always evict, and nobody evicts from them. Remote clients may therefore fill only half. A
+ * peer's transfer moves to the clients' share when a client submits it or a later one.
  *
  * <p>Governance transactions have their own quota, so transfers cannot crowd them out. Every
  * sending account also has its own limit.
@@ -76,14 +77,21 @@ final class PoolCapacity {
   }
 
   private Optional<Rejection> checkTransfer(Source source) {
+    return checkQuota(source)
+        .or(
+            () ->
+                mustEvict(source) && evictable(source.share()).isEmpty()
+                    ? Optional.of(noRoom())
+                    : Optional.empty());
+  }
+
+  /** Returns a rejection if the source is a client, and its quota of transfers is used up. */
+  Optional<Rejection> checkQuota(Source source) {
     if (source.equals(Source.LOCAL)) {
       return full("transfers from local clients", local, localLimit());
     }
-    if (isRemote(source) && remote >= remoteLimit()) {
-      return full("transfers from remote clients", remote, remoteLimit());
-    }
-    return mustEvict(source) && evictable(source.share()).isEmpty()
-        ? Optional.of(noRoom())
+    return isRemote(source)
+        ? full("transfers from remote clients", remote, remoteLimit())
         : Optional.empty();
   }
 
@@ -96,7 +104,7 @@ final class PoolCapacity {
   }
 
   private static boolean isRemote(Source source) {
-    return source.share().kind() == Share.Kind.CLIENTS && !source.member();
+    return source.isClient() && !source.member();
   }
 
   private static Optional<Rejection> full(String what, int found, int most) {
@@ -195,7 +203,7 @@ final class PoolCapacity {
     Source source = one.source();
     if (one.governs()) {
       governance += by;
-    } else if (source.share().kind() != Share.Kind.CLIENTS) {
+    } else if (!source.isClient()) {
       ofPeers += by;
       index(source.share(), one, by > 0);
     } else if (source.equals(Source.LOCAL)) {

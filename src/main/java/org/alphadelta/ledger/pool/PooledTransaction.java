@@ -10,10 +10,12 @@ import org.alphadelta.ledger.Transaction;
  * @param size its encoded size in bytes
  * @param cost the balance that it needs: amount plus the highest possible fee for a transfer, or 0
  *     for governance
- * @param source the peer or local port that delivered it
+ * @param source the peer or local port that delivered it, or the port of a client that has since
+ *     submitted it
+ * @param arrival a number that grows with each transaction that the mempool takes
  */
 record PooledTransaction(
-    SignedTransaction signed, int size, long cost, TransactionPool.Source source) {
+    SignedTransaction signed, int size, long cost, TransactionPool.Source source, long arrival) {
   /** The mempool holds each entry once. Identity is cheap, and a sender cannot make it collide. */
   @Override
   public int hashCode() {
@@ -23,6 +25,10 @@ record PooledTransaction(
   @Override
   public boolean equals(Object other) {
     return this == other;
+  }
+
+  PooledTransaction with(long otherCost, TransactionPool.Source otherSource) {
+    return new PooledTransaction(signed, size, otherCost, otherSource, arrival);
   }
 
   long sequence() {

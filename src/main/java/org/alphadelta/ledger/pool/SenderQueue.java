@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -35,6 +36,27 @@ final class SenderQueue {
     return Optional.ofNullable(waiting.get(sequence));
   }
 
+  Optional<PooledTransaction> last() {
+    return Optional.ofNullable(waiting.lastEntry()).map(Map.Entry::getValue);
+  }
+
+  /**
+   * Returns the transfers up to a sequence number that are charged to peers, in order. None of them
+   * precedes a client's transfer.
+   */
+  List<PooledTransaction> ofPeersUpTo(long sequence) {
+    List<PooledTransaction> found = new ArrayList<>();
+    for (PooledTransaction one : waiting.headMap(sequence, true).descendingMap().values()) {
+      if (!one.governs()) {
+        if (one.source().isClient()) {
+          break;
+        }
+        found.add(one);
+      }
+    }
+    return found.reversed();
+  }
+
   /** Returns the account as it will be after all pending transactions. */
   Account after(Account account) {
     return waiting.isEmpty()
@@ -48,7 +70,7 @@ final class SenderQueue {
     governing += last.governs() ? 1 : 0;
   }
 
-  /** Replaces a transfer with the same transfer at another cost. */
+  /** Replaces a transfer with the same transfer at another cost or from another source. */
   void replace(PooledTransaction old, PooledTransaction priced) {
     waiting.put(old.sequence(), priced);
     reserved += priced.cost() - old.cost();

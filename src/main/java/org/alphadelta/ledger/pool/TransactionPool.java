@@ -1,14 +1,12 @@
 package org.alphadelta.ledger.pool;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.alphadelta.core.Bytes;
@@ -23,7 +21,6 @@ import org.alphadelta.governance.ProposalRules;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.BlockContext;
-import org.alphadelta.ledger.BlockLimits;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.LedgerRejections;
 import org.alphadelta.ledger.Payload;
@@ -55,6 +52,11 @@ public final class TransactionPool {
     public static Source ofClients(String name, boolean member) {
       return new Source(name, member, new Share(Share.Kind.CLIENTS, name));
     }
+
+    /** Returns whether this is a port of this node or its own validator, and not a peer. */
+    public boolean isClient() {
+      return share.kind() == Share.Kind.CLIENTS;
+    }
   }
 
   public sealed interface Check {
@@ -79,13 +81,16 @@ public final class TransactionPool {
   private final PoolCapacity capacity;
   private final ConditionalTransfers conditional = new ConditionalTransfers();
   private final BiConsumer<SignedTransaction, Rejection> dropped;
-  private final Map<PublicKey, SenderQueue> queues = new LinkedHashMap<>();
+
+  /** A sender moves to the end when a block has one of its transactions. */
+  private final SequencedMap<PublicKey, SenderQueue> queues = new LinkedHashMap<>();
 
   /** The pending governance transactions, in order of arrival. */
   private final Set<PooledTransaction> governing = new LinkedHashSet<>();
 
   private ChainState state;
   private BlockContext next;
+  private long arrivals;
 
   /** The governance state as it will be once all transactions in the mempool have been executed. */
   private GovernanceState governance;
@@ -247,7 +252,7 @@ public final class TransactionPool {
   public Check add(SignedTransaction signed, Source source, SignatureVerifier verifier) {
     Check check = check(signed, source);
     if (!(check instanceof Check.Applies)) {
-      return check;
+      return claimIfKnown(signed, source, check);
     }
     for (CostlyCheck step : CostlyCheck.of(signed, next.committee())) {
       Optional<Rejection> invalid = step.run(verifier);
@@ -261,7 +266,46 @@ public final class TransactionPool {
   /** Adds a transaction that has passed its {@link CostlyCheck}s, if it still applies. */
   public Check addVerified(SignedTransaction signed, Source source) {
     Check check = check(signed, source);
-    return check instanceof Check.Applies ? admit(signed, source, check) : check;
+    return check instanceof Check.Applies
+        ? admit(signed, source, check)
+        : claimIfKnown(signed, source, check);
+  }
+
+  /**
+   * Accepts a transfer that is already pending from a client too. Returns the result of its check,
+   * or a refusal if the client's quota has no room for it.
+   */
+  public Check claimIfKnown(SignedTransaction signed, Source source, Check check) {
+    Transaction transaction = signed.transaction();
+    return check instanceof Check.Known
+            && queue(transaction.sender()).at(transaction.sequence()).isPresent()
+        ? claim(signed, source).<Check>map(Check.Refused::new).orElse(check)
+        : check;
+  }
+
+  /**
+   * Charges a client's transfer, and those of its sender before it, to the client instead of the
+   * peers that delivered them. Otherwise other senders could evict an accepted transfer.
+   */
+  private Optional<Rejection> claim(SignedTransaction signed, Source source) {
+    if (!source.isClient() || !signed.isTransfer()) {
+      return Optional.empty();
+    }
+    Transaction transaction = signed.transaction();
+    for (PooledTransaction one : queue(transaction.sender()).ofPeersUpTo(transaction.sequence())) {
+      Optional<Rejection> full = capacity.checkQuota(source);
+      if (full.isPresent()) {
+        return full;
+      }
+      replace(one, one.with(one.cost(), source));
+    }
+    return Optional.empty();
+  }
+
+  private void replace(PooledTransaction old, PooledTransaction changed) {
+    queue(old.signed().transaction().sender()).replace(old, changed);
+    capacity.removed(old);
+    capacity.added(changed);
   }
 
   /**
@@ -270,13 +314,14 @@ public final class TransactionPool {
    * repeated: scheduling a validator change drops every pending proposal.
    */
   private Check admit(SignedTransaction signed, Source source, Check applies) {
-    Optional<Rejection> hopeless =
+    Optional<Rejection> refused =
         signed.transaction().payload() instanceof Payload.SubmitProposal(ProposalTerms terms)
             ? ProposalRules.checkCommittees(terms, next.committee())
                 .or(() -> ProposalRules.checkIdentities(terms, next.committee()))
-            : Optional.empty();
-    if (hopeless.isPresent()) {
-      return new Check.Refused(hopeless.get());
+            : claim(signed, source)
+                .or(() -> signed.isTransfer() ? capacity.checkQuota(source) : Optional.empty());
+    if (refused.isPresent()) {
+      return new Check.Refused(refused.get());
     }
     if (signed.isTransfer() && capacity.mustEvict(source) && !evictFor(signed, source)) {
       return new Check.Refused(capacity.noRoom());
@@ -310,7 +355,7 @@ public final class TransactionPool {
         signed.transaction().payload() instanceof Payload.TransferPublic transfer
             ? transfer.amount() + fee(transfer)
             : 0;
-    var one = new PooledTransaction(signed, signed.size(), cost, source);
+    var one = new PooledTransaction(signed, signed.size(), cost, source, arrivals++);
     queues.computeIfAbsent(signed.transaction().sender(), key -> new SenderQueue()).add(one);
     capacity.added(one);
     conditional.added(signed);
@@ -358,11 +403,8 @@ public final class TransactionPool {
           dropFrom(one.signed(), refused.get());
           return;
         }
-        var priced =
-            new PooledTransaction(one.signed(), one.size(), transfer.amount() + fee, one.source());
-        queue(sender).replace(one, priced);
-        capacity.removed(one);
-        capacity.added(priced);
+        PooledTransaction priced = one.with(transfer.amount() + fee, one.source());
+        replace(one, priced);
         left = new Account(left.balance() - priced.cost(), left.nextSequence());
       }
     }
@@ -384,6 +426,7 @@ public final class TransactionPool {
     Account account = state.account(sender);
     List<PooledTransaction> gone = queue(sender).settle(account);
     removed(sender, gone);
+    Optional.ofNullable(queues.get(sender)).ifPresent(served -> queues.putLast(sender, served));
     gone.stream()
         .filter(one -> one.sequence() >= account.nextSequence())
         .forEach(one -> dropped.accept(one.signed(), DropReasons.NOT_COVERED));
@@ -407,35 +450,25 @@ public final class TransactionPool {
     governance = opening();
   }
 
-  /**
-   * Returns the transactions to offer for the next block, taken round-robin from each sender's
-   * queue. Senders with governance transactions come first.
-   */
+  /** Returns the transactions to offer for the next block, as {@link Candidates} chooses them. */
   public List<SignedTransaction> candidates() {
-    Set<PublicKey> senders = new LinkedHashSet<>();
-    governing.forEach(one -> senders.add(one.signed().transaction().sender()));
-    senders.addAll(queues.keySet());
-    Deque<Iterator<PooledTransaction>> turns = new ArrayDeque<>();
-    senders.forEach(sender -> turns.add(queue(sender).waiting().iterator()));
-    List<SignedTransaction> chosen = new ArrayList<>();
     Map<SignedTransaction, Rejection> doomed = new LinkedHashMap<>();
-    long bytes = 0;
-    while (!turns.isEmpty() && chosen.size() < BlockLimits.MAX_TRANSACTIONS) {
-      Iterator<PooledTransaction> own = turns.removeFirst();
-      PooledTransaction one = own.next();
-      Optional<Rejection> overflow = checkRecipient(one.signed().transaction());
-      if (overflow.isPresent()) {
-        doomed.put(one.signed(), overflow.get());
-      } else if (bytes + one.size() <= next.parameters().maxBlockBytes()) {
-        bytes += one.size();
-        chosen.add(one.signed());
-        if (own.hasNext()) {
-          turns.addLast(own);
-        }
-      }
-    }
+    List<SignedTransaction> chosen =
+        Candidates.choose(
+            queues.values(),
+            next.parameters().maxBlockBytes(),
+            one -> {
+              Optional<Rejection> overflow = checkRecipient(one.signed().transaction());
+              overflow.ifPresent(reason -> doomed.put(one.signed(), reason));
+              return overflow.isEmpty();
+            });
     doomed.forEach(this::dropFrom);
-    return List.copyOf(chosen);
+    return chosen;
+  }
+
+  /** Returns a sender's last pending transaction. */
+  public Optional<SignedTransaction> last(PublicKey sender) {
+    return queue(sender).last().map(PooledTransaction::signed);
   }
 
   /**

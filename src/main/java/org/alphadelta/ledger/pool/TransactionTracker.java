@@ -42,6 +42,13 @@ public final class TransactionTracker {
   static final int MAX_OFFERED_PER_SENDER = 100;
 
   /**
+   * A transfer is held back if it arrived this much later than the oldest one that this node must
+   * deliver. All of them have one share in a peer's mempool, so an endless stream of later
+   * transfers could otherwise take every place that becomes free there.
+   */
+  static final long MAX_OVERTAKING_MILLIS = 60_000;
+
+  /**
    * The number of dropped transactions that are remembered. Those of peers have their own limit, so
    * that gossip cannot push out the records for which this node's clients ask.
    */
@@ -111,6 +118,9 @@ public final class TransactionTracker {
   private final SequencedMap<Hash, Drop> droppedLocal = new LinkedHashMap<>();
   private final SequencedMap<Hash, Drop> droppedOfPeers = new LinkedHashMap<>();
   private long height;
+
+  /** Transfers that expire after this time are held back. {@link #offers} updates it. */
+  private long lastPassedExpiry = Long.MAX_VALUE;
 
   /**
    * Creates a tracker without transactions.
@@ -248,9 +258,15 @@ public final class TransactionTracker {
    * delivered go last, because that member offers them to the proposers.
    */
   public List<Offer> offers(long now) {
+    lastPassedExpiry =
+        senders.values().stream()
+            .filter(queue -> !isOfMember(queue))
+            .mapToLong(queue -> first(queue).expiresAt + MAX_OVERTAKING_MILLIS)
+            .min()
+            .orElse(Long.MAX_VALUE);
     List<TreeMap<Long, Entry>> due =
         senders.values().stream()
-            .filter(queue -> first(queue).offerAt <= now)
+            .filter(queue -> first(queue).offerAt <= now && !isHeldBack(queue))
             .sorted(
                 Comparator.comparing(TransactionTracker::isOfMember)
                     .thenComparingLong(queue -> first(queue).offerAt))
@@ -266,6 +282,17 @@ public final class TransactionTracker {
       offers.add(offer(entries, now));
     }
     return List.copyOf(offers);
+  }
+
+  /** Returns whether a transfer that arrives now must wait for older ones before it is gossiped. */
+  public boolean holdsBack(Source source, long now) {
+    return (source.isClient() || !source.member()) && now + lifetimeMillis > lastPassedExpiry;
+  }
+
+  private boolean isHeldBack(TreeMap<Long, Entry> queue) {
+    return first(queue).expiresAt > lastPassedExpiry
+        && !isOfMember(queue)
+        && queue.values().stream().allMatch(entry -> entry.signed.isTransfer());
   }
 
   private static boolean isOfMember(TreeMap<Long, Entry> queue) {

@@ -391,6 +391,36 @@ class TransactionDeliveryTest extends ActorSystemTest {
   }
 
   @Test
+  void aTransferThatAPeerDeliveredFirstIsNotEvictedOnceAClientHasSentIt() {
+    capacity = 8;
+    restartAfter(Duration.ZERO);
+    floods(validator(1, "first"), 1, 8);
+    assertThat(post(pay(1, 2))).isEqualTo("accepted");
+    assertThat(post(pay(2, 0))).isEqualTo("accepted");
+    assertThat(post(pay(1, 3))).as("the clients' half is full").isEqualTo("mempool-full");
+    floods(peer("second", PeerClass.UNTRUSTED), 3, 2);
+    assertThat(List.of(fate(pay(1, 2)), fate(pay(1, 5)))).containsExactly("pending", "evicted");
+  }
+
+  /** The validator's mempool is full. New transfers would take each place that becomes free. */
+  @Test
+  void laterTransfersAreNotPassedOnWhileAnOldOneWaits() {
+    FakePeer validator = peer("validator", PeerClass.MEMBER);
+    post(pay(2, 0));
+    assertThat(reads(validator)).containsExactly(pay(2, 0));
+    pass(Duration.ofSeconds(61));
+    assertThat(reads(validator)).containsExactly(pay(2, 0));
+
+    assertThat(post(pay(3, 0))).isEqualTo("accepted");
+    pass(PAUSE);
+    assertThat(reads(validator)).containsExactly(pay(2, 0));
+
+    block(pay(2, 0));
+    pass(Duration.ZERO);
+    assertThat(reads(validator)).containsExactly(pay(3, 0));
+  }
+
+  @Test
   void aValidatorsTransfersAreNoCongestion() {
     floods(validator(1, "flooding"), 1, Congestion.CONGESTED);
     post(pay(2, 0));

@@ -31,7 +31,7 @@ class PoolCapacityTest {
   private PooledTransaction one(long sequence, Payload payload) {
     SignedTransaction signed =
         TestChains.sign(chains.alpha.chain(), Actors.pair(1), sequence, payload);
-    return new PooledTransaction(signed, signed.canonical().length(), 0, MEMBER);
+    return new PooledTransaction(signed, signed.canonical().length(), 0, MEMBER, sequence);
   }
 
   @Test

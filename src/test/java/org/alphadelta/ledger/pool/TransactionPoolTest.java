@@ -306,7 +306,7 @@ class TransactionPoolTest {
     List.of(pay(3, 0, 1), pay(2, 0, 1), vote(2, 1, proposal, Ballot.YES)).forEach(this::add);
     assertThat(add(pay(4, 0, 1), OTHER)).isEqualTo("applies");
     assertThat(pool.candidates())
-        .containsExactly(pay(2, 0, 1), pay(4, 0, 1), vote(2, 1, proposal, Ballot.YES));
+        .containsExactly(pay(2, 0, 1), vote(2, 1, proposal, Ballot.YES), pay(4, 0, 1));
   }
 
   @Test
