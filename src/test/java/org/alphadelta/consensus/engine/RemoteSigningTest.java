@@ -506,7 +506,9 @@ class RemoteSigningTest {
     rebuiltWhile(Mood.AWAY);
     attack(1, 6, RemoteSigningTest::fullBlock);
     mood = Mood.SLOW;
-    assertThat(stage.on(new EngineInput.AskSigner()).askedFor(A)).isEmpty();
+    for (int turn = 0; turn < 3; turn++) {
+      assertThat(stage.on(new EngineInput.AskSigner()).askedFor(A)).isEmpty();
+    }
     mood = Mood.PROMPT;
     assertThat(stage.on(new EngineInput.AskSigner()).askedFor(A)).hasSize(1);
   }
