@@ -158,6 +158,14 @@ groups:
           next_step: "Run 'adn signer status', and check this machine's load, clock and peers."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/not-signing.md"
 
+      - alert: AdnChainBarred
+        expr: adn_condition{code="chain-barred"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} runs a chain on which its validator never signs again."
+          next_step: "No block ends this. 'adn signer status' shows the chains on which the validator may sign."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/not-signing.md"
+
       - alert: AdnBlocksPruned
         expr: adn_condition{code="blocks-pruned"} == 1
         for: 15s

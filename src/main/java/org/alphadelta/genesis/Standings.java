@@ -16,7 +16,7 @@ import org.alphadelta.ledger.ChainHead;
  * <p>A node follows every upgrade, with three exceptions. A validator that did not vote Yes stays.
  * So does a node whose operator has set {@code adn.genesis.follow = chain}, and one whose build
  * cannot run the new network. A Yes, {@code adn upgrade follow} and a pin file of a later
- * generation each override these.
+ * generation each override these. A recovery on later chains overrides the first.
  *
  * @param keys this process's validator keys; empty on an observer and on a standby machine
  * @param current the verified pair to which the node has moved last, if any
@@ -42,6 +42,17 @@ public record Standings(
         || (alpha.split().isPresent()
             && alpha.state().governance().approved().stream()
                 .anyMatch(upgrade -> follows(upgrade.terms()) && !stays(pair, alpha.committee())));
+  }
+
+  /**
+   * Returns whether this node must carry out an upgrade once a recovery on later chains has barred
+   * its validator from the source chains. That needs neither a Yes nor the old blocks, because the
+   * operator has already given those chains up.
+   */
+  public boolean leavesWhenBarred(UpgradeCertificate upgrade) {
+    return of(UpgradeCertificates.source(upgrade)) != Standing.LEFT
+        && rule.follows()
+        && holdsKeyIn(upgrade.committee());
   }
 
   /**

@@ -3,8 +3,11 @@ package org.alphadelta.journal;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.List;
+import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.core.Durations;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.journal.NodeEvent.ConditionChanged;
@@ -65,18 +68,24 @@ final class NodeCodecs {
               "node.sign-state-raised.1",
               SignStateRaised.class,
               (e, names) ->
-                  lenientFormat(
-                      "The operator barred key %s from signing on %s up to height %s.",
-                      names.on(e.chain().network()).of(e.key().firstKey()), e.chain(), e.height())),
+                  e.isForEver()
+                      ? barred(names, e.key(), e.chain(), Bar.RECOVERED_LATER)
+                      : lenientFormat(
+                          "The operator barred key %s from signing on %s up to height %s.",
+                          names.on(e.chain().network()).of(e.key().firstKey()),
+                          e.chain(),
+                          e.height())),
           new EventCodec<>(
               "node.sign-state-ended.1",
               SignStateEnded.class,
               (e, names) ->
-                  lenientFormat(
-                      "Key %s will never sign above height %s of %s.",
-                      names.on(e.chain().network()).of(e.key().firstKey()),
-                      e.lastHeight(),
-                      e.chain())),
+                  e.lastHeight() == 0
+                      ? barred(names, e.key(), e.chain(), Bar.STOPPED)
+                      : lenientFormat(
+                          "Key %s will never sign above height %s of %s.",
+                          names.on(e.chain().network()).of(e.key().firstKey()),
+                          e.lastHeight(),
+                          e.chain())),
           new EventCodec<>(
               "node.accounts-inherited.1", NodeEvent.AccountsInherited.class, e -> describe(e)),
           new EventCodec<>(
@@ -117,6 +126,12 @@ final class NodeCodecs {
   private NodeCodecs() {}
 
   /** A condition's sentence names only the first validators, so this adds a longer list. */
+  private static String barred(Names names, ValidatorId key, ChainId chain, Bar bar) {
+    return lenientFormat(
+        "Validator %s never signs on %s again, because %s.",
+        names.on(chain.network()).of(key.firstKey()), chain, bar.reason());
+  }
+
   private static String describe(
       NodeEvent.OfCondition event, String sentence, List<PublicKey> validators, Names names) {
     String text = event.code() + ": " + sentence + ".";

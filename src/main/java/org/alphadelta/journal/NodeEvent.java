@@ -2,6 +2,7 @@ package org.alphadelta.journal;
 
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.consensus.message.Position;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
@@ -99,9 +100,14 @@ public sealed interface NodeEvent extends Canonical {
   record SignStateCreated(@Field(1) ChainId chain, @Field(2) ValidatorId key)
       implements NodeEvent {}
 
-  /** The operator barred the key from signing up to this height. */
+  /** The operator barred the key from signing up to this height, or {@link #isForEver}. */
   record SignStateRaised(@Field(1) ChainId chain, @Field(2) ValidatorId key, @Field(3) long height)
-      implements NodeEvent {}
+      implements NodeEvent {
+    /** Returns whether a recovery on later chains has barred the whole chain. */
+    public boolean isForEver() {
+      return height == Position.BARRED.height();
+    }
+  }
 
   /**
    * This machine became the signer of a validator that runs on several machines. The exclusive

@@ -46,7 +46,8 @@ public enum LogCode {
   NODE_ACTOR_FAILED(DEBUG, MANY, "An actor has failed, so the node stops."),
   NODE_THREAD_FAILED(ERROR, FEW, "A thread has ended with an exception. Report it as a bug."),
   NODE_SIGN_STATE_CREATED(INFO, ALL, "The validator's key may now sign on a chain."),
-  NODE_SIGN_STATE_RAISED(INFO, ALL, "The operator has raised the watermark on a chain."),
+  NODE_SIGN_STATE_RAISED(
+      INFO, ALL, "The operator has raised the watermark on a chain, or barred the chain."),
   NODE_SIGN_STATE_ENDED(INFO, ALL, "The key will never sign on a chain again."),
   NODE_ACCOUNTS_INHERITED(INFO, ALL, "A new chain starts with the accounts of its predecessor."),
 

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.consensus.signing.SignRequest;
 import org.alphadelta.consensus.signing.SignerChannel;
@@ -251,6 +252,16 @@ public final class ChainChannel implements SignerChannel {
 
   Optional<Rejection> refusal() {
     return departure.isPresent() ? Optional.empty() : refusal.map(Refusal::reason);
+  }
+
+  /**
+   * A signer that was recovered into an empty directory has no state for the chains that it bars.
+   */
+  Optional<Bar> bar() {
+    return refusal
+        .filter(last -> last.reason().code().equals(SignerRefused.CHAINS_LEFT))
+        .map(last -> Bar.RECOVERED_LATER)
+        .or(() -> state.flatMap(SignRecord::bar));
   }
 
   Optional<SignRecord> state() {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
@@ -59,6 +60,11 @@ public final class SignerChannels {
   /** Returns the signing states as the signer last reported them. */
   public List<SignRecord> states() {
     return channels.values().stream().flatMap(channel -> channel.state().stream()).toList();
+  }
+
+  /** Returns why the signer never signs on a chain again, if it has said so. */
+  public Optional<Bar> bar(ChainId chain) {
+    return Optional.ofNullable(channels.get(chain)).flatMap(ChainChannel::bar);
   }
 
   /** Returns why the signer refuses to sign on some chain, if it does. */

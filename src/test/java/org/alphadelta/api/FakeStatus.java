@@ -108,6 +108,7 @@ final class FakeStatus {
         world.pair.of(kind).hash(),
         Optional.of(Role.GOVERNOR),
         Activity.VALIDATING,
+        Optional.empty(),
         0,
         height,
         world.committee.size(),

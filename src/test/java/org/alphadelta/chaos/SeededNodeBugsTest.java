@@ -94,8 +94,8 @@ class SeededNodeBugsTest {
         life(ScenarioSource.shipped("kills-under-load").text())),
     RECOVERY_BARS_ALL_CHAINS(
         "store.signing.SigningOrigin",
-        "all.putIfAbsent(chain, Recovery.FOR_EVER)",
-        "all.put(chain, Recovery.FOR_EVER)",
+        "all.putIfAbsent(chain, Position.BARRED)",
+        "all.put(chain, Position.BARRED)",
         life("life = [{ does = backup, node = v2 }, { does = restore, node = v2 }]"));
 
     private final SourceEdit edit;

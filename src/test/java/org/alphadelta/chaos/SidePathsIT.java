@@ -31,6 +31,7 @@ class SidePathsIT {
         "lying-stayer",
         "restarted-with-new-parameters",
         "late-way-to-mainnet",
+        "private-restore-on-mainnet",
         "snapshot-joiner-journal"
       })
   void isValid(String life) throws IOException {

@@ -49,6 +49,7 @@ public final class Responses {
             ID,
             text,
             text,
+            Optional.empty(),
             0,
             17,
             4,

@@ -32,8 +32,8 @@ public sealed interface ChainSwapEvent extends Canonical {
    * The upgrade begins, because the old Alpha chain approved the proposal in {@code block} at
    * {@code height}. {@code certificate} proves the approval.
    *
-   * @param chosen whether the operator began it with {@code adn upgrade follow}. Otherwise the
-   *     certificate holds this validator's Yes.
+   * @param chosen whether the operator began it with {@code adn upgrade follow}, or by a recovery
+   *     on later chains. Otherwise the certificate holds this validator's Yes.
    */
   @Encoded(maxBytes = UpgradeCertificate.MAX_BYTES + Codec.SMALL_BYTES)
   record Activated(

@@ -16,6 +16,8 @@ public enum Activity implements Labeled {
    * watermark that its operator has raised.
    */
   BELOW_WATERMARK,
+  /** The validator is in the next committee, but never signs on this chain again. */
+  BARRED,
   /** The node keeps up with the chain, and is not in the next committee. */
   FOLLOWING,
   /** The node is catching up with the chain. */

@@ -18,7 +18,9 @@ import org.alphadelta.actor.ChildFailures;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.Replies;
+import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.WithTimers;
+import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -132,6 +134,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
    *
    * @param votedHeight the newest height at which this process has sent a vote, or 0
    * @param withheldHeight the last height at which a raised watermark forbids signing, or 0
+   * @param bar why the validator never signs on this chain again, if so
    * @param clockAheadMillis this machine's clock minus the members' clocks; 0 if unknown
    */
   public record Advanced(
@@ -142,6 +145,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       Activity activity,
       long votedHeight,
       long withheldHeight,
+      Optional<Bar> bar,
       Liveness liveness,
       Freshness freshness,
       long clockAheadMillis)
@@ -184,6 +188,9 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
    */
   private static final Duration RELEASE_AFTER = Duration.ofSeconds(10);
 
+  /** A node leaves barred chains without their last blocks if none arrives in this many polls. */
+  private static final int BARRED_PATIENCE_POLLS = 15;
+
   private final TimerScheduler<Command> timers;
   private final GenesisPair pair;
   private final ChainEnvironment environment;
@@ -206,6 +213,9 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private boolean isClosed;
 
   private boolean isResting;
+
+  /** The number of polls since the last block. */
+  private long quietPolls;
 
   /**
    * The monotonic time of the last new block. A pair that has ended before this start rests at
@@ -478,6 +488,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   }
 
   private void advanced(ChainLedger.Advanced advanced) {
+    quietPolls = 0;
 
     if (views.get(advanced.kind()).isPresent()) {
       advancedMillis = environment.monotonic().millis();
@@ -606,6 +617,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       rest();
       return;
     }
+    leaveIfBarred();
     List.copyOf(unproven).forEach(this::driveConsensus);
     lifecycle()
         .missingKey()
@@ -632,6 +644,33 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
                         (standing, late) -> new Polled(kind, Optional.ofNullable(standing))));
   }
 
+  /**
+   * A validator that was recovered on later chains goes there. It reads these chains while peers
+   * supply them, but waits for no closing block, on which it could not vote anyway.
+   */
+  private void leaveIfBarred() {
+    boolean isStuck = ++quietPolls >= BARRED_PATIENCE_POLLS;
+    if (!watermarks
+        .bar(pair.id().chain(ChainKind.DELTA))
+        .equals(Optional.of(Bar.RECOVERED_LATER))) {
+      return;
+    }
+    for (UpgradeCertificate upgrade : environment.node().trust().get().line().certificates()) {
+      if (UpgradeCertificates.source(upgrade).equals(pair.id())
+          && standings.leavesWhenBarred(upgrade)) {
+        // At the split, a Yes voter is already on its way.
+        if (isStuck || (hasSplit(ChainKind.ALPHA) && !endsAtSplit())) {
+          links
+              .upgrade()
+              .ifPresent(to -> to.tell(new UpgradeProtocol.Activate(pair.id(), upgrade, true)));
+        }
+        if (isStuck) {
+          departure.closedElsewhere();
+        }
+      }
+    }
+  }
+
   private Activity activity(ChainHead head) {
     if (isClosed) {
       return Activity.ARCHIVED;
@@ -655,6 +694,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
                       activity(view.head()),
                       monitor.votedHeight(kind),
                       watermarks.withheldHeight(view.head().chain()),
+                      watermarks.bar(view.head().chain()),
                       isClosed ? Liveness.IDLE : monitor.liveness(kind),
                       monitor.freshness(view, awaited(kind), hasEnded(kind)),
                       monitor.clockAheadMillis()),

@@ -2,10 +2,10 @@ package org.alphadelta.actor.chain;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
@@ -15,16 +15,12 @@ import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.store.signing.SigningFolder;
 
 /**
- * The signing states whose watermark an operator has raised, for status and governance. A home's
- * states are read once, because they can only be raised while the node is stopped. A remote signer
+ * The raised watermarks and the barred chains of this validator, for status and governance. A
+ * home's states are read once, because no command changes them while the node runs. A remote signer
  * reports its own.
  */
-public record RaisedWatermarks(Supplier<List<SignRecord>> records) {
+public record RaisedWatermarks(List<SignRecord> stored, Optional<SignerChannels> signer) {
   public static RaisedWatermarks of(NodeEnvironment node) {
-    Optional<SignerChannels> signer = SignerChannels.of(node.keys());
-    if (signer.isPresent()) {
-      return new RaisedWatermarks(signer.get()::states);
-    }
     Optional<ValidatorId> self = node.keys().map(ValidatorKeys::identity);
     List<SignRecord> stored =
         new SigningFolder(node.home())
@@ -33,20 +29,33 @@ public record RaisedWatermarks(Supplier<List<SignRecord>> records) {
                 .map(entry -> ((SigningFolder.State) entry).record())
                 .filter(record -> self.equals(Optional.of(record.validator())))
                 .toList();
-    return new RaisedWatermarks(() -> stored);
+    return new RaisedWatermarks(stored, SignerChannels.of(node.keys()));
+  }
+
+  /** Returns the signing states as their owner has them. */
+  public List<SignRecord> records() {
+    return signer.map(SignerChannels::states).orElse(stored);
+  }
+
+  /** Returns why the validator never signs on a chain again. A home with a signer can stop too. */
+  public Optional<Bar> bar(ChainId chain) {
+    return signer
+        .flatMap(remote -> remote.bar(chain))
+        .or(
+            () ->
+                stored.stream()
+                    .filter(one -> one.chain().equals(chain))
+                    .flatMap(one -> one.bar().stream())
+                    .findFirst());
   }
 
   /**
-   * Returns the last height at which the validator may not vote in the first round, or 0. After
-   * {@code adn signer stop}, that is {@code Long.MAX_VALUE}.
+   * Returns the last height at which the validator may not vote in the first round. It is 0 if
+   * there is none, as on a chain with a {@link #bar}.
    */
   public long withheldHeight(ChainId chain) {
-    if (records.get().stream()
-        .anyMatch(one -> one.chain().equals(chain) && one.lastHeight().equals(Optional.of(0L)))) {
-      return Long.MAX_VALUE;
-    }
-    return records.get().stream()
-        .filter(SignRecord::isRaised)
+    return records().stream()
+        .filter(record -> record.isRaised() && record.bar().isEmpty())
         .filter(record -> record.chain().equals(chain))
         .map(SignRecord::watermark)
         .mapToLong(
@@ -58,9 +67,14 @@ public record RaisedWatermarks(Supplier<List<SignRecord>> records) {
         .orElse(0);
   }
 
-  /** Corrects the activity of a validator that would sign the next height but for its watermark. */
+  /**
+   * Corrects the activity of a validator that would sign the next height but for its signing state.
+   */
   Activity activity(Activity otherwise, ChainHead head) {
     boolean signs = otherwise == Activity.VALIDATING || otherwise == Activity.WAITING;
+    if ((signs || otherwise == Activity.CLOSING) && bar(head.chain()).isPresent()) {
+      return Activity.BARRED;
+    }
     return signs && head.nextHeight() <= withheldHeight(head.chain())
         ? Activity.BELOW_WATERMARK
         : otherwise;

@@ -8,6 +8,7 @@ import java.util.Set;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.chain.RaisedWatermarks;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.governance.Ballot;
@@ -39,11 +40,11 @@ final class ForgottenVotes {
 
   /** Returns whether the chain may still reveal forgotten votes, so that nothing must be resent. */
   boolean areAhead(GovernanceSnapshot snapshot) {
-    return snapshot.height() < watermark(snapshot) || (hasSigner && !hasReachedSigner(snapshot));
+    return isCovered(snapshot.height() + 1, snapshot) || (hasSigner && !hasReachedSigner(snapshot));
   }
 
   private boolean hasReachedSigner(GovernanceSnapshot snapshot) {
-    return watermarks.records().get().stream()
+    return watermarks.records().stream()
         .anyMatch(
             state ->
                 state.chain().genesis().equals(snapshot.chain())
@@ -78,7 +79,7 @@ final class ForgottenVotes {
     return keys.filter(own -> own.holds(vote.voter())).isPresent()
         && chain.chain().equals(vote.chain())
         && chain.state().open().stream().anyMatch(open -> open.id().equals(vote.proposal()))
-        && (vote.cast().height() <= watermark(chain)
+        && (isCovered(vote.cast().height(), chain)
             || (hasSigner && !decidedHere.contains(vote.proposal())));
   }
 
@@ -86,7 +87,9 @@ final class ForgottenVotes {
     return journaled != counted && journaled != Ballot.YES && counted != Ballot.YES;
   }
 
-  private long watermark(GovernanceSnapshot snapshot) {
-    return watermarks.withheldHeight(snapshot.pair().chain(ChainKind.ALPHA));
+  /** Returns whether the validator may have voted at a height without knowing it. */
+  private boolean isCovered(long height, GovernanceSnapshot snapshot) {
+    ChainId alpha = snapshot.pair().chain(ChainKind.ALPHA);
+    return watermarks.bar(alpha).isPresent() || height <= watermarks.withheldHeight(alpha);
   }
 }

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.alphadelta.actor.chain.Freshness;
 import org.alphadelta.actor.chain.Liveness;
 import org.alphadelta.actor.health.Facts.Chain;
+import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.core.Durations;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
@@ -36,7 +37,7 @@ final class ChainRules {
                     Stream.of(
                         stalled(facts, c),
                         behind(facts, c),
-                        notSigning(facts, c),
+                        barred(facts, c).or(() -> notSigning(facts, c)),
                         mempoolStuck(facts, c),
                         snapshotFailed(facts, c)))
             .flatMap(Optional::stream),
@@ -235,6 +236,30 @@ final class ChainRules {
         .orElse("");
   }
 
+  private static Optional<Condition> barred(Facts facts, Chain chain) {
+    return chain
+        .signing()
+        .flatMap(Facts.Signing::bar)
+        .map(
+            bar ->
+                Condition.of(
+                        ConditionCode.CHAIN_BARRED,
+                        chain.name(),
+                        facts.nowMillis(),
+                        lenientFormat(
+                            "this validator never signs on %s again, because %s; %s",
+                            chain.name(), bar.reason(), wayOut(bar)))
+                    .with("height", chain.height()));
+  }
+
+  private static String wayOut(Bar bar) {
+    return switch (bar) {
+      case RECOVERED_LATER ->
+          "if the node does not move to them, run 'adn upgrade follow --node URL' with one of their nodes, and add --skip-closing for mainnet";
+      case STOPPED -> "go on with the restart in docs/runbooks/lost-quorum.md";
+    };
+  }
+
   private static Optional<Condition> notSigning(Facts facts, Chain chain) {
     return chain
         .signing()
@@ -253,12 +278,6 @@ final class ChainRules {
           lenientFormat(
               "%s needs this validator's key %s, whose file is missing; restore it into keys/ and restart the node",
               chain.name(), own.missingKey().get().brief()));
-    }
-    if (own.withheldHeight() == Long.MAX_VALUE) {
-      return Optional.of(
-          "this validator never signs on "
-              + chain.name()
-              + " again, as after 'adn signer stop'; see docs/runbooks/lost-quorum.md");
     }
     if (chain.height() < own.withheldHeight()) {
       return Optional.of(

@@ -1,6 +1,7 @@
 package org.alphadelta.actor.health;
 
 import static org.alphadelta.core.condition.ConditionCode.BLOCKS_PRUNED;
+import static org.alphadelta.core.condition.ConditionCode.CHAIN_BARRED;
 import static org.alphadelta.core.condition.ConditionCode.CHAIN_STALLED;
 import static org.alphadelta.core.condition.ConditionCode.DATABASE_TROUBLE;
 import static org.alphadelta.core.condition.ConditionCode.HISTORIES_DIFFER;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
 
@@ -37,6 +39,14 @@ final class Consequences {
   private static final List<Rule> RULES =
       List.of(
           rule(DATABASE_TROUBLE, NOT_SIGNING, CHAIN_STALLED, MARGIN_LOST, NO_COMMITTEE_PEERS),
+          rule(
+              CHAIN_BARRED,
+              SIGNER_REFUSES,
+              CHAIN_STALLED,
+              MARGIN_LOST,
+              NO_COMMITTEE_PEERS,
+              OTHER_NETWORK,
+              SENTRY_DOWN),
           rule(SIGNER_AWAY, NOT_SIGNING, CHAIN_STALLED, MARGIN_LOST, NO_COMMITTEE_PEERS),
           rule(SIGNER_REFUSES, NOT_SIGNING, CHAIN_STALLED, MARGIN_LOST),
           rule(HISTORIES_DIFFER, NODE_BEHIND),
@@ -91,6 +101,13 @@ final class Consequences {
     return switch (cause.code()) {
       case DATABASE_TROUBLE, SIGNER_AWAY, SIGNER_REFUSES, NOT_SIGNING ->
           endsWithOwnVote(facts, effect);
+      case CHAIN_BARRED ->
+          switch (effect.code()) {
+            case SIGNER_REFUSES -> true;
+            case CHAIN_STALLED, MARGIN_LOST ->
+                isOnLeftChains(facts) || endsWithOwnVote(facts, effect);
+            default -> isOnLeftChains(facts);
+          };
       case CHAIN_STALLED, MARGIN_LOST -> cause.validators().containsAll(effect.validators());
       case SENTRY_DOWN -> facts.peers().connected() == 0;
       case NO_COMMITTEE_PEERS ->
@@ -99,6 +116,13 @@ final class Consequences {
       case INHERITANCE_AWAITED -> cause.subject().startsWith(effect.subject());
       default -> true;
     };
+  }
+
+  /** The peers of such a node have moved on, so their absence is no fault. */
+  private static boolean isOnLeftChains(Facts facts) {
+    return facts.chains().stream()
+        .flatMap(chain -> chain.signing().flatMap(Facts.Signing::bar).stream())
+        .anyMatch(Bar.RECOVERED_LATER::equals);
   }
 
   private static boolean maySign(Facts.Chain chain) {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.actor.chain.Freshness;
 import org.alphadelta.actor.chain.Liveness;
+import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
@@ -113,9 +114,14 @@ public record Facts(
    *     although they vote.
    * @param withheldHeight the last height at which a raised watermark forbids signing, or 0
    * @param missingKey its key in the committee, if that key's file is gone
+   * @param bar why it never signs on this chain again, if so
    */
   public record Signing(
-      long signedHeight, long votedHeight, long withheldHeight, Optional<PublicKey> missingKey) {}
+      long signedHeight,
+      long votedHeight,
+      long withheldHeight,
+      Optional<PublicKey> missingKey,
+      Optional<Bar> bar) {}
 
   /**
    * The connections for the current chains, or for the search for a genesis.

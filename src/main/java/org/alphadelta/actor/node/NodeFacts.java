@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.alphadelta.actor.chain.Activity;
 import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.actor.chain.Freshness;
 import org.alphadelta.actor.chain.Liveness;
@@ -125,7 +126,7 @@ final class NodeFacts {
         chain.liveness(),
         freshness(chain),
         keyIn(next)
-            .filter(self -> chain.liveness().committee() > 0)
+            .filter(self -> chain.liveness().committee() > 0 || chain.activity() == Activity.BARRED)
             .map(self -> signing(chain, self)),
         chain.clockAheadMillis(),
         catchUp(chain.view().head()),
@@ -154,7 +155,8 @@ final class NodeFacts {
             .keys()
             .flatMap(own -> own.get(self))
             .filter(MissingKey.class::isInstance)
-            .map(Signer::publicKey));
+            .map(Signer::publicKey),
+        chain.bar());
   }
 
   /** Returns the key with which this process can sign in a committee, if any. */

@@ -11,6 +11,7 @@ import org.alphadelta.actor.chain.Liveness;
 import org.alphadelta.actor.genesis.GenesisSource;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.mesh.Peers;
+import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
@@ -93,6 +94,7 @@ public record NodeStatus(
    * The status of a chain on this node.
    *
    * @param role this validator's role at the next height; empty on an observer
+   * @param bar why this validator never signs on the chain again, if so
    * @param signedHeight the newest height whose stored commit certificate contains this validator's
    *     precommit, or 0
    * @param tolerates the number of Byzantine validators that the committee tolerates
@@ -105,6 +107,7 @@ public record NodeStatus(
       Hash genesis,
       Optional<Role> role,
       Activity activity,
+      Optional<Bar> bar,
       long round,
       long signedHeight,
       int committeeSize,

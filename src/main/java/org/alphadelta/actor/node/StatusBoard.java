@@ -385,6 +385,7 @@ final class StatusBoard {
             .activity()
             .given(
                 chain.liveness().stalled(), chain.freshness().isBehind(chain.clockAheadMillis())),
+        chain.bar(),
         chain.round(),
         chain.view().signedHeight(),
         next.size(),

@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.alphadelta.api.json.ChainApi.KeyJson;
 import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.Json.Numeric;
+import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -95,6 +96,7 @@ public interface NodeApi {
    *
    * @param role "governor" for a validator whose votes decide on upgrades, "public" for any other
    *     validator, or "observer" for a node that only follows the chain
+   * @param barred why this node's validator never signs on the chain again, if so
    * @param signedHeight the height of the latest block whose commit certificate contains this
    *     node's signature
    * @param tolerates how many more validators may fail, counting only those that sign, or "none"
@@ -109,6 +111,7 @@ public interface NodeApi {
       Hash headHash,
       String role,
       String activity,
+      Optional<Bar> barred,
       @Numeric long round,
       long signedHeight,
       int committeeSize,

@@ -19,9 +19,11 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.actor.node.NodePhase;
 import org.alphadelta.actor.node.NodeStatus;
@@ -29,6 +31,7 @@ import org.alphadelta.actor.node.NodeStatus.ChainProgress;
 import org.alphadelta.actor.node.SeatStatus;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Status;
+import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
@@ -237,6 +240,15 @@ final class Metrics {
       all.add(
           gauge(metric.name(), metric.help(), status.chains(), Metrics::labels, metric.value()));
     }
+    all.add(
+        gauge(
+            "adn_chain_barred",
+            "1 if this validator never signs on the chain again for this reason",
+            status.chains().stream()
+                .flatMap(chain -> Stream.of(Bar.values()).map(bar -> Map.entry(chain, bar)))
+                .toList(),
+            one -> labels(one.getKey()).add("reason", one.getValue().label()),
+            one -> one.getKey().bar().equals(Optional.of(one.getValue())) ? 1 : 0));
     status.seat().map(Metrics::seat).ifPresent(all::addAll);
     return new MetricSnapshots(all);
   }

@@ -130,6 +130,7 @@ final class NodeResponses {
         c.headHash(),
         c.role().map(Role::label).orElse("observer"),
         c.activity().label(),
+        c.bar(),
         c.round(),
         c.signedHeight(),
         c.committeeSize(),

@@ -1,5 +1,6 @@
 package org.alphadelta.cli.cluster;
 
+import com.google.common.collect.Maps;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,7 +105,7 @@ final class RecoverCommand extends DatabaseCommand {
                         + ": "
                         + (missing.isEmpty()
                             ? "has signed nothing that the database lacks"
-                            : missing)));
+                            : Maps.transformValues(missing, PositionText::parse))));
     found
         .silent()
         .forEach(

@@ -44,6 +44,7 @@ import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.Progression;
 import org.alphadelta.ledger.BlockAge;
 import org.alphadelta.ledger.BlockExecutor;
+import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.OwnSignatures;
 import org.alphadelta.store.signing.Recovery;
 
@@ -186,7 +187,12 @@ final class CertifiedHeights {
             && client.upgradedBy().isEmpty();
     return precedesUpgrade
         ? Recovery.beforeAnyUpgrade(watermarks)
-        : new Recovery(watermarks, isUndated ? Long.MAX_VALUE : newFromMillis);
+        : new Recovery(watermarks, isUndated ? Recovery.UNDATED : newFromMillis);
+  }
+
+  /** Returns a node that runs {@link #pair}. */
+  NodeHttpClient source() {
+    return nodes.getFirst();
   }
 
   GenesisPair pair() {
@@ -197,11 +203,9 @@ final class CertifiedHeights {
     return client.upgrades();
   }
 
-  /**
-   * Returns whether the validator was left on the source chains of one of the {@link #upgrades}.
-   */
-  boolean hasStayed() {
-    return upgrades().stream().map(UpgradeCertificate::stayers).anyMatch(this::isIn);
+  /** Returns the split of the source Alpha, if {@link #watch} has found its Delta still open. */
+  Optional<CommitteeChange> unclosedSplit() {
+    return unclosed.map(UnclosedSource::alphaSplit);
   }
 
   /** Returns whether a chain is one of {@link #pair}, or of an earlier generation. */
@@ -237,8 +241,7 @@ final class CertifiedHeights {
           began + Math.max(BlockExecutor.MAX_DRIFT_MILLIS, WATCHED_INTERVALS * intervalMillis());
       if (clock.millis() >= (isSettled ? Math.min(earliest, end) : end)) {
         unclosed = askSource();
-        return Stream.concat(
-                tips.values().stream(), unclosed.stream().flatMap(source -> source.tips().stream()))
+        return Stream.concat(tips.values().stream(), unclosed.stream().map(UnclosedSource::delta))
             .toList();
       }
       Thread.sleep(POLL_INTERVAL);
@@ -277,8 +280,7 @@ final class CertifiedHeights {
         shell.say("note: cannot tell whether the old Delta has closed: " + failure.getMessage());
       }
     }
-    return answers.stream()
-        .max(Comparator.comparingLong(source -> source.tips().getLast().height()));
+    return answers.stream().max(Comparator.comparingLong(source -> source.delta().height()));
   }
 
   /** Returns whether a key is a founder, or was a member during {@link #watch}. */

@@ -13,7 +13,6 @@ import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.ledger.CommitteeChange;
-import org.alphadelta.store.signing.Recovery;
 
 /**
  * The newest certified height of a chain, and the watermark that follows from it for a key that has
@@ -31,15 +30,8 @@ record ChainTip(
     Optional<CommitteeChange> lastChange) {
   static final String ACCEPT = "--accept-double-signing";
 
-  private static final long LEFT = Long.MAX_VALUE;
-
   static boolean isNeeded(PublicKey key, Committee committee) {
     return committee.contains(key) && !Quorum.agreement(committee.size() - 1, committee.size());
-  }
-
-  /** Returns the tip of a chain on which the validator will sign no more. */
-  static ChainTip left(ChainId chain, CommitteeChange split) {
-    return new ChainTip(chain, LEFT, false, true, Optional.of(split));
   }
 
   /** Returns whether a watermark can rule out double signing and still let the chain continue. */
@@ -55,9 +47,6 @@ record ChainTip(
    * @throws OperatorError with exit code 3 if no position is safe and the risk is not accepted
    */
   Position watermark(boolean acceptsRisk) {
-    if (height == LEFT) {
-      return Recovery.FOR_EVER;
-    }
     if (hasSafePosition()) {
       return new Position(height + 2, Integer.MAX_VALUE, SigningStep.PRECOMMIT);
     }

@@ -27,6 +27,7 @@ import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.signer.serve.Approvals;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.Recovery;
 import org.alphadelta.store.signing.SigningFolder;
 import org.alphadelta.store.signing.SigningHold;
 import org.alphadelta.store.signing.SigningOrigin;
@@ -101,8 +102,11 @@ public final class SignerCommand extends CommandGroup {
         say("note: " + origin.advice());
       } else if (origin.sinceMillis() > 0) {
         say(
-            "note: the chains of an upgrade that activated before "
-                + Instant.ofEpochMilli(origin.sinceMillis())
+            "note: the chains of "
+                + (origin.sinceMillis() == Recovery.UNDATED
+                    ? "every later upgrade"
+                    : "an upgrade that activated before "
+                        + Instant.ofEpochMilli(origin.sinceMillis()))
                 + " are barred, unless they are listed below. To sign there, run 'adn signer recover' with one of their nodes.");
       }
     }

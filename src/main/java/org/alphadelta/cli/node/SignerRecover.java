@@ -22,14 +22,25 @@ import org.alphadelta.cli.TimeInput;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cluster.PausedDatabase;
 import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.config.PinFile;
 import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.crypto.MissingKey;
+import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.genesis.FollowRule;
+import org.alphadelta.genesis.Standings;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.Recovery;
 import org.alphadelta.store.signing.SigningHold;
@@ -97,7 +108,7 @@ final class SignerRecover extends AdnCommand {
               + " has stopped signing for good, and no recovery changes that. Go on with docs/runbooks/lost-quorum.md.");
     }
     if (signer.exists()) {
-      return recover(StateOwner.of(signer));
+      return recover(StateOwner.of(signer), Optional.empty());
     }
     SigningHold.of(layout).requireWhole();
     NodeConfig config = HomeFiles.config(home.existing(), context());
@@ -107,17 +118,19 @@ final class SignerRecover extends AdnCommand {
           "Nothing is needed here, because the remote signer owns the signing state. If the signer has lost it, run this command on the signer's directory.");
     }
     if (!config.clustered()) {
-      return recover(StateOwner.of(config.home()));
+      return recover(StateOwner.of(config.home()), Optional.of(config));
     }
     Optional<PausedDatabase> paused = PausedDatabase.of(config);
     return paused.isPresent()
-        ? recover(StateOwner.of(config, paused.get()))
+        ? recover(StateOwner.of(config, paused.get()), Optional.empty())
         : report(
             List.of(),
             "Nothing is needed, because the database is not known to have lost a signature. If you have restored it, run 'adn cluster recover --restored' first.");
   }
 
-  private int recover(StateOwner owner) throws IOException, ConfigException, InterruptedException {
+  /** {@code node} is present if the owner is the home of a node. */
+  private int recover(StateOwner owner, Optional<NodeConfig> node)
+      throws IOException, ConfigException, InterruptedException {
     try (owner) {
       if (owner.states().stream().anyMatch(SignRecord::isAtSigner)) {
         say(
@@ -126,7 +139,7 @@ final class SignerRecover extends AdnCommand {
       if (isNewKey) {
         declareNew(owner);
       } else if (!nodes.isEmpty()) {
-        askChains(owner);
+        askChains(owner, node);
       } else {
         continueAlone(owner);
       }
@@ -158,6 +171,15 @@ final class SignerRecover extends AdnCommand {
                 lenientFormat(
                     "The validator will continue on %s after %s.",
                     chain, SigningReport.position(end))));
+    for (UpgradeCertificate upgrade : owner.certificates()) {
+      GenesisPairId target = UpgradeCertificates.successor(upgrade.terms());
+      if (ends.keySet().stream().allMatch(target.chain(ChainKind.ALPHA)::isLaterThan)) {
+        say(
+            "The network has moved to "
+                + target
+                + ". If this validator has followed since its records end, do not go on: add --node with a node of its newest chains.");
+      }
+    }
     var recovery = new Recovery(ends, CertifiedHeights.newBlocksFromMillis());
     confirm(
         owner,
@@ -166,10 +188,9 @@ final class SignerRecover extends AdnCommand {
     owner.store(recovery);
   }
 
-  private void askChains(StateOwner owner) throws ConfigException, InterruptedException {
-    Path pinFile =
-        pins.or(() -> Optional.of(new HomeLayout(home.path()).pins()).filter(Files::exists))
-            .orElseThrow(() -> OperatorError.usage("Add --pins with the network's pin file."));
+  private void askChains(StateOwner owner, Optional<NodeConfig> node)
+      throws ConfigException, InterruptedException {
+    Path pinFile = pinFile();
     progress().busy("Watching the chains");
     var heights =
         new CertifiedHeights(
@@ -185,19 +206,62 @@ final class SignerRecover extends AdnCommand {
       requireOwnKeys(owner, heights.pair().id());
     }
     Map<ChainId, Position> watermarks = new LinkedHashMap<>();
-    for (ChainTip tip : tips) {
+    heights
+        .unclosedSplit()
+        .ifPresent(split -> watermarks.put(split.header().chain(), Position.BARRED));
+    List<ChainTip> open = tips.stream().filter(tip -> isOpen(owner, tip.chain(), heights)).toList();
+    for (ChainTip tip : open) {
       watermarks.put(tip.chain(), tip.watermark(acceptsRisk));
       requireReachable(owner, tip);
     }
     Recovery recovery = heights.recovery(watermarks);
-    tips.forEach(this::announce);
+    open.forEach(this::announce);
     confirm(owner, recovery, "This cannot be undone.");
     owner.follow(heights, tips);
+    WayForward way = new WayForward(heights, nodes);
+    List<String> notes =
+        node.isPresent()
+            ? way.prepare(node.get().home(), standings(node.get(), owner), recovery)
+            : way.byHand();
     owner.store(recovery);
-    if (heights.hasStayed()) {
-      say(
-          "note: this validator did not vote Yes for an upgrade that led to these chains. If its node starts on the old chains, run 'adn upgrade follow'.");
+    notes.forEach(note -> say("note: " + note));
+  }
+
+  /** Returns the standings with which the node of a home will start. */
+  private Standings standings(NodeConfig node, StateOwner owner) throws ConfigException {
+    return new Standings(
+        new FollowRule(
+            node.settings().get(ConfigKeys.GENESIS_FOLLOW) == NodeConfig.Follow.SUCCESSION,
+            Optional.of(owner.origin().validator()),
+            context()::runs,
+            pair -> false,
+            false),
+        Optional.of(new ValidatorKeys(owner.keys().stream().map(MissingKey::new).toList())),
+        PinFile.read(pinFile()),
+        new ChainPointer(owner.origin().disk(), node.home()).read());
+  }
+
+  private Path pinFile() {
+    return pins.or(() -> Optional.of(new HomeLayout(home.path()).pins()).filter(Files::exists))
+        .orElseThrow(() -> OperatorError.usage("Add --pins with the network's pin file."));
+  }
+
+  /**
+   * An earlier recovery may have barred the old Delta, which then closes without this validator.
+   */
+  private static boolean isOpen(StateOwner owner, ChainId chain, CertifiedHeights heights) {
+    Optional<Bar> bar =
+        owner.states().stream()
+            .filter(state -> state.chain().equals(chain))
+            .findFirst()
+            .flatMap(SignRecord::bar);
+    if (bar.isPresent() && heights.pair().id().chain(chain.kind()).equals(chain)) {
+      throw OperatorError.no(
+          lenientFormat(
+              "This validator never signs on %s again, because %s. See docs/runbooks/not-signing.md#a-barred-chain.",
+              chain, bar.get().reason()));
     }
+    return bar.isEmpty();
   }
 
   /** Recovery bars every other chain, so the nodes' chains must continue the owner's. */
@@ -237,10 +301,6 @@ final class SignerRecover extends AdnCommand {
 
   private void announce(ChainTip tip) {
     Position watermark = tip.watermark(acceptsRisk);
-    if (watermark.equals(Recovery.FOR_EVER)) {
-      sayLeft(tip.chain());
-      return;
-    }
     say(
         lenientFormat(
             "The validator will refuse to sign on %s up to %s.%s",
@@ -251,17 +311,13 @@ final class SignerRecover extends AdnCommand {
                 : " It may sign twice above that. Compare the height with other operators, because nothing proves that these nodes are current."));
   }
 
-  private void sayLeft(ChainId chain) {
-    say("The validator will never sign on " + chain + " again.");
-  }
-
   /** Says what becomes of the chains that the recovery does not cover, and asks the operator. */
   private void confirm(StateOwner owner, Recovery recovery, String warning) {
-    owner.states().stream()
-        .map(SignRecord::chain)
-        .filter(chain -> !chain.isLaterThan(recovery.newest()))
-        .filter(chain -> !recovery.watermarks().containsKey(chain))
-        .forEach(this::sayLeft);
+    Stream.concat(
+            owner.states().stream().map(SignRecord::chain), recovery.watermarks().keySet().stream())
+        .distinct()
+        .filter(recovery::bars)
+        .forEach(chain -> say("The validator will never sign on " + chain + " again."));
     if (!recovery.precedesAnyUpgrade()) {
       say(
           "If an upgrade has already activated, its chains are barred until you repeat this command with one of their nodes. So are those of the next upgrade, if this validator is the whole committee.");
@@ -273,8 +329,7 @@ final class SignerRecover extends AdnCommand {
     record Report(List<Record> signStates, String outcome) {}
     print(
         Stream.concat(
-                states.stream()
-                    .map(state -> state.chain() + "  " + SigningReport.position(state.watermark())),
+                states.stream().map(state -> state.chain() + "  " + SigningReport.limit(state)),
                 Stream.of(outcome))
             .toList(),
         new Report(states.stream().map(SigningReport::json).toList(), outcome));

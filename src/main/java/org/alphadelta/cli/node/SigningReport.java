@@ -10,6 +10,7 @@ import org.alphadelta.cli.Table;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -48,10 +49,9 @@ final class SigningReport {
 
   private static void text(Table table, SignRecord record) {
     String mark =
-        record
-            .lastHeight()
-            .map(h -> h == 0 ? "never signs here again" : "signs nothing above height " + h)
-            .orElse("none");
+        record.bar().isPresent()
+            ? barred(record.bar().get())
+            : record.lastHeight().map(h -> "signs nothing above height " + h).orElse("none");
     table
         .row("chain", record.chain())
         .row("  key", new Address(record.chain().network(), record.validator().firstKey()))
@@ -59,7 +59,22 @@ final class SigningReport {
         .row("  mark", mark);
   }
 
+  private static String barred(Bar bar) {
+    return "never signs here again, because " + bar.reason();
+  }
+
+  /** Returns the watermark, or the state that stands in its place. */
+  static String limit(SignRecord record) {
+    return record
+        .bar()
+        .map(SigningReport::barred)
+        .orElseGet(() -> record.isAtSigner() ? signed(record) : position(record.watermark()));
+  }
+
   private static String signed(SignRecord record) {
+    if (record.watermark().equals(Position.BARRED)) {
+      return "unknown";
+    }
     if (record.isAtSigner()) {
       return "ask the remote signer, which owns the signing state";
     }
@@ -118,7 +133,8 @@ final class SigningReport {
     record State(
         @JsonUnwrapped ChainIdJson id,
         @JsonUnwrapped KeyJson signer,
-        Watermark watermark,
+        Optional<Watermark> watermark,
+        Optional<Bar> barred,
         Optional<Hash> value,
         Optional<Bytes> signature,
         long messagesAtHeight,
@@ -127,7 +143,9 @@ final class SigningReport {
     return new State(
         ChainIdJson.of(record.chain()),
         KeyJson.of(record.chain().network(), record.validator().firstKey()),
-        new Watermark(at.height(), at.round(), at.step().label()),
+        Optional.of(new Watermark(at.height(), at.round(), at.step().label()))
+            .filter(any -> !at.equals(Position.BARRED) && !record.isAtSigner()),
+        record.bar(),
         record.last().flatMap(SigningReport::value),
         record.last().map(last -> last.signature().bytes()),
         record.ordinal(),

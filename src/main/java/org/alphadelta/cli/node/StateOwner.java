@@ -106,6 +106,7 @@ sealed interface StateOwner extends Closeable {
     states().stream()
         .filter(state -> !state.isAtSigner())
         .forEach(state -> ends.put(state.chain(), state.watermark()));
+    ends.values().removeIf(Position.BARRED::equals);
     return ends;
   }
 
@@ -152,6 +153,12 @@ sealed interface StateOwner extends Closeable {
   record AtSigner(SigningOrigin origin, List<PublicKey> keys, HomeLock lock) implements StateOwner {
     @Override
     public void follow(CertifiedHeights heights, List<ChainTip> tips) {
+      heights
+          .unclosedSplit()
+          .ifPresent(
+              split ->
+                  new FollowedCommittee(origin.disk(), origin.home(), split.header().chain())
+                      .write(split));
       for (ChainTip tip : tips) {
         var followed = new FollowedCommittee(origin.disk(), origin.home(), tip.chain());
         // A node that may be out of date must not lead the signer back to keys that have left.

@@ -5,6 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.alphadelta.actor.chain.Activity;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.ChainStatusJson;
 import org.alphadelta.api.json.NodeApi.ConditionJson;
@@ -116,7 +117,12 @@ final class StatusText {
         chain.network(),
         chain.generation(),
         chain.height(),
-        chain.activity(),
+        chain.activity()
+            + chain
+                .barred()
+                .filter(bar -> chain.activity().equals(Activity.BARRED.label()))
+                .map(bar -> " (" + bar + ")")
+                .orElse(""),
         chain.role(),
         chain.committeeSize() == 0 ? "" : ", " + committee(chain),
         chain.concluded() ? ", ended" : "",

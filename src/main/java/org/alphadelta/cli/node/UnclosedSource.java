@@ -17,9 +17,11 @@ import org.alphadelta.ledger.CommitteeChange;
 
 /**
  * The source chains of an upgrade whose Delta still lacks its closing block. That block may need
- * this validator's vote, and the new Delta waits for it, so a recovery must not bar these chains.
+ * this validator's vote, and the new Delta waits for it, so a recovery must not bar that Delta. It
+ * bars Alpha, where a validator that stayed at first may have signed any number of blocks after the
+ * split.
  */
-record UnclosedSource(GenesisPair pair, List<ChainTip> tips) {
+record UnclosedSource(GenesisPair pair, CommitteeChange alphaSplit, ChainTip delta) {
   /**
    * Asks a node about the source of a verified certificate.
    *
@@ -34,14 +36,11 @@ record UnclosedSource(GenesisPair pair, List<ChainTip> tips) {
         .flatMap(
             pair ->
                 delta(node.earlier(pair), keys)
-                    .map(delta -> new UnclosedSource(pair, List.of(alpha(upgrade), delta))));
+                    .map(delta -> new UnclosedSource(pair, split(upgrade), delta)));
   }
 
-  /** A validator that stayed at first may have signed any number of blocks after the split. */
-  private static ChainTip alpha(UpgradeCertificate upgrade) {
-    return ChainTip.left(
-        upgrade.source().chain(),
-        new CommitteeChange(upgrade.activation(), upgrade.commit(), upgrade.stayers()));
+  private static CommitteeChange split(UpgradeCertificate upgrade) {
+    return new CommitteeChange(upgrade.activation(), upgrade.commit(), upgrade.stayers());
   }
 
   private static Optional<ChainTip> delta(RemoteProofs source, List<PublicKey> keys) {

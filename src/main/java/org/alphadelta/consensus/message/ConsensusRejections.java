@@ -4,6 +4,7 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.ChainId;
 
 /**
  * Creates the rejections of consensus: invalid certificates, invalid peer messages, and signing
@@ -91,6 +92,12 @@ public final class ConsensusRejections {
             + ", because the signing state has already reached "
             + watermark
             + ".");
+  }
+
+  public static Rejection barred(ChainId chain, String reason) {
+    return Rejection.of(
+        "sign-barred",
+        "This validator never signs on " + chain + " again, because " + reason + ".");
   }
 
   public static Rejection otherContent(Position position) {

@@ -14,6 +14,17 @@ public record Position(
 
   public static final Position NONE = new Position(0, 0, SigningStep.NONE);
 
+  /**
+   * How a signing state stores that a recovery has barred its chain. It is above all positions that
+   * a chain reaches, so every release refuses to sign. Its height is no number to show or count
+   * with.
+   */
+  public static final Position BARRED =
+      new Position(Long.MAX_VALUE - 1, Integer.MAX_VALUE, SigningStep.PRECOMMIT);
+
+  /** Like {@link #BARRED}, for a node's file while a remote signer owns the state. */
+  public static final Position AT_SIGNER = new Position(Long.MAX_VALUE, 0, SigningStep.NONE);
+
   private static final Comparator<Position> ORDER =
       Comparator.comparingLong(Position::height)
           .thenComparingInt(Position::round)
@@ -37,6 +48,13 @@ public record Position(
   /** Returns height, round and step for display, such as "12/0/prevote". */
   @Override
   public String toString() {
-    return height + "/" + round + "/" + (step == SigningStep.NONE ? "-" : step);
+    if (equals(BARRED) || equals(AT_SIGNER)) {
+      return equals(BARRED) ? "every height (barred)" : "every height (left to a remote signer)";
+    }
+    return height
+        + "/"
+        + (round == Integer.MAX_VALUE ? "every round" : round)
+        + "/"
+        + (step == SigningStep.NONE ? "-" : step);
   }
 }

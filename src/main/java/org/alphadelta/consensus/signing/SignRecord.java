@@ -28,6 +28,7 @@ import org.alphadelta.core.codec.FieldType;
  *   <li>Signing at the watermark's height with another key than the last one is refused.
  *   <li>{@link #raisedTo} raises the watermark without a signature.
  *   <li>{@link #stoppedAfter} sets or lowers the terminal mark.
+ *   <li>A record with a {@link #bar} refuses everything, and keeps a bar for ever.
  * </ul>
  *
  * @param last the last signed message; absent before the first signature and after the operator
@@ -49,9 +50,6 @@ public record SignRecord(
     implements Canonical {
   /** The size limit in bytes. Only the record of a remote signer comes near it. */
   public static final int MAX_BYTES = HeightMemory.MAX_BYTES + 4 * Codec.SMALL_BYTES;
-
-  /** The watermark of a node's file while a remote signer owns the state. It forbids everything. */
-  private static final Position AT_SIGNER = new Position(Long.MAX_VALUE, 0, SigningStep.NONE);
 
   private static final FieldType<Optional<Long>> MARK =
       FieldType.UINT64.as(
@@ -101,6 +99,16 @@ public record SignRecord(
     return last.isEmpty() && !watermark.equals(Position.NONE) && !isAtSigner();
   }
 
+  /**
+   * Returns why the validator never signs on this chain again, if so. Ask this before you show the
+   * watermark or the terminal mark, or count with them, because they also store the bar.
+   */
+  public Optional<Bar> bar() {
+    return watermark.equals(Position.BARRED)
+        ? Optional.of(Bar.RECOVERED_LATER)
+        : lastHeight.filter(mark -> mark == 0).map(mark -> Bar.STOPPED);
+  }
+
   /** Returns whether the operator has put the watermark before the first message of a height. */
   boolean isAtStartOfHeight() {
     return isRaised() && watermark.step() == SigningStep.NONE;
@@ -111,6 +119,9 @@ public record SignRecord(
    * validator's keys. The signature inside {@code wanted} is ignored.
    */
   public SigningVerdict judge(OwnMessage wanted) {
+    if (bar().isPresent()) {
+      return new SigningVerdict.Refused(ConsensusRejections.barred(chain, bar().get().reason()));
+    }
     Position position = wanted.position();
     if (position.height() == watermark.height()
         && last.filter(signed -> !signed.author().equals(wanted.author())).isPresent()) {
@@ -152,12 +163,12 @@ public record SignRecord(
 
   /** Returns the stub that a node keeps in place of a state that its remote signer owns. */
   public SignRecord atSigner() {
-    return new SignRecord(chain, validator, AT_SIGNER, Optional.empty(), 0, lastHeight);
+    return new SignRecord(chain, validator, Position.AT_SIGNER, Optional.empty(), 0, lastHeight);
   }
 
   /** Returns whether this is only a stub, because a remote signer owns the state. */
   public boolean isAtSigner() {
-    return watermark.equals(AT_SIGNER);
+    return watermark.equals(Position.AT_SIGNER);
   }
 
   public SignRecord with(HeightMemory next) {

@@ -27,6 +27,13 @@ public enum ConditionCode implements Labeled {
       "stolen-key",
       "The chain has a rotation of this validator to a key that this node does not hold.",
       "If you did not rotate, the key is stolen: ask the governors to replace it now. If you did, restore the new key."),
+  CHAIN_BARRED(
+      CRITICAL,
+      3,
+      0,
+      "not-signing",
+      "This validator is in the committee, but never signs on the chain again: it was recovered on later chains, or has stopped for a restart.",
+      "No block ends this. 'adn signer status' shows the chains on which the validator may sign."),
   SIGNER_AWAY(
       CRITICAL,
       3,

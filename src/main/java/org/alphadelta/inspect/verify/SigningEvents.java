@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
@@ -157,8 +158,9 @@ final class SigningEvents {
     SignRecord record = state.record();
     if (record.watermark().height() < known.raised()) {
       return Optional.of(
-          "the signing state was raised to height "
-              + known.raised()
+          (known.raised() == Position.BARRED.height()
+                  ? "the chain was barred"
+                  : "the signing state was raised to height " + known.raised())
               + ", but its file in signing/ is at "
               + record.watermark());
     }

@@ -127,6 +127,15 @@ public final class ServedChains implements AutoCloseable {
     return suspension;
   }
 
+  /** Returns the refusal for a chain that has no {@link #guard}. */
+  Rejection whyNotServed(ChainId chain) {
+    return suspension.orElseGet(
+        () ->
+            origin.isRecoveredBeyond(chain)
+                ? SignerRejections.chainsLeft(chain)
+                : SignerRejections.noState(chain));
+  }
+
   Optional<ChainGuard> guard(ChainId chain) {
     return Optional.ofNullable(guards.get(chain)).filter(guard -> suspension.isEmpty());
   }

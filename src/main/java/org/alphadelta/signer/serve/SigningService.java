@@ -163,8 +163,7 @@ public final class SigningService implements AutoCloseable {
   }
 
   private SignerMessage notServed(ChainId chain) {
-    return SignerMessage.Refused.of(
-        chains.suspension().orElseGet(() -> SignerRejections.noState(chain)));
+    return SignerMessage.Refused.of(chains.whyNotServed(chain));
   }
 
   SignerMessage.Pong pong() {

@@ -4,20 +4,21 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.alphadelta.consensus.message.Position;
-import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.core.chain.ChainId;
 
 /**
  * What a recovery has found out about the signatures that a validator has forgotten (ADR 131).
  *
- * @param watermarks the chains that the recovery covers; at least one
+ * @param watermarks the chains that the recovery covers; at least one. {@link Position#BARRED} bars
+ *     a chain.
  * @param sinceMillis the validator cannot have signed on the chains of an upgrade whose activation
  *     block has this time or a later one, in milliseconds since the Unix epoch
  */
 public record Recovery(Map<ChainId, Position> watermarks, long sinceMillis) {
-  /** A position that no chain reaches. */
-  public static final Position FOR_EVER =
-      new Position(Long.MAX_VALUE - 1, Integer.MAX_VALUE, SigningStep.PRECOMMIT);
+  /**
+   * The {@link #sinceMillis} of a recovery that could trust no timestamp. It bars all later chains.
+   */
+  public static final long UNDATED = Long.MAX_VALUE;
 
   public Recovery {
     watermarks = Collections.unmodifiableMap(new LinkedHashMap<>(watermarks));
@@ -31,6 +32,12 @@ public record Recovery(Map<ChainId, Position> watermarks, long sinceMillis) {
   /** Returns whether all later generations are known to be unsigned. */
   public boolean precedesAnyUpgrade() {
     return sinceMillis == 0;
+  }
+
+  /** Returns whether the validator will never sign on a chain again. */
+  public boolean bars(ChainId chain) {
+    return !chain.isLaterThan(newest())
+        && watermarks.getOrDefault(chain, Position.BARRED).equals(Position.BARRED);
   }
 
   /** Returns a chain of the newest generation that the recovery covers. */

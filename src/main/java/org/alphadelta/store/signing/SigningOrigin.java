@@ -75,7 +75,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
     Map<ChainId, Position> all = new LinkedHashMap<>(recovery.watermarks());
     states.keySet().stream()
         .filter(chain -> !chain.isLaterThan(newest))
-        .forEach(chain -> all.putIfAbsent(chain, Recovery.FOR_EVER));
+        .forEach(chain -> all.putIfAbsent(chain, Position.BARRED));
     all.forEach((chain, to) -> raise(states.getOrDefault(chain, fresh(chain)), to));
     String recovered = RECOVERED + newest.canonical().hex() + " " + recovery.sinceMillis();
     write(
@@ -270,13 +270,17 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
     for (ChainKind kind : ChainKind.values()) {
       ChainId chain = pair.chain(kind);
       synchronized (WRITING) {
-        if (recovered().filter(last -> last.chain().isLaterThan(chain)).isPresent()
-            && !lines().contains(started(chain))) {
-          raise(states().getOrDefault(chain, fresh(chain)), Recovery.FOR_EVER);
+        if (isRecoveredBeyond(chain) && !lines().contains(started(chain))) {
+          raise(states().getOrDefault(chain, fresh(chain)), Position.BARRED);
           change(lines -> lines.add(started(chain)));
         }
       }
     }
+  }
+
+  /** Returns whether the last recovery was on later chains than this one. */
+  public boolean isRecoveredBeyond(ChainId chain) {
+    return recovered().filter(last -> last.chain().isLaterThan(chain)).isPresent();
   }
 
   public boolean hasStates(GenesisPairId pair) {

@@ -19,7 +19,12 @@ const ACTIVITIES = {
   closing: ['Closing', 'info'],
   syncing: ['Catching up', 'warning'],
   'below-watermark': ['Not signing yet', 'warning'],
+  barred: ['Barred from signing', 'bad'],
   stalled: ['Stalled', 'bad'],
+};
+const BARS = {
+  'recovered-later': 'Never again: the validator was recovered on later chains',
+  stopped: 'Never again: the validator has stopped for a restart',
 };
 
 await stylesheet(new URL('overview.css', import.meta.url));
@@ -84,6 +89,7 @@ function chainCard(kind, chain, history) {
     ${facts([
       ['Newest block', history?.newestMillis ? age(history.newestMillis) : null],
       ['This node', ROLES[chain.role] ?? chain.role],
+      ['Signs', chain.barred ? BARS[chain.barred] ?? format.label(chain.barred) : null],
       ['Committee', committee(chain)],
       ['Governors', format.governors(chain.governor_bound, chain.committee_size)],
       ['Genesis', id(chain.genesis_hash)],

@@ -24,6 +24,8 @@ import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.chain.Freshness;
 import org.alphadelta.actor.chain.RaisedWatermarks;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
@@ -69,7 +71,11 @@ class ConditionRulesTest {
                         List.of()))))
         .isEmpty();
     assertThat(codes(sole)).as("tolerates no fault, and needs no peer").isEmpty();
-    assertThat(codes(chain("signing", Optional.of(new Facts.Signing(81, 0, 0, Optional.empty())))))
+    assertThat(
+            codes(
+                chain(
+                    "signing",
+                    Optional.of(new Facts.Signing(81, 0, 0, Optional.empty(), Optional.empty())))))
         .isEmpty();
     assertThat(codes(with(HEALTHY, "peers", with(HEALTHY.peers(), "foreign", List.of("devnet")))))
         .as("one peer stayed behind in an upgrade")
@@ -83,7 +89,7 @@ class ConditionRulesTest {
         with(
             stalled.chains().getFirst(),
             "signing",
-            Optional.of(new Facts.Signing(0, 534, 0, Optional.empty())));
+            Optional.of(new Facts.Signing(0, 534, 0, Optional.empty(), Optional.empty())));
     assertThat(found(with(stalled, "chains", List.of(rebuilt))))
         .anyMatch(one -> one.sentence().contains("already signed at height 534"));
   }
@@ -137,34 +143,60 @@ class ConditionRulesTest {
     assertThat(codes(with(stalled, "freshness", OLD))).containsExactly(CHAIN_STALLED);
     assertThat(codes(with(old, "clockAheadMillis", 60_000L))).containsExactly(CLOCK_WRONG);
     assertThat(
-            codes(with(old, "signing", Optional.of(new Facts.Signing(1, 0, 0, Optional.empty())))))
+            codes(
+                with(
+                    old,
+                    "signing",
+                    Optional.of(new Facts.Signing(1, 0, 0, Optional.empty(), Optional.empty())))))
         .containsExactly(NODE_BEHIND);
   }
 
   @Test
-  void aValidatorThatHasStoppedForARestartSaysSo() {
+  void aBarredChainIsAStateWithAReasonAndNoHeight() {
     ChainId alpha = Pairs.testnet(4).id().chain(ChainKind.ALPHA);
-    SignRecord stopped = SignRecord.fresh(alpha, new ValidatorId(Actors.v(1))).stoppedAfter(0);
-    long withheld = new RaisedWatermarks(() -> List.of(stopped)).withheldHeight(alpha);
-    Facts.Signing own = new Facts.Signing(100, 0, withheld, Optional.empty());
-    assertThat(codes(chain("signing", Optional.of(own)))).containsExactly(NOT_SIGNING);
+    SignRecord fresh = SignRecord.fresh(alpha, new ValidatorId(Actors.v(1)));
+    for (Bar bar : Bar.values()) {
+      SignRecord state =
+          bar == Bar.STOPPED ? fresh.stoppedAfter(0) : fresh.raisedTo(Position.BARRED);
+      var watermarks = new RaisedWatermarks(List.of(state), Optional.empty());
+      assertThat(watermarks.bar(alpha)).contains(bar);
+      assertThat(watermarks.withheldHeight(alpha)).isZero();
+      assertThat(codes(SampleFacts.barred(SampleFacts.HEALTHY, bar)))
+          .containsExactly(ConditionCode.CHAIN_BARRED);
+    }
   }
 
   @Test
   void aRaisedWatermarkOrAVacantSeatMeansNotSigning() {
     assertThat(
-            codes(chain("signing", Optional.of(new Facts.Signing(99, 0, 101, Optional.empty())))))
+            codes(
+                chain(
+                    "signing",
+                    Optional.of(
+                        new Facts.Signing(99, 0, 101, Optional.empty(), Optional.empty())))))
         .containsExactly(NOT_SIGNING);
-    assertThat(codes(chain("signing", Optional.of(new Facts.Signing(0, 0, 100, Optional.empty())))))
+    assertThat(
+            codes(
+                chain(
+                    "signing",
+                    Optional.of(new Facts.Signing(0, 0, 100, Optional.empty(), Optional.empty())))))
         .isEmpty();
     assertThat(codes(SampleFacts.seat(false, Optional.empty()))).containsExactly(NOT_SIGNING);
   }
 
   @Test
   void aSlowValidatorSignsAlthoughNoCertificateNamesIt() {
-    assertThat(codes(chain("signing", Optional.of(new Facts.Signing(0, 81, 0, Optional.empty())))))
+    assertThat(
+            codes(
+                chain(
+                    "signing",
+                    Optional.of(new Facts.Signing(0, 81, 0, Optional.empty(), Optional.empty())))))
         .isEmpty();
-    assertThat(codes(chain("signing", Optional.of(new Facts.Signing(0, 80, 0, Optional.empty())))))
+    assertThat(
+            codes(
+                chain(
+                    "signing",
+                    Optional.of(new Facts.Signing(0, 80, 0, Optional.empty(), Optional.empty())))))
         .containsExactly(NOT_SIGNING);
   }
 
@@ -246,7 +278,7 @@ class ConditionRulesTest {
 
   @Test
   void aMissingKeyThatTheCommitteeNamesIsReportedAtOnce() {
-    Facts.Signing own = new Facts.Signing(100, 0, 0, Optional.of(Actors.v(1)));
+    Facts.Signing own = new Facts.Signing(100, 0, 0, Optional.of(Actors.v(1)), Optional.empty());
     assertThat(codes(chain("signing", Optional.of(own))))
         .containsExactly(ConditionCode.NOT_SIGNING);
   }

@@ -4,6 +4,7 @@ import static org.alphadelta.Records.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.governance.Actors;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,15 @@ class ConsequencesTest {
 
   private static Facts signerAway(Facts facts) {
     return with(facts, "machine", SampleFacts.causing(ConditionCode.SIGNER_AWAY).machine());
+  }
+
+  @Test
+  void barredChainsExplainTheirStallOnlyIfTheNetworkHasLeftThem() {
+    Facts stalled = SampleFacts.causing(ConditionCode.CHAIN_STALLED);
+    assertThat(shown(SampleFacts.barred(stalled, Bar.RECOVERED_LATER)))
+        .containsExactlyInAnyOrder("chain-barred", "chain-stalled from chain-barred");
+    assertThat(shown(SampleFacts.barred(stalled, Bar.STOPPED)))
+        .containsExactlyInAnyOrder("chain-barred", "chain-stalled");
   }
 
   @Test

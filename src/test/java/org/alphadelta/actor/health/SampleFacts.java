@@ -11,6 +11,7 @@ import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.chain.Freshness;
 import org.alphadelta.actor.chain.Liveness;
 import org.alphadelta.actor.health.Facts.Usage;
+import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
@@ -48,7 +49,7 @@ public final class SampleFacts {
           Actors.committee(4, 0),
           new Liveness(400, false, 4, List.of(), List.of(), List.of()),
           Freshness.of(Freshness.State.CURRENT),
-          Optional.of(new Facts.Signing(100, 0, 0, Optional.empty())),
+          Optional.of(new Facts.Signing(100, 0, 0, Optional.empty(), Optional.empty())),
           0,
           new Facts.CatchUp(0, Optional.empty(), Optional.empty()),
           BlockSync.Gap.NONE,
@@ -176,7 +177,10 @@ public final class SampleFacts {
       case SWAP_BLOCKED -> upgrades("blocked", Optional.of("disk-failed"));
       case UPGRADE_STALLED -> upgrades("pending", Optional.of(Facts.Pending.CERTIFICATE));
       case NOT_SIGNING ->
-          chain("signing", Optional.of(new Facts.Signing(80, 0, 0, Optional.empty())));
+          chain(
+              "signing",
+              Optional.of(new Facts.Signing(80, 0, 0, Optional.empty(), Optional.empty())));
+      case CHAIN_BARRED -> barred(HEALTHY, Bar.STOPPED);
       case BLOCKS_PRUNED ->
           with(
               HEALTHY,
@@ -309,5 +313,11 @@ public final class SampleFacts {
     Pins pins = new Pins(NetworkId.TESTNET, 0, new TreeSet<>(List.of(v(1), v(2), v(3))));
     Facts.Search search = new Facts.Search(pins, 0, "0 of 3 needed", unpinned);
     return with(with(HEALTHY, "chains", List.of()), "search", Optional.of(search));
+  }
+
+  static Facts barred(Facts facts, Bar bar) {
+    var own = new Facts.Signing(0, 0, 0, Optional.empty(), Optional.of(bar));
+    return with(
+        facts, "chains", List.of(with(facts.chains().getFirst(), "signing", Optional.of(own))));
   }
 }

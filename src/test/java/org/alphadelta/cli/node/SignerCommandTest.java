@@ -6,14 +6,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.TestFiles;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
@@ -132,6 +136,28 @@ class SignerCommandTest {
     assertThat(cli.run("signer", "status", "--home", home).out())
         .contains("signs nothing above height 40")
         .contains("up to height 30, every round");
+  }
+
+  /** The positions are spelled out, because they are the bytes that 0.2.0 writes and obeys. */
+  @Test
+  void showsStatesInPlaceOfTheNumbersThatStoreThem() throws Exception {
+    var forEver = new Position(Long.MAX_VALUE - 1, Integer.MAX_VALUE, SigningStep.PRECOMMIT);
+    ChainId later = chain(ChainKind.ALPHA, 1);
+    ValidatorId own = new ValidatorId(KEY.publicKey());
+    for (SignRecord record :
+        List.of(
+            SignRecord.fresh(ALPHA, own).raisedTo(forEver),
+            SignRecord.fresh(DELTA, own).covering(7).stoppedAfter(0),
+            SignRecord.fresh(later, own).atSigner())) {
+      FileSignState.overwrite(new FileDisk(), new HomeLayout(home), record);
+    }
+
+    Cli.Outcome json = cli.run("signer", "status", "--home", home, "-o", "json");
+
+    assertThat(cli.run("signer", "status", "--home", home).out() + json.out())
+        .doesNotContain("922337");
+    assertThat(json.json().path("sign_states").findValuesAsText("barred"))
+        .containsExactlyInAnyOrder("recovered-later", "stopped", "null");
   }
 
   @Test

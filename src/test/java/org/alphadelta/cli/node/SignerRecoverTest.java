@@ -18,6 +18,7 @@ import org.alphadelta.cli.client.ProofCase.Node;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainId;
@@ -98,6 +99,15 @@ class SignerRecoverTest {
   void aPositionThatTheChainCannotReachIsRefused() throws IOException {
     has(ALPHA, 26);
     recover(ChainTip.ACCEPT + " --yes").isRefused(ExitCode.NO, "height 26");
+  }
+
+  @Test
+  void aBarredChainIsNotRecovered() throws IOException {
+    FileSignState.overwrite(
+        signer.disk(),
+        signer.layout(),
+        SignRecord.fresh(ALPHA, signer.settings().identity()).raisedTo(Position.BARRED));
+    recover(ChainTip.ACCEPT + " --yes").isRefused(ExitCode.NO, Bar.RECOVERED_LATER.reason());
   }
 
   @Test

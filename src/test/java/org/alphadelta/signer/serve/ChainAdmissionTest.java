@@ -34,6 +34,7 @@ import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -112,6 +113,26 @@ class ChainAdmissionTest {
     assertThat(signer.send(certificate)).isEqualTo(DONE);
     assertThat(signer.send(mainnet)).isEqualTo(DONE);
     assertThat(signer.answer(attestation(mainnet, FIRST))).isEqualTo(DONE);
+  }
+
+  @Test
+  void aSignerThatWasRecoveredOnLaterChainsSaysSo() throws IOException {
+    signer
+        .home
+        .origin()
+        .recover(
+            Recovery.beforeAnyUpgrade(Map.of(TARGET.id().chain(ChainKind.ALPHA), Position.NONE)));
+    signer.restart();
+    assertThat(signer.prevote(SOURCE.alpha(), Optional.empty())).isEqualTo("sign-barred");
+    assertThat(signer.prevote(RIVAL.alpha(), Optional.empty())).isEqualTo(NO_STATE);
+
+    signer
+        .home
+        .disk()
+        .delete(signer.home.layout().signState(ALPHA, signer.home.origin().validator()));
+    signer.restart();
+    assertThat(signer.prevote(SOURCE.alpha(), Optional.empty()))
+        .isEqualTo(SignerRefused.CHAINS_LEFT);
   }
 
   @Test

@@ -87,7 +87,12 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
     }
     resume();
     Stage now = crew.stage();
-    if (Files.exists(followed()) && now.place(node.name()) == now.pair()) {
+    // Nothing tells a node with a signer of the handover if its only peers are sentries of mainnet.
+    boolean isCutOff =
+        signer().isPresent()
+            && now.network() == NetworkId.MAINNET
+            && now.deployment().sentries().containsKey(node.name());
+    if ((Files.exists(followed()) || isCutOff) && now.place(node.name()) == now.pair()) {
       crew.bringAbout(
           node.name() + " to follow again", () -> isOn(now.pair()), () -> typeFollow(now));
     }

@@ -118,10 +118,11 @@ record LifeTolerance(Stage stage, Set<String> faulty, List<String> keepers) {
     String node = operation.node();
     PairName place = stage.place(node);
     List<String> members = stage.members(place);
-    // The sentries of mainnet cannot supply the blocks that an older backup lacks.
+    // Neither the nodes nor the sentries of mainnet have the genesis of an earlier upgrade.
     boolean cutOff =
         operation.kind() == Kind.RESTORE
             && stage.network() == NetworkId.MAINNET
+            && stage.older().size() > 1
             && stage.deployment().sentries().containsKey(node);
     return !cutOff
         && (decides(stage, place, node)
