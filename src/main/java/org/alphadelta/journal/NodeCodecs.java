@@ -71,7 +71,7 @@ final class NodeCodecs {
                   e.isForEver()
                       ? barred(names, e.key(), e.chain(), Bar.RECOVERED_LATER)
                       : lenientFormat(
-                          "The operator barred key %s from signing on %s up to height %s.",
+                          "The operator raised the watermark: key %s signs nothing on %s up to height %s.",
                           names.on(e.chain().network()).of(e.key().firstKey()),
                           e.chain(),
                           e.height())),

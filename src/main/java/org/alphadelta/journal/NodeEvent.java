@@ -100,7 +100,7 @@ public sealed interface NodeEvent extends Canonical {
   record SignStateCreated(@Field(1) ChainId chain, @Field(2) ValidatorId key)
       implements NodeEvent {}
 
-  /** The operator barred the key from signing up to this height, or {@link #isForEver}. */
+  /** The operator raised the watermark to this height, unless {@link #isForEver}. */
   record SignStateRaised(@Field(1) ChainId chain, @Field(2) ValidatorId key, @Field(3) long height)
       implements NodeEvent {
     /** Returns whether a recovery on later chains has barred the whole chain. */

@@ -299,7 +299,8 @@ final class FollowCommand extends AdnCommand {
             BINARY,
             upgrade.canonical());
       } catch (OperatorError notNow) {
-        if (notNow.exitCode() != ExitCode.UNREACHABLE) {
+        // The node verifies a certificate that is new to it only after its first answer.
+        if (notNow.exitCode() != ExitCode.UNREACHABLE && !NodeHttpClient.isRefusal(notNow, "not-ready")) {
           throw notNow;
         }
         deadline.note(notNow);
