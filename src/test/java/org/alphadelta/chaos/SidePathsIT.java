@@ -13,7 +13,10 @@ import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.harness.Simulated;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +34,6 @@ class SidePathsIT {
         "lying-stayer",
         "restarted-with-new-parameters",
         "late-way-to-mainnet",
-        "private-restore-on-mainnet",
         "snapshot-joiner-journal"
       })
   void isValid(String life) throws IOException {
@@ -43,5 +45,14 @@ class SidePathsIT {
         catalog.runner(Mode.SIM, directory, note -> {}).run(scenario, entry -> {}, () -> false);
 
     assertThat(result.verdict()).as(result.summary()).isEqualTo(Verdict.VALID);
+  }
+
+  @Test
+  void aRestoredValidatorBehindASentrySaysThatItIsBarredAndReachesMainnet() throws IOException {
+    isValid("private-restore-on-mainnet");
+
+    assertThat(Files.readString(directory.resolve("logs/v1.log")))
+        .contains(ConditionCode.CHAIN_BARRED.label())
+        .doesNotContain(Long.toString(Position.BARRED.height()));
   }
 }

@@ -666,6 +666,9 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
         }
         if (isStuck) {
           departure.closedElsewhere();
+          if (views.get(ChainKind.DELTA).isEmpty()) { // it may never get its inherited accounts
+            reports.skipDelta();
+          }
         }
       }
     }

@@ -77,6 +77,11 @@ final class PairReports {
     }
   }
 
+  /** Tells the upgrade actor that this validator has left a Delta that it has not even opened. */
+  void skipDelta() {
+    tell(new UpgradeProtocol.DeltaClosed(pair, 0, pair.delta()));
+  }
+
   /** Reports how far the local clock is ahead of another validator's clock. */
   void clock(long aheadMillis) {
     tell(new UpgradeProtocol.ClockCompared(pair, aheadMillis));

@@ -45,7 +45,9 @@ final class Consequences {
               CHAIN_STALLED,
               MARGIN_LOST,
               NO_COMMITTEE_PEERS,
-              OTHER_NETWORK, SENTRY_DOWN, NODE_BEHIND),
+              OTHER_NETWORK,
+              SENTRY_DOWN,
+              NODE_BEHIND),
           rule(SIGNER_AWAY, NOT_SIGNING, CHAIN_STALLED, MARGIN_LOST, NO_COMMITTEE_PEERS),
           rule(SIGNER_REFUSES, NOT_SIGNING, CHAIN_STALLED, MARGIN_LOST),
           rule(HISTORIES_DIFFER, NODE_BEHIND),
@@ -106,7 +108,7 @@ final class Consequences {
             case CHAIN_STALLED, MARGIN_LOST ->
                 isOnLeftChains(facts) || endsWithOwnVote(facts, effect);
             case NODE_BEHIND -> isOnLeftChains(facts) && facts.peers().connected() == 0;
-default -> isOnLeftChains(facts);
+            default -> isOnLeftChains(facts);
           };
       case CHAIN_STALLED, MARGIN_LOST -> cause.validators().containsAll(effect.validators());
       case SENTRY_DOWN -> facts.peers().connected() == 0;

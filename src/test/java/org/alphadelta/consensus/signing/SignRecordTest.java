@@ -88,7 +88,12 @@ class SignRecordTest {
         row("at the mark, again", markedAt5, prevote, "repeat"),
         row("above a mark on the current height", markedAt5, proposal(6, 0, A), past),
         row("a mark below the watermark", PREVOTED.stoppedAfter(4), prevote, past),
-        row("a mark before the first height", FRESH.stoppedAfter(0), proposal(1, 0, A), past),
+        row(
+            "a mark before the first height",
+            FRESH.stoppedAfter(0),
+            proposal(1, 0, A),
+            "sign-barred"),
+        row("a barred chain", FRESH.raisedTo(Position.BARRED), proposal(1, 0, A), "sign-barred"),
         row("far above the mark", markedAt6, vote(PREVOTE, Long.MAX_VALUE, 0, NIL), past),
 
         // A terminal mark can only be lowered.

@@ -78,7 +78,8 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
     restore(node.beside("backup"));
     // The nodes of mainnet serve nothing from before the upgrade that led to it.
     if (crew.stage().network(crew.stage().place(node.name())) == NetworkId.MAINNET
-        && crew.stage().older().size() > 1) {
+        && crew.stage().older().size() > 1
+        && !isBehindMainnetSentries()) {
       listArchives();
     }
     new Sentries(run).configure(node.name(), crew.stage());
@@ -88,10 +89,7 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
     resume();
     Stage now = crew.stage();
     // Nothing tells a node with a signer of the handover if its only peers are sentries of mainnet.
-    boolean isCutOff =
-        signer().isPresent()
-            && now.network() == NetworkId.MAINNET
-            && now.deployment().sentries().containsKey(node.name());
+    boolean isCutOff = signer().isPresent() && isBehindMainnetSentries();
     if ((Files.exists(followed()) || isCutOff) && now.place(node.name()) == now.pair()) {
       crew.bringAbout(
           node.name() + " to follow again", () -> isOn(now.pair()), () -> typeFollow(now));
@@ -453,6 +451,18 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
                             .map(PairJson::id)
                             .equals(id)))
         .ifPresent(other -> options.addAll(List.of("--node", other.rest().toString())));
+    // A private node cannot dial an archive for the genesis of an earlier upgrade.
+    if (isBehindMainnetSentries() && crew.stage().older().size() > 1) {
+      crew.services()
+          .archives()
+          .values()
+          .forEach(archive -> options.addAll(List.of("--node", archive.node().toString())));
+    }
     return options;
+  }
+
+  private boolean isBehindMainnetSentries() {
+    return crew.stage().network(place()) == NetworkId.MAINNET
+        && crew.stage().deployment().sentries().containsKey(node.name());
   }
 }

@@ -300,7 +300,8 @@ final class FollowCommand extends AdnCommand {
             upgrade.canonical());
       } catch (OperatorError notNow) {
         // The node verifies a certificate that is new to it only after its first answer.
-        if (notNow.exitCode() != ExitCode.UNREACHABLE && !NodeHttpClient.isRefusal(notNow, "not-ready")) {
+        if (notNow.exitCode() != ExitCode.UNREACHABLE
+            && !NodeHttpClient.isRefusal(notNow, "not-ready")) {
           throw notNow;
         }
         deadline.note(notNow);
