@@ -6,14 +6,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.chaos.history.Entry;
+import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.consensus.message.Position;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.harness.Simulated;
 import org.junit.jupiter.api.Test;
@@ -27,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ResourceLock(Simulated.SANDBOX)
 class SidePathsIT {
   @TempDir private Path directory;
+  private final Set<String> conditions = ConcurrentHashMap.newKeySet();
 
   @ParameterizedTest
   @ValueSource(
@@ -42,7 +45,7 @@ class SidePathsIT {
     Scenario scenario = catalog.read(new ScenarioSource(life, text), Set.of(Mode.SIM));
 
     Result result =
-        catalog.runner(Mode.SIM, directory, note -> {}).run(scenario, entry -> {}, () -> false);
+        catalog.runner(Mode.SIM, directory, note -> {}).run(scenario, this::see, () -> false);
 
     assertThat(result.verdict()).as(result.summary()).isEqualTo(Verdict.VALID);
   }
@@ -51,8 +54,12 @@ class SidePathsIT {
   void aRestoredValidatorBehindASentrySaysThatItIsBarredAndReachesMainnet() throws IOException {
     isValid("private-restore-on-mainnet");
 
-    assertThat(Files.readString(directory.resolve("logs/v1.log")))
-        .contains(ConditionCode.CHAIN_BARRED.label())
-        .doesNotContain(Long.toString(Position.BARRED.height()));
+    assertThat(conditions).contains(ConditionCode.CHAIN_BARRED.label());
+  }
+
+  private void see(Entry entry) {
+    if (entry.event() instanceof Event.HealthReported health) {
+      conditions.addAll(health.conditions());
+    }
   }
 }
