@@ -125,13 +125,13 @@ final class NodeCodecs {
 
   private NodeCodecs() {}
 
-  /** A condition's sentence names only the first validators, so this adds a longer list. */
   private static String barred(Names names, ValidatorId key, ChainId chain, Bar bar) {
     return lenientFormat(
         "Validator %s never signs on %s again, because %s.",
         names.on(chain.network()).of(key.firstKey()), chain, bar.reason());
   }
 
+  /** A condition's sentence names only the first validators, so this adds a longer list. */
   private static String describe(
       NodeEvent.OfCondition event, String sentence, List<PublicKey> validators, Names names) {
     String text = event.code() + ": " + sentence + ".";
