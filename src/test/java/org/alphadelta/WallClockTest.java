@@ -43,8 +43,9 @@ class WallClockTest {
               "org.alphadelta.signer.serve.SignerLog", "when a decision was made, for people"),
           Map.entry("org.alphadelta.actor.chain.BlockFetcher", "comparing clocks with the peers"),
           Map.entry(
-              "org.alphadelta.actor.peer.mesh.SavedEndpoints",
+              "org.alphadelta.actor.peer.mesh.AddressBook",
               "whether an address is dated in the future"),
+          Map.entry("org.alphadelta.signer.serve.SigningPolicy", "the same at the signer"),
           Map.entry("org.alphadelta.bench.AgeBench", "the time of a block"),
           Map.entry("org.alphadelta.harness.played.PlayedChain", "the time of a block"),
           Map.entry("org.alphadelta.cli.backup.BackupCreate", "when a backup was made"),

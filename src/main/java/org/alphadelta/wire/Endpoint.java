@@ -2,6 +2,7 @@ package org.alphadelta.wire;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +19,10 @@ import org.alphadelta.core.codec.Field;
 /**
  * A validator's announcement of its node key and address. Its signature is bound to the network and
  * not to one chain, so the announcement stays valid across upgrades. An announcement replaces any
- * announcement of the same validator with a lower {@code serial}.
+ * announcement of the same validator with a lower {@code serial}, unless it is {@linkplain
+ * #isAheadOf dated in the future}.
  *
+ * @param serial the time of signing, in milliseconds since 1970
  * @param address empty if the validator stands behind sentries
  * @param sentries the nodes to dial in its place, which share its budget
  */
@@ -35,6 +38,9 @@ public record Endpoint(
 
   public static final int MAX_SENTRIES = 4;
 
+  /** The most by which a serial number may be ahead of the reader's clock. */
+  public static final Duration MAX_AHEAD = Duration.ofMinutes(10);
+
   /** Enough for the longest host name of each sentry, and a signature. */
   static final int MAX_BYTES = 2 * Codec.SMALL_BYTES;
 
@@ -47,6 +53,21 @@ public record Endpoint(
   public Endpoint {
     checkArgument(serial >= 0, "a serial number must not be negative, found %s", serial);
     sentries = Bounds.limited(sentries, MAX_SENTRIES);
+  }
+
+  /** Returns whether this is dated in the future, for a clock in milliseconds since 1970. */
+  public boolean isAheadOf(long clockMillis) {
+    return serial > clockMillis + MAX_AHEAD.toMillis();
+  }
+
+  /**
+   * Returns whether this replaces another announcement of its validator. One that is dated in the
+   * future ranks below all that are not, because it would outrank its honest successors.
+   */
+  public boolean outranks(Endpoint other, long clockMillis) {
+    return isAheadOf(clockMillis) == other.isAheadOf(clockMillis)
+        ? serial > other.serial
+        : other.isAheadOf(clockMillis);
   }
 
   /**

@@ -8,13 +8,12 @@ import org.alphadelta.wire.SignedEndpoint;
  * A validator's newest signed endpoint (address and node key), with the peer that sent it and its
  * time of arrival.
  *
- * <p>Each endpoint has a serial number, which is the time at which it was signed. An endpoint with
- * a higher number replaces the stored one. A validator with a wrong clock could sign a number far
- * in the future, which would block its later updates. So a stored endpoint expires after an hour,
- * and then even a lower number can replace it.
+ * <p>An endpoint of a higher rank ({@code Endpoint#outranks}) replaces the stored one. This node's
+ * clock may be wrong too. So a stored endpoint expires after an hour, and then any other replaces
+ * it.
  *
- * @param outdated the serial number of an expired endpoint that was replaced by one with a lower
- *     number; the outdated number is not accepted again
+ * @param outdated the serial number of an endpoint that was replaced by one with a lower number;
+ *     the outdated number is not accepted again
  */
 public record KnownEndpoint(
     SignedEndpoint signed, Object sender, long sinceMillis, Optional<Long> outdated) {
@@ -34,10 +33,13 @@ public record KnownEndpoint(
     return nowMillis - sinceMillis < LIFE.toMillis();
   }
 
-  public boolean isReplacedBy(SignedEndpoint other, long nowMillis) {
+  /** {@code nowMillis} is monotonic, and {@code clockMillis} counts from 1970. */
+  public boolean isReplacedBy(SignedEndpoint other, long nowMillis, long clockMillis) {
     long serial = other.endpoint().serial();
     return !outdated.equals(Optional.of(serial))
-        && (isCurrent(nowMillis) ? serial > serial() : serial != serial());
+        && (isCurrent(nowMillis)
+            ? other.endpoint().outranks(signed.endpoint(), clockMillis)
+            : serial != serial());
   }
 
   public KnownEndpoint replacedBy(SignedEndpoint other, Object newSender, long nowMillis) {

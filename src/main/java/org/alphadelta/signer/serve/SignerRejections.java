@@ -14,6 +14,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.governance.GovernanceRejections;
 import org.alphadelta.signer.SignerMessage;
+import org.alphadelta.wire.Endpoint;
 
 /** The reasons for which the signer refuses a request, apart from those of the signing state. */
 final class SignerRejections {
@@ -36,6 +37,14 @@ final class SignerRejections {
         "The signer was not created for "
             + network
             + ", and has followed no upgrade there. If there was one, approve its certificate; see 'adn signer approvals'.");
+  }
+
+  static Rejection addressFromFuture() {
+    return Rejection.of(
+        "signer-address-from-future",
+        "The node has dated its address record more than "
+            + Endpoint.MAX_AHEAD.toMinutes()
+            + " minutes ahead of the signer's clock. Synchronize both clocks. If they are right, the node may be in other hands.");
   }
 
   static Rejection unexplained(Hash proposal) {

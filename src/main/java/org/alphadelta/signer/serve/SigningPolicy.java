@@ -2,6 +2,7 @@ package org.alphadelta.signer.serve;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -31,7 +32,7 @@ import org.alphadelta.wire.Transcript;
 
 /**
  * Parses a request for a signature, and says what it requires. This is a pure function of the
- * request and the approvals. It assumes that the node is hostile.
+ * request, the approvals and the time. It assumes that the node is hostile.
  *
  * <p>A request is understood only if the parsed value encodes to exactly the requested bytes, and
  * names the requested key as its author. The switches have no default, so a new purpose or payload
@@ -41,12 +42,14 @@ import org.alphadelta.wire.Transcript;
  * @param served returns the chains on which the signer signs blocks
  * @param approved returns the permission with this id, if its approval is in force
  * @param isSigned tests whether the signer may have signed the Yes with this id
+ * @param clock the signer's own clock
  */
 record SigningPolicy(
     NetworkId network,
     Supplier<ChainList> served,
     Function<Hash, Optional<Permission>> approved,
-    Predicate<Hash> isSigned) {
+    Predicate<Hash> isSigned,
+    InstantSource clock) {
 
   private static final Ruling MALFORMED = new Ruling.Never(SignerRejections.malformed());
 
@@ -98,7 +101,11 @@ record SigningPolicy(
               .decode(content)
               .toOptional()
               .filter(endpoint -> is(request, endpoint.validator(), endpoint.signingBytes()))
-              .map(endpoint -> new Ruling.Introduction());
+              .map(
+                  endpoint ->
+                      endpoint.isAheadOf(clock.millis())
+                          ? new Ruling.Never(SignerRejections.addressFromFuture())
+                          : new Ruling.Introduction());
       case HANDSHAKE ->
           Transcript.isValidatorProof(content, request.message())
               ? Optional.of(new Ruling.Introduction())

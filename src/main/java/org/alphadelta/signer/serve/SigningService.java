@@ -70,7 +70,8 @@ public final class SigningService implements AutoCloseable {
             chains.network(),
             chains::list,
             id -> approvals.approved(id).map(Approvals.Approved::permission),
-            approvals::isSigned);
+            approvals::isSigned,
+            home.clock());
   }
 
   /**

@@ -16,6 +16,8 @@ import static org.alphadelta.signer.serve.Requests.yes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -56,12 +58,15 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class SigningPolicyTest {
+  private static final InstantSource CLOCK = InstantSource.fixed(Instant.EPOCH);
+
   private final SigningPolicy policy =
       new SigningPolicy(
           NetworkId.TESTNET,
           () -> new ChainList(List.of(ALPHA)),
           id -> Optional.empty(),
-          id -> false);
+          id -> false,
+          CLOCK);
 
   static Stream<Arguments> requests() {
     PublicKey own = KEY.publicKey();
@@ -78,9 +83,17 @@ class SigningPolicyTest {
         arguments(
             "an endpoint",
             sign(
-                new Endpoint(NetworkId.TESTNET, own, other, Optional.of(address), 1, List.of())
+                new Endpoint(
+                        NetworkId.TESTNET, own, other, Optional.of(address), 600_000, List.of())
                     .signingBytes()),
             "Introduction"),
+        arguments(
+            "an endpoint that is more than ten minutes ahead",
+            sign(
+                new Endpoint(
+                        NetworkId.TESTNET, own, other, Optional.of(address), 600_001, List.of())
+                    .signingBytes()),
+            "signer-address-from-future"),
         arguments("a handshake", handshake(NetworkId.TESTNET, 2), "Introduction"),
         arguments("a handshake with earlier pins", handshake(NetworkId.DEVNET, 2), "Introduction"),
         arguments(
@@ -189,7 +202,11 @@ class SigningPolicyTest {
   void joinsNoCommitteeOfAChainThatItDoesNotServe() {
     SigningPolicy unapproved =
         new SigningPolicy(
-            NetworkId.TESTNET, () -> new ChainList(List.of()), id -> Optional.empty(), id -> false);
+            NetworkId.TESTNET,
+            () -> new ChainList(List.of()),
+            id -> Optional.empty(),
+            id -> false,
+            CLOCK);
     assertThat(
             Stream.of(
                     sign(
@@ -206,7 +223,8 @@ class SigningPolicyTest {
     GenesisPairId testnet = new GenesisPairId(NetworkId.TESTNET, 0, hash("a"), hash("d"));
     ChainList served = new ChainList(List.of(mainnet.chain(ChainKind.ALPHA)));
     SigningPolicy recovered =
-        new SigningPolicy(NetworkId.DEVNET, () -> served, id -> Optional.empty(), id -> false);
+        new SigningPolicy(
+            NetworkId.DEVNET, () -> served, id -> Optional.empty(), id -> false, CLOCK);
     assertThat(recovered.judge(attestation(testnet, KEY)))
         .isEqualTo(new Ruling.Never(SignerRejections.chainsLeft(testnet.chain(ChainKind.ALPHA))));
   }

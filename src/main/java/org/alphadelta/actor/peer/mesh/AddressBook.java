@@ -96,6 +96,10 @@ final class AddressBook {
     return environment.keys().filter(own -> own.holds(validator)).isPresent();
   }
 
+  boolean outranks(SignedEndpoint one, SignedEndpoint other) {
+    return one.endpoint().outranks(other.endpoint(), settings.clock().millis());
+  }
+
   boolean isRetired(PublicKey validator) {
     return served.isRetired(validator);
   }
@@ -114,7 +118,9 @@ final class AddressBook {
     boolean foreign =
         !served.networks().contains(gossiped.endpoint().network()) || isUnwanted(validator);
     return !foreign
-        && known.filter(k -> !k.isReplacedBy(gossiped, nowMillis)).isEmpty()
+        && known
+            .filter(k -> !k.isReplacedBy(gossiped, nowMillis, settings.clock().millis()))
+            .isEmpty()
         && (known.isPresent() || isPreferred(validator) || hasRoom(sender, nowMillis));
   }
 

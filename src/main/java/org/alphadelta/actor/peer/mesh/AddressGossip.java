@@ -2,13 +2,11 @@ package org.alphadelta.actor.peer.mesh;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -94,8 +92,7 @@ final class AddressGossip {
         waiting.merge(
             EndpointKey.of(signed),
             new Waiting(signed, from),
-            BinaryOperator.maxBy(
-                Comparator.comparingLong(one -> one.signed().endpoint().serial())));
+            (first, next) -> book.outranks(next.signed(), first.signed()) ? next : first);
       } else {
         book.learn(List.of(signed), sender(from), nowMillis);
       }

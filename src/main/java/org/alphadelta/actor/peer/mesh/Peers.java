@@ -212,9 +212,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     this.signing = KeySigning.of(context.getSystem());
     this.served = new ServedPairs(environment.pins().network());
     this.book = new AddressBook(settings, environment, served);
-    this.saved =
-        new SavedEndpoints(
-            book, environment, settings.clock(), SavedEndpoints.writer(context), now());
+    this.saved = new SavedEndpoints(book, environment, SavedEndpoints.writer(context), now());
     this.hosts = new KnownHosts(book, now());
     this.gossip = new AddressGossip(book, new OwnEndpoints(settings, served), environment.checks());
     this.plan = new DialPlan(settings, environment, served, book, dialing);

@@ -4,7 +4,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +11,6 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
-import org.alphadelta.actor.peer.KnownEndpoint;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.log.LogCode;
@@ -39,7 +37,6 @@ final class SavedEndpoints {
 
   private final AddressBook book;
   private final ListFile file;
-  private final InstantSource clock;
   private final Executor writer;
   private final Map<PublicKey, SignedEndpoint> saved = new TreeMap<>();
   private long dueMillis;
@@ -50,15 +47,9 @@ final class SavedEndpoints {
    *
    * @param writer runs the writes, one at a time
    */
-  SavedEndpoints(
-      AddressBook book,
-      NodeEnvironment node,
-      InstantSource clock,
-      Executor writer,
-      long nowMillis) {
+  SavedEndpoints(AddressBook book, NodeEnvironment node, Executor writer, long nowMillis) {
     this.book = book;
     this.file = new ListFile(node.disk(), node.home().endpoints());
-    this.clock = clock;
     this.writer = writer;
     this.dueMillis = nowMillis;
     read().stream()
@@ -100,16 +91,9 @@ final class SavedEndpoints {
     }
   }
 
-  /** An endpoint that is dated in the future gives way to one that is not. */
   private boolean isNewer(SignedEndpoint signed) {
     SignedEndpoint known = saved.get(signed.endpoint().validator());
-    long serial = signed.endpoint().serial();
-    long future = clock.millis() + KnownEndpoint.LIFE.toMillis();
-    if (known == null) {
-      return true;
-    }
-    boolean sameSide = (serial > future) == (known.endpoint().serial() > future);
-    return sameSide ? serial > known.endpoint().serial() : serial <= future;
+    return known == null || book.outranks(signed, known);
   }
 
   /** Keeps the endpoints of non-members too, because a node that starts knows no committee yet. */

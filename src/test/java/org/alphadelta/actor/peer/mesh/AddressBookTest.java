@@ -7,6 +7,8 @@ import com.google.common.collect.Iterables;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -148,19 +150,33 @@ class AddressBookTest {
   }
 
   @Test
-  void endpointDatedInTheFutureExpiresForGood() {
+  void endpointDatedInTheFutureRanksBelowEveryOther() {
     KeyPair member = Actors.pair(1);
-    SignedEndpoint future = endpoint(member, 1, Long.MAX_VALUE);
-    SignedEndpoint today = endpoint(member, 2, 1_000);
-    assertThat(learns(future, "a", 0)).isTrue();
-    assertThat(learns(today, "a", LIFE - 1)).isFalse();
-    assertThat(learns(future, "b", LIFE)).isFalse();
+    long now = InstantSource.system().millis();
+    SignedEndpoint future = endpoint(member, 1, now + Duration.ofMinutes(11).toMillis());
+    assertThat(learns(future, "a", 0)).as("while there is no other").isTrue();
+    assertThat(learns(endpoint(member, 2, 1_000), "a", 0)).isTrue();
+    assertThat(learns(future, "b", 0)).isFalse();
+    assertThat(learns(endpoint(member, 1, Long.MAX_VALUE), "b", 0)).isFalse();
+    assertThat(ports(book.trusted(0))).containsExactly(2);
+    assertThat(learns(endpoint(member, 3, now + Duration.ofMinutes(9).toMillis()), "a", 0))
+        .isTrue();
+  }
+
+  @Test
+  void expiredEndpointYieldsToALowerSerialForGood() {
+    KeyPair member = Actors.pair(1);
+    SignedEndpoint higher = endpoint(member, 1, 5_000);
+    SignedEndpoint lower = endpoint(member, 2, 1_000);
+    assertThat(learns(higher, "a", 0)).isTrue();
+    assertThat(learns(lower, "a", LIFE - 1)).isFalse();
+    assertThat(learns(higher, "b", LIFE)).isFalse();
     assertThat(book.trusted(LIFE)).isEmpty();
-    assertThat(learns(today, "a", LIFE)).isTrue();
-    assertThat(learns(future, "b", LIFE + 1)).isFalse();
+    assertThat(learns(lower, "a", LIFE)).isTrue();
+    assertThat(learns(higher, "b", LIFE + 1)).isFalse();
     assertThat(ports(book.trusted(LIFE + 1))).containsExactly(2);
     assertThat(learns(endpoint(member, 3, 2_000), "a", LIFE + 2)).isTrue();
-    assertThat(learns(future, "b", LIFE + 3)).isFalse();
+    assertThat(learns(higher, "b", LIFE + 3)).isFalse();
   }
 
   @Test

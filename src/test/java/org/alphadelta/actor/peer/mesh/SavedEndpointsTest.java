@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import org.alphadelta.actor.NodeEnvironment;
@@ -40,9 +38,7 @@ class SavedEndpointsTest {
     final ServedPairs served = new ServedPairs(NetworkId.TESTNET);
     final NodeEnvironment node = Pairs.observer(home, PAIR);
     final AddressBook book = new AddressBook(NoPeers.settings(Actors.pair(9)), node, served);
-    final SavedEndpoints saved =
-        new SavedEndpoints(
-            book, node, InstantSource.fixed(Instant.ofEpochMilli(1000 * LIFE)), this::write, 0);
+    final SavedEndpoints saved = new SavedEndpoints(book, node, this::write, 0);
     int writes;
 
     void write(Runnable task) {
@@ -99,7 +95,7 @@ class SavedEndpointsTest {
   void endpointDatedInTheFutureGivesWay() {
     Started node = new Started();
     node.learn(1, 10, Long.MAX_VALUE, 0);
-    node.learn(1, 11, 5, LIFE);
+    new Started().learn(1, 11, 5, SavedEndpoints.PAUSE_MILLIS);
     assertThat(new Started().dialedPorts()).containsExactly(11);
   }
 
