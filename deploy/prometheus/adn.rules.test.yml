@@ -31,6 +31,7 @@ tests:
       - {series: 'adn_condition{code="limit-near", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="share-exhausted", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="sentry-down", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="link-slow", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="too-few-peers", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="no-committee-peers", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="margin-lost", severity="warning"}', values: 0x11 1x5 0x5}
@@ -85,6 +86,7 @@ tests:
           - {labels: '{alertname="AdnLimitNear", code="limit-near"}', value: 1}
           - {labels: '{alertname="AdnShareExhausted", code="share-exhausted"}', value: 1}
           - {labels: '{alertname="AdnSentryDown", code="sentry-down"}', value: 1}
+          - {labels: '{alertname="AdnLinkSlow", code="link-slow"}', value: 1}
           - {labels: '{alertname="AdnTooFewPeers", code="too-few-peers"}', value: 1}
           - {labels: '{alertname="AdnNoCommitteePeers", code="no-committee-peers"}', value: 1}
           - {labels: '{alertname="AdnMarginLost", code="margin-lost"}', value: 1}

@@ -264,6 +264,14 @@ groups:
           next_step: "Start the sentry, and check that its adn.p2p.guarded-peers has this node's key."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/firewall.md"
 
+      - alert: AdnLinkSlow
+        expr: adn_condition{code="link-slow"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} has a slow link to a validator or a sentry."
+          next_step: "Check the load of both machines and the path between them. List the peer as NODE_KEY@host:port if you know a better path."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/slow-link.md"
+
       - alert: AdnTooFewPeers
         expr: adn_condition{code="too-few-peers"} == 1
         for: 15s

@@ -24,12 +24,13 @@ public sealed interface TunnelMessage extends PeerMessage {
 
   /**
    * Says which members the sender looks for, and to which it can relay. It replaces the sender's
-   * previous message of this kind. All lists hold validator keys, and nothing in them is proven.
+   * previous message of this kind. The lists hold validator keys, and nothing in them is proven.
    *
    * @param guarded the validators for which the sender is a sentry, and which are connected to it
-   * @param wanted the members to which the sender has no connection
+   * @param wanted the members to which the sender has no connection, or only a poor one
    * @param near the members that the sender reaches over one link, or through their sentries
-   * @param far the members that the sender reaches over further relays
+   * @param far the members that the sender reaches over further relays, or at an address that they
+   *     do not claim. The recipient's node key means that this very link uses such an address.
    */
   @Encoded(maxBytes = Limits.UNASKED_BYTES)
   record Routes(

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
 /**
@@ -25,6 +26,7 @@ public final class Relay implements AutoCloseable {
   private final ServerSocket listener;
   private final Optional<Distance> distance;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+  private final AtomicInteger forwarded = new AtomicInteger();
   private Set<Socket> dropped = Set.of();
   private int target;
   private Predicate<InetAddress> cut = from -> false;
@@ -80,6 +82,11 @@ public final class Relay implements AutoCloseable {
     return listener.getLocalPort();
   }
 
+  /** Returns the number of connections that have reached the target so far. */
+  public int forwarded() {
+    return forwarded.get();
+  }
+
   public synchronized void cut() {
     cut = from -> true;
   }
@@ -126,6 +133,7 @@ public final class Relay implements AutoCloseable {
       Socket far = new Socket(listener.getInetAddress(), awaitHealed(near));
       far.setTcpNoDelay(true);
       open.add(far);
+      forwarded.incrementAndGet();
       daemon(() -> forward(near, far, near));
       forward(far, near, near);
     } catch (IOException refused) {

@@ -169,7 +169,10 @@ final class ChainRules {
 
   private static String slowLinks(Facts facts, Chain chain) {
     List<PublicKey> slow =
-        chain.committee().keys().stream().filter(facts.peers().slow()::contains).toList();
+        chain.committee().keys().stream()
+            .filter(
+                key -> facts.peers().slow().stream().anyMatch(link -> link.members().contains(key)))
+            .toList();
     return slow.isEmpty()
         ? ""
         : "; the network may be at fault, because this node has only slow links to "

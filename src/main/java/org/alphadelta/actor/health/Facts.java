@@ -130,7 +130,7 @@ public record Facts(
    * @param configured the number of configured peers
    * @param foreign for each configured peer that refuses this node's network, what it runs instead
    * @param detoured the validator keys whose connections depend on a third party
-   * @param slow the validator keys whose connections delay messages
+   * @param slow the connections that delay messages
    * @param exhausted the validators that have recently exhausted their share of this node
    */
   public record Peers(
@@ -139,9 +139,19 @@ public record Facts(
       int configured,
       List<String> foreign,
       Set<PublicKey> detoured,
-      Set<PublicKey> slow,
+      List<SlowLink> slow,
       Sentries sentries,
       List<PublicKey> exhausted) {}
+
+  /**
+   * A connection that delays messages. It has no address, because conditions are public.
+   *
+   * @param members the peer's keys that count as members; empty for a sentry or a guarded node
+   * @param relay the node key of the relay, if the connection is a tunnel
+   * @param unclaimed whether it was dialed at an address that nobody vouches for
+   */
+  public record SlowLink(
+      PublicKey node, List<PublicKey> members, Optional<PublicKey> relay, boolean unclaimed) {}
 
   /**
    * The sentries of this node that do not work, by node key.

@@ -39,6 +39,7 @@ final class PeerRules {
             contested(facts),
             withoutQuorum(facts).or(() -> unlinked(facts)),
             sentries(facts),
+            slow(facts),
             exhausted(facts))
         .flatMap(Optional::stream);
   }
@@ -282,6 +283,34 @@ final class PeerRules {
                 .with("unreached", unreached.size())
                 .with("indirect", indirect.size())
                 .naming(Stream.concat(unreached.stream(), indirect.stream()).toList()));
+  }
+
+  private static Optional<Condition> slow(Facts facts) {
+    return Optional.of(facts.peers().slow())
+        .filter(links -> !links.isEmpty())
+        .map(
+            links ->
+                ofNode(
+                        facts,
+                        ConditionCode.LINK_SLOW,
+                        "pings take more than a second to "
+                            + ConditionRules.few(links, "; ", link -> describe(facts, link)))
+                    .with("slow", links.size())
+                    .naming(
+                        links.stream()
+                            .flatMap(link -> link.members().stream().limit(1))
+                            .distinct()
+                            .toList()));
+  }
+
+  private static String describe(Facts facts, Facts.SlowLink link) {
+    return (link.members().isEmpty()
+            ? "node " + link.node().brief()
+            : ConditionRules.addresses(facts, link.members().subList(0, 1)))
+        + link.relay().map(relay -> ", in a tunnel via node " + relay.brief()).orElse("")
+        + (link.unclaimed()
+            ? ", over an address that is listed without a key and not claimed"
+            : "");
   }
 
   private static Optional<Condition> exhausted(Facts facts) {

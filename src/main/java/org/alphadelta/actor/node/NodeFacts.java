@@ -16,6 +16,7 @@ import org.alphadelta.actor.health.Facts;
 import org.alphadelta.actor.health.MachineGauges;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.mesh.Peers;
+import org.alphadelta.actor.tunnel.Neighbor;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signer;
@@ -95,8 +96,14 @@ final class NodeFacts {
             .collect(Collectors.toSet()),
         useful.stream()
             .filter(peer -> peer.standing().roundTrip().isSlow())
-            .flatMap(peer -> peer.keys().stream())
-            .collect(Collectors.toSet()),
+            .map(
+                peer ->
+                    new Facts.SlowLink(
+                        peer.nodeKey(),
+                        peer.memberKeys(),
+                        peer.relay().map(Neighbor::nodeKey),
+                        peer.isUnclaimed()))
+            .toList(),
         isArchive() ? Facts.Sentries.FINE : sentries(connections.all()),
         connections.exhausted());
   }

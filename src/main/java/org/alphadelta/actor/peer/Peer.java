@@ -362,7 +362,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
       } else if (message instanceof PeerMessage.Pong pong) {
         other.connection().ifPresent(c -> c.standing().roundTrip().received(pong));
       } else if (message instanceof TunnelMessage.Routes routes) {
-        other.connection().ifPresent(c -> c.standing().offers(routes));
+        other.connection().ifPresent(c -> c.standing().offers(routes, settings.nodeKey()));
       } else if (message instanceof TunnelMessage ofTunnel) {
         tunnels.receive(other.connection().orElseThrow(), ofTunnel);
       } else if (message instanceof PeerMessage.Goodbye goodbye) {
@@ -477,7 +477,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
 
   private void timeRoundTrip(PeerClassification standing) {
     RoundTrip trip = standing.roundTrip();
-    trip.tick(standing.silence().isSuspect()).ifPresent(this::send);
+    trip.tick(standing.silence()).ifPresent(this::send);
     if (patienceTicks.filter(trip::isOverdue).isPresent()) {
       close(GoodbyeReason.TOO_SLOW, "the tunnel delays messages");
     }

@@ -156,8 +156,10 @@ public final class PeerClassification {
     return routes;
   }
 
-  void offers(TunnelMessage.Routes now) {
+  /** Notes the peer's routes. Only the dialer knows that an address is unclaimed, so it says so. */
+  void offers(TunnelMessage.Routes now, PublicKey ownNodeKey) {
     routes = now;
+    unclaimed |= range.isPresent() && now.far().contains(ownNodeKey);
   }
 
   /** Returns the connection that carries this one, if it runs through a tunnel. */

@@ -170,19 +170,32 @@ public record PeerConnection(
   }
 
   /** A replacement stays for a minute, because no path is quick if a machine is overloaded. */
-  @Override
-  public boolean seeksOtherPath() {
-    RoundTrip trip = standing.roundTrip();
-    return trip.isSearchDue()
-        && !isTunnel()
-        && (!standing.isReplacement() || trip.ageTicks() >= RoundTrip.MINUTE_TICKS);
+  boolean isSettled() {
+    return !standing.isReplacement() || standing.roundTrip().ageTicks() >= RoundTrip.MINUTE_TICKS;
   }
 
-  /**
-   * Returns whether this node has dialed a member or a sentry at an address that it does not claim.
-   */
+  /** Returns whether this connection is slow, and any prompt path may replace it now. */
+  boolean yieldsToAny() {
+    RoundTrip trip = standing.roundTrip();
+    return trip.isSlow()
+        && trip.ageTicks() >= RoundTrip.SLOW_TICKS
+        && (isSettled() || isUnclaimed());
+  }
+
+  @Override
+  public boolean seeksOtherPath() {
+    return yieldsToAny() && standing.roundTrip().isSearchDue();
+  }
+
+  @Override
   public boolean isUnclaimed() {
     return standing.isUnclaimed() && pair().isPresent() && account().isPresent();
+  }
+
+  /** A link that has replaced a slow path does not give way to the same path at once. */
+  @Override
+  public boolean yieldsToVouched() {
+    return isUnclaimed() && isSettled();
   }
 
   @Override

@@ -38,6 +38,10 @@ final class PeerHandshake {
   private Optional<String> failure = Optional.empty();
   private Optional<String> foreign = Optional.empty();
   private HandshakeState state = new HandshakeState.AwaitsHello();
+
+  /** The connections when the handshake began. It is emptied at the end, to let closed ones go. */
+  private List<PeerConnection> establishedAtStart = List.of();
+
   private long startMillis;
   private boolean prompt;
   private boolean unclaimed;
@@ -65,6 +69,11 @@ final class PeerHandshake {
       prompt = settings().ticks().millis() - startMillis < tickMillis * 3 / 2;
     } else if (message instanceof HandshakeMessage.Proof proof && origin.side() == Side.LISTENER) {
       replaces = proof.replaces();
+      if (origin instanceof ConnectionOrigin.Listened
+          && !state.peer().map(this::accepts).orElse(true)) {
+        closeAfter.accept(Duration.ZERO);
+        return;
+      }
     }
     handshake.ifPresent(h -> step(h.on(state, message)));
   }
@@ -92,6 +101,7 @@ final class PeerHandshake {
     }
     Handshake begun = shared.handshakes().begin(origin, key);
     handshake = Optional.of(begun);
+    establishedAtStart = shared.established().get();
     startMillis = settings().ticks().millis();
     step(begun.begin());
   }
@@ -132,6 +142,7 @@ final class PeerHandshake {
           closeAfter.accept(Duration.ZERO);
       case HandshakeStep.Established established -> {
         PeerConnection connection = other.proven(established.result());
+        establishedAtStart = List.of();
         connection.standing().chosen(unclaimed, replaces);
         shared.reports().accept(new PeerReport.Established(connection));
         prover.established();
@@ -178,21 +189,35 @@ final class PeerHandshake {
         unclaimed ? LinkChoice.Path.UNCLAIMED : LinkChoice.Path.CLAIMED, peer.nodeKey(), wanted)) {
       return true;
     }
-    failure = Optional.of("it answers, but this node keeps another path to it for now");
+    failure =
+        Optional.of(
+            unclaimed
+                ? "the node there does not claim that address, so this node keeps another path to it. If you trust the address, list it as NODE_KEY@host:port"
+                : "it answers, but this node keeps another path to it for now");
     shared.reports().accept(new PeerReport.AlreadyConnected(address, peer.nodeKey()));
     return false;
   }
 
   private boolean prefers(LinkChoice.Path path, PublicKey node, Wanted wanted) {
     LinkChoice choice =
-        shared.established().get().stream()
-            .filter(
-                c -> c.nodeKey().equals(node) && c.pair().isPresent() && c.wanted().equals(wanted))
-            .findFirst()
+        older(node, wanted)
             .map(older -> LinkChoice.of(older, path, prompt))
             .orElse(LinkChoice.CONNECT);
     replaces = choice == LinkChoice.REPLACE;
     return choice != LinkChoice.KEEP;
+  }
+
+  private boolean accepts(Hello dialer) {
+    boolean unvouched = !replaces && settings().advertised().isEmpty();
+    return older(dialer.nodeKey(), dialer.wanted())
+        .map(older -> LinkChoice.accepts(older, !establishedAtStart.contains(older), unvouched))
+        .orElse(true);
+  }
+
+  private Optional<PeerConnection> older(PublicKey node, Wanted wanted) {
+    return shared.established().get().stream()
+        .filter(c -> c.nodeKey().equals(node) && c.pair().isPresent() && c.wanted().equals(wanted))
+        .findFirst();
   }
 
   private PeerSettings settings() {

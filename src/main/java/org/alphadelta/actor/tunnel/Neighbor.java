@@ -26,8 +26,17 @@ public interface Neighbor {
   /** Returns whether the connection is probably dead. */
   boolean isLost();
 
-  /** Returns whether this is a slow direct link, beside which other paths should be tried now. */
+  /** Returns whether this is a slow connection, beside which other paths should be tried now. */
   boolean seeksOtherPath();
+
+  /**
+   * Returns whether one end has dialed an address that the other does not claim, and for which it
+   * has no configured key. Anybody may carry such a link, so it is the last resort.
+   */
+  boolean isUnclaimed();
+
+  /** Returns whether this is an unclaimed link that a tunnel or a claimed link replaces now. */
+  boolean yieldsToVouched();
 
   /** Returns the peer's proven keys that count as members. */
   List<PublicKey> memberKeys();

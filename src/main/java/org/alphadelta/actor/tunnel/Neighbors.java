@@ -55,12 +55,17 @@ public record Neighbors(List<? extends Neighbor> all, Set<PublicKey> own) {
         .toList();
   }
 
+  /** Two unclaimed links would otherwise each yield to a tunnel that runs through the other. */
+  private static boolean isSound(Neighbor link) {
+    return !link.isTunnel() && !link.isUnclaimed();
+  }
+
   private static Optional<Distance> distance(Neighbor peer, PublicKey member) {
     boolean near = peer.routes().near().contains(member);
     if (peer.sentryOf().contains(member) || (near && peer.isOwnSentry())) {
       return Optional.of(Distance.SENTRY);
     }
-    if (near && !peer.isTunnel()) {
+    if (near && isSound(peer)) {
       return Optional.of(Distance.NEAR);
     }
     return near || peer.routes().far().contains(member)
@@ -98,8 +103,8 @@ public record Neighbors(List<? extends Neighbor> all, Set<PublicKey> own) {
 
   /**
    * Returns what to announce to each neighbor. A private peer learns all routes, other trusted
-   * peers those that they want, and an untrusted peer none. With direct links everywhere, all lists
-   * are empty.
+   * peers those that they want, and an untrusted peer none. With claimed links everywhere, all
+   * lists are empty.
    */
   Function<Neighbor, Routes> announcements(Set<PublicKey> wanted) {
     List<PublicKey> guarded =
@@ -108,9 +113,9 @@ public record Neighbors(List<? extends Neighbor> all, Set<PublicKey> own) {
                 .stream());
     List<PublicKey> sought = listed(wanted.stream());
     Set<PublicKey> linked =
-        keys(usable().filter(peer -> !peer.isTunnel()), peer -> peer.memberKeys().stream());
+        keys(usable().filter(Neighbors::isSound), peer -> peer.memberKeys().stream());
     Set<PublicKey> tunneled =
-        keys(usable().filter(Neighbor::isTunnel), peer -> peer.memberKeys().stream());
+        keys(usable().filter(peer -> !isSound(peer)), peer -> peer.memberKeys().stream());
     return peer -> {
       if (peer.isPrivatePeer()) {
         return new Routes(
@@ -123,11 +128,12 @@ public record Neighbors(List<? extends Neighbor> all, Set<PublicKey> own) {
         return new Routes(guarded, List.of(), List.of(), List.of());
       }
       List<PublicKey> asked = peer.routes().wanted();
+      Stream<PublicKey> itself = Stream.of(peer.nodeKey()).filter(any -> peer.isUnclaimed());
       return new Routes(
           guarded,
           sought,
           listed(asked.stream().filter(linked::contains)),
-          listed(asked.stream().filter(tunneled::contains)));
+          listed(Stream.concat(itself, asked.stream().filter(tunneled::contains))));
     };
   }
 

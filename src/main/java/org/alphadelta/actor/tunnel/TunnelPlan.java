@@ -20,10 +20,10 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.wire.TunnelMessage.Routes;
 
 /**
- * Opens a tunnel to each member that has no connection to this node, or only a slow one, and
- * exchanges routes with the neighbors. Offers are unproven, so the relay with the fewest failures
- * is tried next. An honest relay is thus reached after at most a few tries of each dishonest one.
- * Not thread-safe.
+ * Opens a tunnel to each member that has no connection to this node, or only a slow or unclaimed
+ * one, and exchanges routes with the neighbors. Offers are unproven, so the relay with the fewest
+ * failures is tried next. An honest relay is thus reached after at most a few tries of each
+ * dishonest one. Not thread-safe.
  */
 public final class TunnelPlan {
 
@@ -103,9 +103,16 @@ public final class TunnelPlan {
     Map<Target, Neighbor> connected = new HashMap<>();
     for (Neighbor peer : neighbors.all()) {
       peer.pair()
-          .filter(pair -> !peer.isLost() && !peer.seeksOtherPath())
+          .filter(pair -> !peer.isLost())
           .ifPresent(
-              pair -> peer.memberKeys().forEach(key -> connected.put(new Target(pair, key), peer)));
+              pair ->
+                  peer.memberKeys()
+                      .forEach(
+                          key ->
+                              connected.merge(
+                                  new Target(pair, key),
+                                  peer,
+                                  (one, other) -> isPoor(one) ? other : one)));
     }
     searches.keySet().retainAll(targets);
     List<Opened> opened = new ArrayList<>();
@@ -118,6 +125,10 @@ public final class TunnelPlan {
     return opened;
   }
 
+  private static boolean isPoor(Neighbor link) {
+    return link.seeksOtherPath() || link.yieldsToVouched();
+  }
+
   /** A sentry also asks around for the members that its validators lack. */
   private Set<PublicKey> wanted(Neighbors neighbors, long nowMillis) {
     Set<PublicKey> wanted = new HashSet<>();
@@ -125,7 +136,7 @@ public final class TunnelPlan {
         .filter(Neighbor::isPrivatePeer)
         .forEach(peer -> wanted.addAll(peer.routes().wanted()));
     searches.values().stream()
-        .filter(search -> search.isMissingFor(DETOUR_AFTER_MILLIS, nowMillis))
+        .filter(search -> search.isSoughtFor(DETOUR_AFTER_MILLIS, nowMillis))
         .forEach(search -> wanted.add(search.target.member()));
     return wanted;
   }
@@ -136,7 +147,11 @@ public final class TunnelPlan {
     if (wanted.isEmpty()
         && announced.isEmpty()
         && neighbors.all().stream()
-            .allMatch(peer -> !peer.isPrivatePeer() && peer.routes().wanted().isEmpty())) {
+            .allMatch(
+                peer ->
+                    !peer.isPrivatePeer()
+                        && !peer.isUnclaimed()
+                        && peer.routes().wanted().isEmpty())) {
       return;
     }
     Function<Neighbor, Routes> announcements = neighbors.announcements(wanted);
@@ -152,6 +167,26 @@ public final class TunnelPlan {
     announced.values().removeIf(Routes.NONE::equals);
   }
 
+  /** This node's connection to a target. */
+  private enum State {
+    MISSING,
+    SLOW,
+    /** This node has dialed the target at an unclaimed address, and that link works. */
+    UNCLAIMED,
+    CONNECTED;
+
+    static State of(Neighbor link) {
+      if (link.seeksOtherPath()) {
+        return SLOW;
+      }
+      return link.yieldsToVouched() && !link.inbound() ? UNCLAIMED : CONNECTED;
+    }
+
+    boolean works() {
+      return this == UNCLAIMED || this == CONNECTED;
+    }
+  }
+
   /** The attempts to reach one target. */
   private final class Search {
     private final Target target;
@@ -161,8 +196,9 @@ public final class TunnelPlan {
     /** The node key of the relay that carried the last connection, whichever end had opened it. */
     private Optional<PublicKey> lastRelay = Optional.empty();
 
-    private boolean connected;
+    private State state = State.MISSING;
     private long sinceMillis;
+    private long forgivenMillis;
     private long deadlineMillis;
     private long notBeforeMillis;
     private int attempts;
@@ -173,31 +209,50 @@ public final class TunnelPlan {
       this.notBeforeMillis = nowMillis;
     }
 
-    boolean isMissingFor(long millis, long nowMillis) {
-      return !connected && nowMillis - sinceMillis >= millis;
+    boolean isSoughtFor(long millis, long nowMillis) {
+      return state != State.CONNECTED && nowMillis - sinceMillis >= millis;
     }
 
     void observe(Optional<Neighbor> connection, long nowMillis) {
-      boolean isConnected = connection.isPresent();
-      if (isConnected) {
+      State next = connection.map(State::of).orElse(State.MISSING);
+      if (next.works()) {
         lastRelay = connection.flatMap(Neighbor::relay).map(Neighbor::nodeKey);
       }
-      if (isConnected != connected) {
-        connected = isConnected;
+      if (next != state) {
+        if (next == State.SLOW) {
+          channel = Optional.empty(); // a slow tunnel stays until another one is quicker
+        }
+        state = next;
         sinceMillis = nowMillis;
+        forgivenMillis = nowMillis;
         attempts = 0;
       }
-      if (connected && nowMillis - sinceMillis >= FORGIVE_MILLIS) {
+      if (state.works() && nowMillis - forgivenMillis >= FORGIVE_MILLIS) {
+        forgivenMillis = nowMillis;
         tries.clear();
       }
-      if (!connected && nowMillis >= deadlineMillis) {
+      if (state != State.CONNECTED && nowMillis >= deadlineMillis) {
         channel.ifPresent(TunnelChannel::close); // the relay stalls, or has led to another node
       }
       channel = channel.filter(TunnelChannel::isOpen);
     }
 
+    private boolean isWorthTrying(Route route) {
+      return route.distance() == Distance.SENTRY
+          || switch (state) {
+            case MISSING -> true;
+            // Neither hop may be a link that is about to be given up too.
+            case SLOW ->
+                !route.relay().seeksOtherPath()
+                    && !route.relay().routes().wanted().contains(target.member());
+            // A third party may cut a working link only once until its failures are forgiven.
+            case UNCLAIMED -> route.distance() == Distance.NEAR && failures(route) == 0;
+            case CONNECTED -> false;
+          };
+    }
+
     Optional<Opened> open(Neighbors neighbors, long nowMillis) {
-      if (connected || channel.isPresent() || nowMillis < notBeforeMillis) {
+      if (state == State.CONNECTED || channel.isPresent() || nowMillis < notBeforeMillis) {
         return Optional.empty();
       }
       long yielding =
@@ -206,9 +261,10 @@ public final class TunnelPlan {
               : 0;
       List<Route> routes =
           neighbors.routes(target.member()).stream()
+              .filter(this::isWorthTrying)
               .filter(
                   route ->
-                      isMissingFor(
+                      isSoughtFor(
                           yielding
                               + (route.distance() == Distance.SENTRY ? 0 : DETOUR_AFTER_MILLIS),
                           nowMillis))
@@ -239,8 +295,7 @@ public final class TunnelPlan {
       Set<PublicKey> known =
           neighbors.all().stream()
               .filter(peer -> !peer.isLost() && peer.pair().equals(Optional.of(target.pair())))
-              .filter(
-                  peer -> !peer.seeksOtherPath() || !peer.memberKeys().contains(target.member()))
+              .filter(peer -> !isPoor(peer) || !peer.memberKeys().contains(target.member()))
               .map(Neighbor::nodeKey)
               .collect(Collectors.toSet());
       return new Opened(target, route.relay(), next, patience, known);

@@ -187,6 +187,13 @@ public enum ConditionCode implements Labeled {
       "firewall",
       "A sentry of this node is not connected, or does not relay for it.",
       "Start the sentry, and check that its adn.p2p.guarded-peers has this node's key."),
+  LINK_SLOW(
+      WARNING,
+      2,
+      10,
+      "slow-link",
+      "Pings on a link to a validator or a sentry often take more than a second, although the link is not busy.",
+      "Check the load of both machines and the path between them. List the peer as NODE_KEY@host:port if you know a better path."),
   TOO_FEW_PEERS(
       WARNING,
       5,

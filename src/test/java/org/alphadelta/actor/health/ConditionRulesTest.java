@@ -66,7 +66,7 @@ class ConditionRulesTest {
                         1,
                         List.of(),
                         Set.of(),
-                        Set.of(),
+                        List.of(),
                         Facts.Sentries.FINE,
                         List.of()))))
         .isEmpty();
@@ -295,7 +295,7 @@ class ConditionRulesTest {
   @Test
   void aStallNamesTheMembersBehindSlowLinks() {
     Facts stalled = SampleFacts.stalled(List.of(), List.of());
-    Facts slow = with(stalled, "peers", with(stalled.peers(), "slow", Set.of(v(3))));
+    Facts slow = with(stalled, "peers", with(stalled.peers(), "slow", SampleFacts.SLOW_LINKS));
     assertThat(found(slow).getFirst().sentence()).contains(address(3)).doesNotContain(address(2));
   }
 

@@ -70,7 +70,7 @@ public final class SampleFacts {
               3,
               List.of(),
               Set.of(),
-              Set.of(),
+              List.of(),
               Facts.Sentries.FINE,
               List.of()),
           new Facts.Upgrades(
@@ -97,9 +97,14 @@ public final class SampleFacts {
   static final Facts.Proposal UNVOTED =
       new Facts.Proposal(Hash.of(new byte[Hash.LENGTH]), 150, 200, true, true, List.of(), false);
 
+  static final List<Facts.SlowLink> SLOW_LINKS =
+      List.of(
+          new Facts.SlowLink(v(7), List.of(v(3)), Optional.of(v(8)), false),
+          new Facts.SlowLink(v(8), List.of(), Optional.empty(), true));
+
   static final Facts.Peers NO_PEERS =
       new Facts.Peers(
-          0, Set.of(), 3, List.of(), Set.of(), Set.of(), Facts.Sentries.FINE, List.of());
+          0, Set.of(), 3, List.of(), Set.of(), List.of(), Facts.Sentries.FINE, List.of());
 
   static final AwaitedAccounts AWAITED =
       new AwaitedAccounts(
@@ -223,6 +228,7 @@ public final class SampleFacts {
               HEALTHY,
               "peers",
               with(HEALTHY.peers(), "sentries", new Facts.Sentries(List.of(v(8)), List.of(v(9)))));
+      case LINK_SLOW -> with(HEALTHY, "peers", with(HEALTHY.peers(), "slow", SLOW_LINKS));
       case LINKS_MISSING ->
           with(
               HEALTHY,

@@ -1,5 +1,8 @@
 package org.alphadelta.actor.peer;
 
+import static org.alphadelta.actor.peer.LinkChoice.CONNECT;
+import static org.alphadelta.actor.peer.LinkChoice.KEEP;
+import static org.alphadelta.actor.peer.LinkChoice.REPLACE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
@@ -7,10 +10,14 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.peer.LinkChoice.Path;
 import org.alphadelta.actor.peer.socket.RoundTrip;
+import org.alphadelta.actor.peer.socket.Silence;
+import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.PeerMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LinkChoiceTest {
   private final PeerConnection link = member(1);
   private final RoundTrip trip = link.standing().roundTrip();
+  private final Silence silence = link.standing().silence();
   private final Deque<Long> pings = new ArrayDeque<>();
 
   private static PeerConnection member(int validator) {
@@ -27,13 +35,32 @@ class LinkChoiceTest {
         TestInbox.<Peer.Command>create().getRef(), validator, ListeningNode.PAIR);
   }
 
-  private void run(int ticks, int delayTicks) {
+  /** Runs the link. {@code answers} says, by a ping's nonce, whether its pong has come by now. */
+  private void run(int ticks, LongPredicate answers) {
     for (int i = 0; i < ticks; i++) {
-      trip.tick(false).ifPresent(ping -> pings.add(ping.nonce()));
-      while (!pings.isEmpty() && pings.getFirst() + delayTicks <= trip.ageTicks()) {
+      trip.tick(silence).ifPresent(ping -> pings.add(ping.nonce()));
+      while (!pings.isEmpty() && answers.test(pings.getFirst())) {
         trip.received(new PeerMessage.Pong(pings.remove()));
       }
     }
+  }
+
+  private void run(int ticks, int delayTicks) {
+    run(ticks, nonce -> nonce + delayTicks <= trip.ageTicks());
+  }
+
+  /** Lets nothing arrive for a while, and then everything. */
+  private void pause(int ticks) {
+    for (int i = 0; i < ticks; i++) {
+      run(1, nonce -> false);
+      silence.tick();
+    }
+    silence.heard();
+    run(1, 0);
+  }
+
+  private void becomeTunnel(Optional<ListenAddress> advertised) {
+    link.standing().arrived(Optional.of(member(2)), advertised);
   }
 
   private List<LinkChoice> choices(boolean prompt) {
@@ -45,55 +72,116 @@ class LinkChoiceTest {
     run(4, 1);
     pings.clear();
     run(RoundTrip.SLOW_TICKS, 1);
-    assertThat(choices(true)).containsOnly(LinkChoice.KEEP);
+    assertThat(choices(true)).containsOnly(KEEP);
   }
 
   @Test
   void aSlowLinkYieldsOnlyToAPromptOneAndOnlyUntilItRecovers() {
-    run(RoundTrip.SLOW_TICKS, 2);
-    assertThat(choices(true)).containsOnly(LinkChoice.REPLACE);
-    assertThat(choices(false)).containsOnly(LinkChoice.KEEP);
-    run(4, 0);
-    assertThat(choices(true)).containsOnly(LinkChoice.KEEP);
+    run(RoundTrip.SLOW_TICKS, 4);
+    assertThat(trip.isSlow()).isFalse();
+    run(1, 4);
+    assertThat(choices(true)).containsOnly(REPLACE);
+    assertThat(choices(false)).containsOnly(KEEP);
+    run(10, 0);
+    assertThat(trip.isSlow()).as("after a few prompt pongs").isTrue();
+    run(12, 0);
+    assertThat(choices(true)).containsOnly(KEEP);
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aBusyLinkAndAReplacementGetAMinute(boolean busy) {
-    trip.carried(busy ? 2 << 20 : 0);
-    link.standing().chosen(false, !busy);
-    for (int i = 0; i < RoundTrip.MINUTE_TICKS; i++) {
-      assertThat(link.seeksOtherPath()).isFalse();
-      run(1, 10);
-    }
-    assertThat(link.seeksOtherPath()).isTrue();
+  @ValueSource(ints = {4, 6, 8, 20})
+  void aPathThatAnswersInBurstsIsSlow(int periodTicks) {
+    run(RoundTrip.MINUTE_TICKS, nonce -> trip.ageTicks() % periodTicks == 0);
+    assertThat(trip.isSlow()).isTrue();
   }
 
   @Test
-  void aPauseOfThePeerDoesNotMakeALinkSlow() {
-    for (int i = 0; i < RoundTrip.MINUTE_TICKS; i++) {
-      trip.tick(true).ifPresent(ping -> pings.add(ping.nonce()));
+  void aPeerThatAnswersEverySecondPingIsSlow() {
+    for (int i = 0; i < RoundTrip.MINUTE_TICKS / 4; i++) {
+      run(4, nonce -> false);
+      trip.received(new PeerMessage.Pong(pings.removeLast()));
     }
+    assertThat(trip.isSlow()).isTrue();
+  }
+
+  @Test
+  void aLinkThatIsBusyForMinutesIsNotSlowUntilItsDelayOutlastsTheTraffic() {
+    for (int i = 0; i < 5 * RoundTrip.MINUTE_TICKS; i++) {
+      trip.carried(10_000);
+      run(1, 20);
+      assertThat(trip.isSlow()).isFalse();
+    }
+    run(40, 20);
+    assertThat(trip.isSlow()).isTrue();
+  }
+
+  @Test
+  void oneLongPauseOfThePeerDoesNotMakeALinkSlow() {
+    pause(RoundTrip.MINUTE_TICKS);
     assertThat(trip.isSlow()).isFalse();
   }
 
   @Test
-  void anUnclaimedAddressReplacesOnlyATunnelThatIsAMinuteOld() {
-    link.standing().arrived(Optional.of(member(2)), Optional.empty());
-    assertThat(choices(true)).containsExactly(LinkChoice.CONNECT, LinkChoice.KEEP, LinkChoice.KEEP);
-    run(RoundTrip.MINUTE_TICKS, 0);
-    assertThat(choices(true))
-        .containsExactly(LinkChoice.CONNECT, LinkChoice.CONNECT, LinkChoice.KEEP);
-    assertThat(choices(false)).containsOnly(LinkChoice.KEEP);
+  void noTrafficExcusesRepeatedSilence() {
+    for (int i = 0; i < 8; i++) {
+      trip.carried(1 << 20);
+      pause(8);
+    }
+    assertThat(trip.isSlow()).isTrue();
   }
 
   @Test
-  void onlyTheMatchingPongEndsARoundTrip() {
-    run(6, 100);
+  void aReplacementGetsAMinute() {
+    link.standing().chosen(false, true);
+    run(RoundTrip.MINUTE_TICKS - 1, 10);
+    assertThat(choices(true)).containsOnly(KEEP);
+    run(1, 10);
+    assertThat(choices(true)).containsOnly(REPLACE);
+  }
+
+  @Test
+  void anUnclaimedAddressReplacesOnlyADeadOrSlowTunnel() {
+    becomeTunnel(Optional.of(new ListenAddress("node", 1)));
+    run(10 * RoundTrip.MINUTE_TICKS, 0);
+    assertThat(choices(true)).containsExactly(CONNECT, KEEP, KEEP);
+    assertThat(choices(false)).containsOnly(KEEP);
+    run(2 * RoundTrip.SLOW_TICKS, 4);
+    assertThat(choices(true)).containsOnly(REPLACE);
+    IntStream.range(0, Silence.SUSPECT_TICKS).forEach(any -> silence.tick());
+    assertThat(choices(false)).containsOnly(CONNECT);
+  }
+
+  @Test
+  void anUnclaimedLinkYieldsToAClaimedOneAndToATunnel() {
+    link.standing().chosen(true, false);
+    assertThat(choices(true)).containsExactly(REPLACE, KEEP, REPLACE);
+    link.standing().chosen(true, true);
+    assertThat(choices(true)).as("if it has just replaced a slow path").containsOnly(KEEP);
+    run(2 * RoundTrip.SLOW_TICKS, 4);
+    assertThat(choices(true)).as("unless it is slow too").containsOnly(REPLACE);
+  }
+
+  @Test
+  void aNodeWithoutAnAddressGivesUpItsTunnelOnlyIfTheDialerVouchesOrItIsSlow() {
+    becomeTunnel(Optional.empty());
+    assertThat(choices(true)).containsExactly(REPLACE, KEEP, KEEP);
+    assertThat(LinkChoice.accepts(link, false, false)).isTrue();
+    assertThat(LinkChoice.accepts(link, false, true)).isFalse();
+    run(2 * RoundTrip.SLOW_TICKS, 4);
+    assertThat(LinkChoice.accepts(link, true, true)).isTrue();
+  }
+
+  @Test
+  void onlyTheMatchingPongEndsARoundTripAndTrafficDoublesTheLimit() {
+    run(4, 100);
     assertThat(trip.isOverdue(3)).isFalse();
     run(1, 100);
     trip.received(new PeerMessage.Pong(0));
     trip.received(new PeerMessage.Pong(Long.MAX_VALUE));
+    assertThat(trip.isOverdue(3)).isTrue();
+    trip.carried(1 << 20);
+    assertThat(trip.isOverdue(3)).isFalse();
+    run(3, 100);
     assertThat(trip.isOverdue(3)).isTrue();
     trip.received(new PeerMessage.Pong(pings.remove()));
     assertThat(trip.isOverdue(3)).isFalse();

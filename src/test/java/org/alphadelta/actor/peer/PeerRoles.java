@@ -12,7 +12,9 @@ public final class PeerRoles {
   public static PeerConnection sentryOf(PublicKey member, PeerConnection peer) {
     peer.standing().become(new PeerClassification.SentryRole(false, false, List.of(member)));
     peer.standing()
-        .offers(new TunnelMessage.Routes(List.of(member), List.of(), List.of(member), List.of()));
+        .offers(
+            new TunnelMessage.Routes(List.of(member), List.of(), List.of(member), List.of()),
+            member);
     return peer;
   }
 

@@ -14,7 +14,7 @@ import org.alphadelta.governance.Actors;
 import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.TunnelMessage.Routes;
 
-/** A neighbor that has dialed this node, and records what it is sent. */
+/** A neighbor that has dialed this node, unless it is unclaimed. It records what it is sent. */
 final class FakeNeighbor implements Neighbor {
 
   static final GenesisPairId PAIR = Pairs.testnet(Actors.committee(4, 0), 1000).id();
@@ -27,6 +27,7 @@ final class FakeNeighbor implements Neighbor {
   Routes routes = Routes.NONE;
   boolean isPrivatePeer;
   boolean seeksOtherPath;
+  boolean isUnclaimed;
   Optional<Neighbor> relay = Optional.empty();
 
   FakeNeighbor(int validator) {
@@ -56,7 +57,7 @@ final class FakeNeighbor implements Neighbor {
 
   @Override
   public boolean inbound() {
-    return true;
+    return !isUnclaimed;
   }
 
   @Override
@@ -72,6 +73,16 @@ final class FakeNeighbor implements Neighbor {
   @Override
   public boolean seeksOtherPath() {
     return seeksOtherPath;
+  }
+
+  @Override
+  public boolean isUnclaimed() {
+    return isUnclaimed;
+  }
+
+  @Override
+  public boolean yieldsToVouched() {
+    return isUnclaimed;
   }
 
   @Override

@@ -231,6 +231,52 @@ class TunnelsTest {
   }
 
   @Test
+  void aSlowTunnelStaysOpenWhileAnotherRelayIsTried() {
+    all.remove(target);
+    liar.offering(4);
+    TunnelPlan.Opened slow = nextTunnel(4);
+    target.relay = Optional.of(liar);
+    all.add(target);
+    advance(4);
+    honest.offering(4);
+    target.seeksOtherPath = true;
+    assertThat(nextTunnel(4).relay()).isEqualTo(honest);
+    assertThat(slow.channel().isOpen()).isTrue();
+  }
+
+  @Test
+  void noSlowLinkYieldsToATunnelThroughAnother() {
+    target.seeksOtherPath = true;
+    honest.routes = new Routes(List.of(), List.of(v(4)), List.of(v(4)), List.of());
+    liar.offering(4).seeksOtherPath = true;
+    assertThat(tunnelsOfTheNextSeconds(10)).isEmpty();
+  }
+
+  private List<TunnelPlan.Opened> tunnelsOfTheNextSeconds(int seconds) {
+    return Stream.generate(() -> advance(4)).limit(5L * seconds).flatMap(List::stream).toList();
+  }
+
+  @Test
+  void aThirdPartyMayCutAWorkingUnclaimedLinkOnceAMinute() {
+    target.isUnclaimed = true;
+    liar.offering(4);
+    assertThat(tunnelsOfTheNextSeconds(170))
+        .hasSize(3)
+        .noneMatch(tunnel -> tunnel.isDiverted(target.nodeKey, List.of()));
+  }
+
+  @Test
+  void noUnclaimedLinkYieldsToATunnelThroughAnother() {
+    target.isUnclaimed = true;
+    honest.isUnclaimed = true;
+    honest.offering(4);
+    liar.routes = new Routes(List.of(), List.of(v(4)), List.of(), List.of(v(4)));
+    assertThat(tunnelsOfTheNextSeconds(10)).isEmpty();
+    assertThat(liar.got(Routes.class).getLast().near()).isEmpty();
+    assertThat(liar.got(Routes.class).getLast().far()).containsExactly(v(4));
+  }
+
+  @Test
   void aMemberThatComesAndGoesCausesOneAnnouncementASecondAndTheLastOneIsTrue() {
     honest.routes = new Routes(List.of(), List.of(v(2)), List.of(), List.of());
     while (nowMillis < 20_000) {

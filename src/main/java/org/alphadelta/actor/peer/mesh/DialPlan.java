@@ -240,9 +240,10 @@ final class DialPlan {
         .isPresent();
   }
 
-  private static boolean mayImprove(ListenAddress address, PeerConnection link) {
-    return link.isTunnel()
-        || link.seeksOtherPath()
-        || (link.isUnclaimed() && link.standing().advertised().equals(Optional.of(address)));
+  private boolean mayImprove(ListenAddress address, PeerConnection link) {
+    boolean isVouched =
+        link.standing().advertised().equals(Optional.of(address))
+            || settings.peers().getOrDefault(address, Optional.empty()).isPresent();
+    return link.isTunnel() || link.seeksOtherPath() || (link.yieldsToVouched() && isVouched);
   }
 }

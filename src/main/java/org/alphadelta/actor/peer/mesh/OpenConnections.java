@@ -8,15 +8,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.alphadelta.actor.BoundedMap;
 import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.PeerInterceptor;
 import org.alphadelta.actor.peer.PeerSettings;
 import org.alphadelta.actor.peer.budget.AddressRange;
 import org.alphadelta.actor.peer.budget.CostOwner;
+import org.alphadelta.actor.peer.socket.RoundTrip;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.PeerMessage.Recognition.Verdict;
 
@@ -28,6 +31,8 @@ final class OpenConnections {
   /** Untrusted peers behind tunnels have no known address, and share the slots of one range. */
   private static final Optional<AddressRange> TUNNEL_RANGE = AddressRange.ofLiteral("0.0.0.0");
 
+  private static final int MAX_TIMINGS = 1_024;
+
   private final PeerSettings settings;
   private final AddressBook book;
   private final KnownHosts hosts;
@@ -37,6 +42,9 @@ final class OpenConnections {
   private final ConnectionSlots slots;
   private final Map<ActorRef<Peer.Command>, ConnectionSlots.Slot> connections =
       new LinkedHashMap<>();
+
+  /** The timing of the newest link to each trusted peer, by node key, even if it has closed. */
+  private final BoundedMap<PublicKey, RoundTrip> timings = new BoundedMap<>(MAX_TIMINGS);
 
   /**
    * Hears of the connections that get no slot.
@@ -93,6 +101,11 @@ final class OpenConnections {
       return false;
     }
     connections.put(connection.peer(), slot);
+    if (connection.pair().isPresent() && connection.peerClass() != PeerClass.UNTRUSTED) {
+      RoundTrip trip = connection.standing().roundTrip();
+      timings.get(connection.nodeKey()).ifPresent(trip::succeed);
+      timings.put(connection.nodeKey(), trip);
+    }
     return true;
   }
 

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -31,6 +32,8 @@ import org.alphadelta.actor.peer.PeerSettings;
 import org.alphadelta.actor.peer.SentrySettings;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
@@ -166,12 +169,93 @@ class MisleadingPathsTest {
 
   @Test
   void aLinkThroughAConfiguredProxyMovesToTheAddressThatTheNodeClaims() {
-    ListeningNode other =
-        validator(2, usual -> Records.with(usual, "advertised", Optional.of(usual.listen())));
+    ListeningNode other = validator(2, MisleadingPathsTest::advertising);
     ListeningNode node = validator(1, keep(Relay.to(other.port)).port());
     assertThat(link(node, 2, peer -> peer.standing().isReplacement()).address())
         .isEqualTo(at(other.port).toString());
     link(other, 1, peer -> peer.standing().isReplacement());
+  }
+
+  private static PeerSettings advertising(PeerSettings usual) {
+    return Records.with(usual, "advertised", Optional.of(usual.listen()));
+  }
+
+  @Test
+  void aNodeThatIsDialedThroughAProxyDialsBackAtAClaimedAddress() {
+    ListeningNode behindNat = validator(2);
+    ListeningNode node =
+        validator(1, MisleadingPathsTest::advertising, keep(Relay.to(behindNat.port)).port());
+    assertThat(link(behindNat, 1, peer -> !peer.inbound()).address())
+        .isEqualTo(at(node.port).toString());
+    assertThat(link(node, 2, PeerConnection::inbound).isUnclaimed()).isFalse();
+  }
+
+  private WireClient dial(ListeningNode node, KeyPair nodeKey, Signer validator)
+      throws IOException {
+    return keep(
+        WireClient.dial(node.port, ListeningNode.PAIR.id(), nodeKey, Optional.of(validator)));
+  }
+
+  /** The test dials as 0.2.0 does at an unclaimed address, and then as an operator's key allows. */
+  @Test
+  void aNodeWithoutAnAddressKeepsItsTunnelUnlessTheDialerVouches() {
+    ListeningNode relay = validator(3, MisleadingPathsTest::advertising);
+    ListeningNode hidden = validator(2, relay.port);
+    Relay keyed = keep(Relay.to(1));
+    Map<ListenAddress, Optional<PublicKey>> peers =
+        Map.of(
+            at(relay.port),
+            Optional.empty(),
+            at(keyed.port()),
+            Optional.of(hidden.nodeKey.publicKey()));
+    ListeningNode node = validator(1, usual -> Records.with(usual, "peers", peers));
+    PeerConnection tunnel = link(hidden, 1, PeerConnection::isTunnel);
+    assertThatThrownBy(() -> dial(hidden, node.nodeKey, Actors.pair(1)))
+        .isInstanceOf(EOFException.class);
+    assertThat(link(hidden, 1, any -> true)).isEqualTo(tunnel);
+    keyed.redirect(hidden.port);
+    link(hidden, 1, peer -> !peer.isTunnel());
+  }
+
+  @Test
+  void aProofThatWasHeldBackGetsNoWelcomeOnceAnotherLinkWorks() {
+    ListeningNode node = validator(1, MisleadingPathsTest::advertising);
+    KeyPair key = Actors.pair(2);
+    Signer late =
+        new Signer() {
+          @Override
+          public PublicKey publicKey() {
+            return key.publicKey();
+          }
+
+          @Override
+          public Signature sign(Bytes message) {
+            validator(2, node.port);
+            link(node, 2, any -> true);
+            return key.sign(message);
+          }
+        };
+    assertThatThrownBy(() -> dial(node, Actors.pair(12), late)).isInstanceOf(EOFException.class);
+  }
+
+  @Test
+  void aRecordFromTheFutureHidesNoOtherAndCostsItsRelayNothing() throws IOException {
+    ListeningNode node = validator(1);
+    node.member(4)
+        .send(
+            new GenesisMessage.Endpoints(
+                List.of(
+                    record(2, Long.MAX_VALUE),
+                    record(port.getLocalPort(), 1),
+                    record(3, Long.MAX_VALUE - 1))));
+    keep(port.accept());
+    assertThat(link(node, 4, any -> true).standing().departure().goodbye()).isEmpty();
+  }
+
+  private static SignedEndpoint record(int port, long serial) {
+    return SignedEndpoint.sign(
+        new Endpoint(NetworkId.TESTNET, v(2), v(12), Optional.of(at(port)), serial, List.of()),
+        Actors.pair(2));
   }
 
   @Test
