@@ -9,17 +9,24 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.inspect.read.Finding;
+import org.alphadelta.store.chain.HomeView;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFile;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.StoreDamage;
 
 /**
  * The directory of a backup. It holds a {@link BackupManifest}, the {@code SHA256SUMS} and, in the
@@ -147,10 +154,53 @@ public final class StoredBackup {
    * @throws OperatorError with exit code 3 if the check fails, or 12 if the directory is full
    */
   public List<String> rehearse(Path scratch, HomeCheck check) throws IOException {
+    HomeLayout copy = link(path -> true, scratch);
+    List<Finding> findings = check.findings(copy, manifest.origin());
+    if (!findings.stream().allMatch(HomeCheck::isDoubt)) {
+      throw invalid(HomeCheck.sentence(findings.getFirst(), copy));
+    }
+    requireCertified(copy);
+    return findings.stream().map(finding -> HomeCheck.sentence(finding, copy)).toList();
+  }
+
+  /**
+   * Verifies that each chain's signatures lead from its genesis to its newest block, because a node
+   * takes the blocks in its home as final. Only a pin file can vouch for that genesis.
+   *
+   * @param scratch an empty directory
+   * @throws OperatorError with exit code 3 if they do not, or 12 if the directory is full
+   */
+  public void requireCertified(Path scratch) throws IOException {
+    requireCertified(link(path -> path.matches("(archive/)?chains/.*"), scratch));
+  }
+
+  private void requireCertified(HomeLayout copy) {
+    try {
+      for (HomeView view : List.of(new HomeView(copy), new HomeView(copy.archive()))) {
+        for (GenesisPair pair : view.pairs()) {
+          for (ChainKind kind : ChainKind.values()) {
+            Optional<Rejection> forged = view.checkCertified(pair, kind, Ed25519.verifier());
+            if (forged.isPresent()) {
+              throw invalid(
+                  "its " + pair.id().chain(kind) + " is forged (" + forged.get().sentence() + ")");
+            }
+          }
+        }
+      }
+    } catch (StoreDamage damage) {
+      throw invalid(damage.what());
+    }
+  }
+
+  /** Copies the listed files that pass a test. Those that never change become symbolic links. */
+  private HomeLayout link(Predicate<String> wanted, Path scratch) throws IOException {
     HomeLayout copy = new HomeLayout(scratch);
     forEach(
         entry -> {
           Path path = copy.root().resolve(entry.path());
+          if (!wanted.test(entry.path())) {
+            return;
+          }
           if (Contents.isImmutable(entry.path())) {
             Files.createDirectories(path.resolveSibling(".").normalize());
             Files.createSymbolicLink(path, file(entry).toAbsolutePath());
@@ -159,11 +209,7 @@ public final class StoredBackup {
             extract(entry, new FileDisk(), path);
           }
         });
-    List<Finding> findings = check.findings(copy, manifest.origin());
-    if (!findings.stream().allMatch(HomeCheck::isDoubt)) {
-      throw invalid(HomeCheck.sentence(findings.getFirst(), copy));
-    }
-    return findings.stream().map(finding -> HomeCheck.sentence(finding, copy)).toList();
+    return copy;
   }
 
   OperatorError invalid(String why) {

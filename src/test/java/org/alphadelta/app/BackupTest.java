@@ -20,6 +20,7 @@ import org.alphadelta.TestFiles;
 import org.alphadelta.backup.StoredBackup;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.InputFile;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
@@ -28,9 +29,13 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.harness.Directories;
+import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.chain.StoreFiles;
 import org.alphadelta.store.disk.FileDisk;
@@ -68,6 +73,28 @@ class BackupTest extends BackupScene {
     assertThat(SigningHold.of(new HomeLayout(backup.resolve("home"))).restoring().isSet()).isTrue();
     isRefused(backup, backup.resolve("home"), ExitCode.USAGE);
     cli.type("backup create %s --home %s", backup, old).isRefused(ExitCode.USAGE, "");
+  }
+
+  @Test
+  void aBackupWithABlockThatNobodyHasSignedIsRefused() throws IOException {
+    GenesisPair pair = InputFile.genesis(sole.pair());
+    HomeLayout home = new HomeLayout(old).archive(); // no journal has to fit these chains
+    new ChainDirectory(new FileDisk(), home, pair.id()).ensure(pair);
+    TestChains chains =
+        new TestChains(
+            List.of(GenesisGenerator.origin(pair.alpha()), GenesisGenerator.origin(pair.delta())));
+    try (LevelBlockStore store = LevelBlockStore.open(home.blocks(pair.id(), ChainKind.ALPHA))) {
+      ChainOrigin origin = store.initialize(chains.alpha.origin());
+      store.append(
+          TestChains.certify(origin.chain(), chains.build(chains.alpha), List.of()),
+          origin.founders(),
+          origin.state());
+    }
+    backUp();
+
+    cli.type("backup verify %s", backup).isRefused(ExitCode.NO, "forged");
+    restore(backup, fresh).isRefused(ExitCode.NO, "forged");
+    assertThat(fresh).doesNotExist();
   }
 
   @Test

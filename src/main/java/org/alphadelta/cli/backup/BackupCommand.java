@@ -51,7 +51,7 @@ public final class BackupCommand extends CommandGroup {
       name = "verify",
       description =
           "Verify a backup's hashes, then check it like 'adn start' and 'adn journal verify'. "
-              + "Exits with 3 if it is damaged.",
+              + "Exits with 3 if it is damaged, or has a block that its genesis does not lead to.",
       footer = "  adn backup verify node1-monday")
   static final class Verify extends AdnCommand {
     @Parameters(paramLabel = "BACKUP", description = "The backup's directory.")

@@ -59,6 +59,9 @@ final class BackupRestore extends AdnCommand {
     }
     progress().busy("Checking");
     StoredBackup backup = StoredBackup.open(directory);
+    try (ScratchFolder scratch = new ScratchFolder(Files.createTempDirectory("adn"))) {
+      backup.requireCertified(scratch.path());
+    }
     progress().erase();
     // Taking the lock creates files, so a first plan finds the reasons to refuse.
     if (!plan(backup, layout).replaced().isEmpty()) {
@@ -77,10 +80,15 @@ final class BackupRestore extends AdnCommand {
     progress().busy("Restoring");
     Restore restore = plan(backup, layout);
     boolean configured = Files.exists(layout.config());
+    boolean pinned = Files.exists(layout.pins());
     restore.run();
     progress().erase();
     if (configured) {
       say("note: " + layout.config() + " was already there, and is unchanged.");
+    }
+    if (!pinned && Files.exists(layout.pins())) {
+      say(
+          "note: the home now trusts the backup's pin file. If somebody else could have written the backup, replace the files in config/ before you start.");
     }
     restore
         .notAMove()

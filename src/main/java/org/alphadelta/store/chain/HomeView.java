@@ -4,10 +4,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainTrust;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.ReadOnlyDisk;
@@ -47,6 +54,32 @@ public record HomeView(HomeLayout home) {
     return !isDropped(pair)
         && LevelCopy.isDatabase(blocks)
         && !new StoreFiles(blocks).isUnfinished();
+  }
+
+  /**
+   * Verifies the signatures from a chain's genesis to its newest stored block. Returns empty on
+   * success, and if the chain has no block.
+   */
+  public Optional<Rejection> checkCertified(
+      GenesisPair pair, ChainKind kind, SignatureVerifier verifier) {
+    Path blocks = home.blocks(pair.id(), kind);
+    long height = hasStore(pair.id(), kind) ? StoredBlocks.height(blocks) : 0;
+    if (height == 0) {
+      return Optional.empty();
+    }
+    Optional<CertifiedBlock> newest =
+        Optional.ofNullable(StoredBlocks.read(blocks, Set.of(height)).blocks().get(height))
+            .flatMap(CommittedBlock::certified);
+    if (newest.isEmpty() || !pair.committee().hash().equals(pair.of(kind).header().committee())) {
+      return Optional.of(
+          Rejection.of("not-certified", "Nothing leads from the genesis to block " + height + "."));
+    }
+    Header header = newest.get().block().header();
+    return new ChainTrust(pair.id().chain(kind), pair.committee(), verifier)
+        .follow(StoredBlocks.changes(blocks))
+        .check(
+            trust ->
+                trust.checkHeader(header, newest.get().certificate(), StoredBlocks.split(blocks)));
   }
 
   /** Returns the block stores of all chains that are not dropped, whether or not they exist. */
