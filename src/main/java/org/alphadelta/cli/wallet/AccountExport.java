@@ -42,7 +42,7 @@ import picocli.CommandLine.Option;
     description = {
       "Print all balances of a chain, as the ADDRESS=CREDITS lines that 'adn genesis create "
           + "--accounts' reads.",
-      "The node may be running or stopped. Sequence numbers appear only under -o json."
+      "The node may be running or stopped. Its home is trusted: no signature is verified. Sequence numbers appear only under -o json."
     },
     footer = {
       "  adn account export --home node1",
@@ -99,6 +99,14 @@ final class AccountExport extends AdnCommand {
       long at = height.orElse(store.height());
       ChainState state = state(store, pair.of(chain), at);
       progress().erase();
+      store
+          .split()
+          .filter(split -> split.isBefore(at))
+          .ifPresent(
+              split ->
+                  say(
+                      "warning: these balances include blocks after an upgrade's split, which do not count. For those that do, add --height "
+                          + split.header().height()));
       write(pair.id().chain(chain), at, state);
     }
     return ExitCode.DONE;
