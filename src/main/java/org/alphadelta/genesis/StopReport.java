@@ -44,9 +44,10 @@ public record StopReport(
   /**
    * The end of one chain.
    *
-   * @param blocks the newest certified block, and the blocks for which {@code votes} are
-   * @param votes the precommits that certify that block, every later precommit for a block, and the
-   *     prevotes that have locked this validator
+   * @param blocks the newest certified block, that of the split, and the blocks for which {@code
+   *     votes} are
+   * @param votes the precommits that certify the first two, every later precommit for a block, and
+   *     the prevotes that have locked this validator
    * @param stopped signatures by which keys declare that they sign nothing more on this chain, and
    *     that {@code votes} has all their later precommits for blocks
    */

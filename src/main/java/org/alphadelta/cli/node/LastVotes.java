@@ -3,6 +3,7 @@ package org.alphadelta.cli.node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -10,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.alphadelta.consensus.engine.ConsensusLog;
 import org.alphadelta.consensus.engine.LogEntry;
@@ -31,6 +34,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.StopReport.ChainEnd;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CommittedBlock;
+import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.store.chain.StoredBlocks;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -46,6 +50,10 @@ final class LastVotes {
   private final Set<SignedVote> votes = new LinkedHashSet<>();
   private final Map<Hash, Bytes> bodies = new LinkedHashMap<>();
   private Optional<Block> head = Optional.empty();
+  private Optional<Anchor> split = Optional.empty();
+
+  /** The newest block, and that of the split. */
+  private final List<Block> certified = new ArrayList<>();
 
   /** The height of which all own messages were added, or 0. */
   private long rememberedHeight;
@@ -61,9 +69,17 @@ final class LastVotes {
       throws IOException {
     Path store = home.blocks(pair, kind);
     LastVotes last = new LastVotes(StoredBlocks.height(store), own);
+    // Without the split, nobody could tell the stayers' blocks from a forgery.
+    Optional<SplitProof> split = StoredBlocks.split(store);
+    split.map(SplitProof::certificate).ifPresent(last::add);
+    last.split = split.map(proof -> Anchor.of(proof.header()));
+    Set<Long> heights =
+        new TreeSet<>(
+            List.of(last.split.map(Anchor::height).orElse(last.finalHeight), last.finalHeight));
     for (CommittedBlock block :
-        StoredBlocks.read(store, Set.of(last.finalHeight)).blocks().values()) {
+        new TreeMap<>(StoredBlocks.read(store, heights).blocks()).values()) {
       last.head = Optional.of(block.block());
+      last.certified.add(block.block());
       block.certificate().ifPresent(last::add);
     }
     if (Files.exists(home.consensusLog(pair, kind))) {
@@ -139,6 +155,11 @@ final class LastVotes {
     return head.map(block -> Anchor.of(block.header()));
   }
 
+  /** Returns the block of the split, after which no block counts. */
+  Optional<Anchor> split() {
+    return split;
+  }
+
   /** Returns whether nothing that the validator signed at its watermark's height is forgotten. */
   boolean knows(SignRecord state) {
     return !state.isRaised()
@@ -176,7 +197,7 @@ final class LastVotes {
             .flatMap(body -> Block.CODEC.decode(body).toOptional().stream());
     return ChainEnd.of(
         chain,
-        Stream.concat(head.stream(), later).limit(ChainEnd.MAX_BLOCKS).toList(),
+        Stream.concat(certified.stream(), later).limit(ChainEnd.MAX_BLOCKS).toList(),
         listed,
         keys);
   }

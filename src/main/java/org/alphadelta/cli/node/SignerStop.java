@@ -157,11 +157,23 @@ final class SignerStop extends AdnCommand {
                   origin
                       .flatMap(known -> state.map(one -> witnesses(known, one, votes, keys)))
                       .orElse(List.of())));
-          stored.add(votes.head().orElse(new Anchor(0, chain.genesis())));
+          stored.add(votes.split().or(votes::head).orElse(new Anchor(0, chain.genesis())));
+          noteStayers(chain, votes);
         }
-        heads = heads.isEmpty() || stored.getFirst().height() > 0 ? stored : heads;
+        heads =
+            heads.isEmpty() || stored.stream().anyMatch(one -> one.height() > 0) ? stored : heads;
       }
       return report(new StopReport(ends, config.hasRemoteSigner()), heads);
+    }
+  }
+
+  private void noteStayers(ChainId chain, LastVotes votes) {
+    if (votes.split().isPresent() && !votes.split().equals(votes.head())) {
+      Anchor head = votes.head().orElseThrow();
+      say(
+          lenientFormat(
+              "note: the blocks of %s after its split do not count. Only a founding file with restart.stayers names the last of them: %s %s",
+              chain, head.height(), head.hash()));
     }
   }
 
