@@ -90,7 +90,8 @@ class LostQuorumIT {
           .isEqualTo(car.path("transaction"));
       assertThat(pay(alice, pins, "delta", 5, "fuel").path("sequence").asLong()).isEqualTo(1);
       assertThat(balances(alice, pins, List.of(PAYEE))).containsExactly("100", "7005");
-      cli.type("account show %s --node %s --pins %s", PAYEE, url(alice), oldPins).exitsWith(3);
+      cli.type("account show %s --node %s --pins %s", PAYEE, url(alice), oldPins)
+          .isRefused(3, "network-restarted");
       cli.type("account history %s --node %s --pins %s", owners.get(1), url(joiner), pins)
           .exitsWith(0);
     }
@@ -116,7 +117,12 @@ class LostQuorumIT {
             .toList();
     assertThat(hashes).containsExactly(hashes.getFirst(), hashes.getFirst());
     type("adn genesis import", name -> "");
-    SURVIVORS.forEach(name -> start(old(name).name(), directory.resolve(name + "-new")));
+    // The packages' service has one place for its home, so the new home is moved there.
+    for (String name : SURVIVORS) {
+      start(
+          old(name).name(),
+          Files.move(directory.resolve(name + "-new"), directory.resolve(name + "-service")));
+    }
   }
 
   /** An observer with nothing but the new pin file fetches the accounts from its peer. */
@@ -148,6 +154,7 @@ class LostQuorumIT {
       LiveMember peer = old(name.equals("alice") ? "bob" : "alice");
       String own =
           (command.contains("bob.json") ? command : command.replace("alice", name))
+              .replace(" old-pins.json", " " + directory.resolve("genesis/pins.json"))
               .replace(" old", " " + old(name).name())
               .replaceAll(" (new|genesis0)", " " + name + "-$1")
               .replace("bob.example:4130", "127.0.0.1:" + peer.p2pPort())

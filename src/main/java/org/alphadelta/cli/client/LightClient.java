@@ -203,7 +203,7 @@ public final class LightClient {
   }
 
   /** Checks that the state in a chain's genesis is not known to be out of date. */
-  Optional<Rejection> checkGenesis(ChainId chain) {
+  public Optional<Rejection> checkGenesis(ChainId chain) {
     return checkUndisputed()
         .or(
             () ->

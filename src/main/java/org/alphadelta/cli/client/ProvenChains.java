@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.api.json.GenesisApi.PairJson;
+import org.alphadelta.cli.WrongPins;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Hash;
@@ -79,6 +80,10 @@ public final class ProvenChains {
     }
     if (!now.equals(PairJson.of(pair().id()))) {
       GenesisPair next = RemoteGenesis.pair(node());
+      Optional<String> restart = WrongPins.restart(next, Pins.of(pair()));
+      if (restart.isPresent()) {
+        throw OperatorError.no(node() + ": " + restart.get());
+      }
       running.client().show(RemoteGenesis.upgrades(node()));
       LightClient client =
           running

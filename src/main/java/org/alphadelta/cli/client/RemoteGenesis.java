@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
 import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
@@ -17,7 +19,6 @@ import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.codec.Canonical;
@@ -108,18 +109,46 @@ public final class RemoteGenesis {
       NodeHttpClient node, Path pins, boolean needsAttestations, List<UpgradeCertificate> own)
       throws ConfigException {
     GenesisPair pair = pair(node);
-    SignatureVerifier verifier = new VerifiedSignatures(Ed25519.verifier());
     Trust trust =
         Trust.of(PinFile.read(pins))
             .withCertificates(
-                Stream.concat(own.stream(), upgrades(node).stream()).toList(), verifier);
+                Stream.concat(own.stream(), upgrades(node).stream()).toList(), Ed25519.verifier());
+    return verified(
+        node,
+        pair,
+        trust,
+        pins,
+        governors -> needsAttestations || governors.genesis().isEmpty(),
+        () ->
+            Json.list(
+                node.get(CERTIFICATE_PATH, GenesisCertificateJson.class).attestations(),
+                json -> decoded(json.canonical(), SignedAttestation.CODEC)));
+  }
+
+  /**
+   * Verifies a genesis from any untrusted source, and returns a client for its chains. Fails with
+   * exit code 3 if it is unproven or disputed.
+   *
+   * @param node names the source in errors
+   * @param trust has the content of the file {@code pins}, and the source's upgrade certificates
+   * @param needsAttestations tests the pins of the pair's generation. It must hold if they name no
+   *     genesis.
+   */
+  public static LightClient verified(
+      Object node,
+      GenesisPair pair,
+      Trust trust,
+      Path pins,
+      Predicate<Pins> needsAttestations,
+      Supplier<List<SignedAttestation>> attestations) {
     LightClient.require(trust.dispute(), node);
+    WrongPins.requireNoRestart(node, pair, trust.pins(), pins);
     Pins governors = governors(node, pair.id(), trust);
     WrongPins.requireMatch(node, pair, governors, pins);
-    if (needsAttestations || !governors.genesis().equals(Optional.of(pair.id()))) {
-      requireAttested(node, pair, governors);
+    if (needsAttestations.test(governors)) {
+      requireAttested(node, pair, governors, attestations.get());
     }
-    LightClient client = new LightClient(pair, trust, verifier);
+    LightClient client = new LightClient(pair, trust, new VerifiedSignatures(Ed25519.verifier()));
     LightClient.require(client.checkUndisputed(), node);
     return client;
   }
@@ -155,7 +184,7 @@ public final class RemoteGenesis {
    * Follows the node's upgrade certificates to the pins, with genesis hashes, of a pair's
    * generation.
    */
-  private static Pins governors(NodeHttpClient node, GenesisPairId pair, Trust trust) {
+  private static Pins governors(Object node, GenesisPairId pair, Trust trust) {
     return trust
         .line()
         .until(pair)
@@ -170,11 +199,8 @@ public final class RemoteGenesis {
                         node, pair, trust.pins().network(), trust.pins().generation())));
   }
 
-  private static void requireAttested(NodeHttpClient node, GenesisPair pair, Pins pins) {
-    List<SignedAttestation> attestations =
-        Json.list(
-            node.get(CERTIFICATE_PATH, GenesisCertificateJson.class).attestations(),
-            json -> decoded(json.canonical(), SignedAttestation.CODEC));
+  private static void requireAttested(
+      Object node, GenesisPair pair, Pins pins, List<SignedAttestation> attestations) {
     AttestationTally tally = AttestationTally.of(pins).withAll(attestations, Ed25519.verifier());
     String found =
         switch (tally.result()) {

@@ -72,10 +72,13 @@ public record FoundingFile(
   /**
    * The last certified blocks of a network that has lost its quorum (ADR 167).
    *
+   * @param stayers whether the blocks are those of the validators that stayed after an upgrade.
+   *     Otherwise both chains end at their splits.
    * @param given the parameters that replace those of that network
    * @param values all keys and values of the file, because the blocks determine its defaults
    */
-  public record Restart(Anchor alpha, Anchor delta, ForGenesis given, Bytes values) {
+  public record Restart(
+      Anchor alpha, Anchor delta, boolean stayers, ForGenesis given, Bytes values) {
     private static final Pattern BLOCK = Pattern.compile("([0-9]{1,18}) +([0-9a-f]{64})");
 
     /** Returns the line of a founding file that names a chain's last block. */
@@ -91,7 +94,18 @@ public record FoundingFile(
       checkArgument(
           alpha.isEmpty() || lines.keys().stream().noneMatch(key -> key.startsWith("credits")),
           "a restart keeps every balance as it is. Remove the lines with credits.");
-      return alpha.map(first -> new Restart(first, delta.orElseThrow(), given, lines.canonical()));
+      Optional<Boolean> stayers =
+          lines.value(
+              "restart.stayers",
+              text -> Optional.ofNullable(Map.of("true", true, "false", false).get(text)),
+              "true or false");
+      checkArgument(
+          alpha.isPresent() || stayers.isEmpty(),
+          "restart.stayers needs restart.alpha and restart.delta.");
+      return alpha.map(
+          first ->
+              new Restart(
+                  first, delta.orElseThrow(), stayers.orElse(false), given, lines.canonical()));
     }
 
     private static Optional<Anchor> block(FoundingLines lines, ChainKind kind) {

@@ -5,6 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import com.google.common.base.Joiner;
 import com.google.common.io.Closer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -20,6 +21,7 @@ import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.InputFile;
+import org.alphadelta.cli.ScratchFolder;
 import org.alphadelta.cli.ShortPeriods;
 import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.cli.Table;
@@ -40,6 +42,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.crypto.SyncedFiles;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
@@ -47,7 +50,9 @@ import org.alphadelta.genesis.StopReport;
 import org.alphadelta.governance.Application;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.store.chain.StateFiles;
+import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.StoreDamage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -64,7 +69,7 @@ import picocli.CommandLine.Parameters;
       "Build the genesis of a new network from its founders' applications. Every founder runs this with the same files, and all compare one hash. Exits with 3 if an application is missing or wrong.",
       "The founding file has lines of the form KEY = VALUE. It needs 'network', and the names of the 'governors', separated by commas. It may name 'public' validators. 'credits' is each founder's balance, and 'credits.NAME' or 'credits.ADDRESS' that of one account.",
       "The other keys are like the options of 'adn genesis create': block-interval, min-block-interval, voting-period, notice, freeze, horizon, resubmission-pause, delta-min-alpha-blocks, transfer-fee, memo-byte-fee, new-account-fee, max-block-bytes and rules-version.",
-      "To restart a network that has lost its quorum, add 'restart.alpha' and 'restart.delta', and follow docs/runbooks/lost-quorum.md. Exits with 3 if a later block is certified, and with 4 if the old home is behind."
+      "To restart a network that has lost its quorum, add 'restart.alpha' and 'restart.delta', and follow docs/runbooks/lost-quorum.md. Both chains end at an upgrade's split, unless 'restart.stayers = true'. Exits with 3 if the old home is forged or a later block is certified, and with 4 if it is behind."
     },
     footer =
         "  adn genesis found founding.txt alice.json bob.json carol.json dave.json --home node1 --out genesis0")
@@ -98,8 +103,16 @@ final class GenesisFound extends AdnCommand {
   @Option(
       names = "--old-home",
       paramLabel = "DIR",
-      description = "For a restart: your node's home on the old network. It is not changed.")
+      description =
+          "For a restart: any node's home on the old network. It is verified, and not changed.")
   private Optional<Path> oldHome = Optional.empty();
+
+  @Option(
+      names = "--old-pins",
+      paramLabel = "FILE",
+      description =
+          "For a restart: the old network's pin file, from a source that you trust. Never take it from somebody else's home or backup.")
+  private Optional<Path> oldPins = Optional.empty();
 
   @Option(
       names = "--stopped",
@@ -123,10 +136,10 @@ final class GenesisFound extends AdnCommand {
     HomeFiles.requireFree(out);
     FoundingFile founding = FoundingFile.read(file);
     if (founding.restart().isPresent()
-        ? oldHome.isEmpty()
-        : oldHome.isPresent() || !stopped.isEmpty()) {
+        ? oldHome.isEmpty() || oldPins.isEmpty()
+        : oldHome.isPresent() || oldPins.isPresent() || !stopped.isEmpty()) {
       throw OperatorError.usage(
-          "Give --old-home and --stopped exactly if "
+          "Give --old-home, --old-pins and --stopped exactly if "
               + file
               + " has restart.alpha and restart.delta.");
     }
@@ -151,17 +164,28 @@ final class GenesisFound extends AdnCommand {
     try (Closer closer = Closer.create()) {
       progress().busy("Reading the old chains");
       HomeLayout layout = HomeFiles.existing(oldHome.get());
-      DeadNetwork old = DeadNetwork.open(layout, founding.network(), out, closer);
-      reports.forEach(old::show);
+      ScratchFolder scratch = ScratchFolder.onTheDiskOf(out);
+      closer.register(scratch::close);
+      ForeignHome copy =
+          new ForeignHome(layout, oldPins.orElseThrow(), reports, scratch.path(), closer);
+      DeadNetwork old = DeadNetwork.open(copy, reports, founding);
       old.requireEndAt(founding.restart().orElseThrow(), shell());
       old.requireNewKeys(plain.committee());
       FoundingFile filled = founding.after(old.inForce());
       var unused = filled.genesis(keys, Map.of()); // finds a mistake before anything is written
       confirmPeriods(filled);
-      StateFiles files = GenesisAccounts.beside(out.resolve(GenesisFolder.PAIR));
+      // A forged page shows only when it is read, and must leave nothing in the directory.
+      Path state = scratch.path().resolve(AccountsFile.STATE);
+      StateFiles files = new StateFiles(new FileDisk(), state);
       Map<ChainKind, AccountsRoot> accounts = new EnumMap<>(ChainKind.class);
       old.chains().forEach(chain -> accounts.put(chain.head().kind(), chain.write(files)));
+      HomeFiles.directory(out);
+      SyncedFiles.syncName(Files.move(state, out.resolve(AccountsFile.STATE)));
       write(filled.genesis(keys, accounts), own, Optional.of(old));
+    } catch (StoreDamage damage) {
+      throw ForeignHome.unproven(damage.what() + ".");
+    } catch (IllegalArgumentException malformed) {
+      throw ForeignHome.unproven(malformed.getMessage() + ".");
     }
     return ExitCode.DONE;
   }

@@ -6,18 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.alphadelta.Records;
-import org.alphadelta.api.json.Json;
-import org.alphadelta.api.json.ValidatorApi.ApplicationJson;
+import org.alphadelta.actor.Pairs;
 import org.alphadelta.cli.Cli;
-import org.alphadelta.cli.InputFile;
-import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteSignature;
@@ -28,7 +22,6 @@ import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
-import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
@@ -38,50 +31,36 @@ import org.alphadelta.genesis.GenesisAccount;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.StopReport;
 import org.alphadelta.genesis.StopReport.ChainEnd;
 import org.alphadelta.governance.Actors;
-import org.alphadelta.governance.Application;
-import org.alphadelta.harness.Directories;
 import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
-import org.alphadelta.ledger.Ledger;
-import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.tree.StateChunk;
-import org.alphadelta.store.chain.ChainDirectory;
-import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.HomeLayout;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Validators 1 and 2 have survived as Alice and Bob, and 3 and 4 are lost. Alice's old home has two
  * blocks of each chain. Bob is only a key, and may be dishonest.
  */
-class RestartTest {
+class RestartTest extends RestartScene {
   private static final ChainParameters OLD_PARAMETERS =
       new ChainParameters(2_000, 50_000, 30_000, 3_000, 1_000_000, 3_000, 7, 1_900, 0, 0);
   private static final KeyPair PAYER = Actors.pair(5);
   private static final PublicKey PAYEE = Actors.v(6);
 
-  @TempDir private static Path homes;
+  private static final GenesisPair OLD =
+      GenesisGenerator.pair(of(ALPHA), of(DELTA), Optional.empty());
 
-  private final GenesisPair old = GenesisGenerator.pair(of(ALPHA), of(DELTA), Optional.empty());
   private final TestChains chains =
       new TestChains(
-          List.of(GenesisGenerator.origin(old.alpha()), GenesisGenerator.origin(old.delta())));
-  private final List<Object> reports = new ArrayList<>();
-
-  @TempDir private Path directory;
-  private KeyPair bob = Actors.pair(7);
-  private int runs;
+          List.of(GenesisGenerator.origin(OLD.alpha()), GenesisGenerator.origin(OLD.delta())));
 
   private static GenesisParameters of(ChainKind kind) {
     return GenesisParameters.of(
@@ -94,32 +73,15 @@ class RestartTest {
         List.of(new GenesisAccount(PAYER.publicKey(), 10_000)));
   }
 
-  @BeforeAll
-  static void aliceCreatesHerNewHome() throws IOException {
-    Cli.init(homes.resolve("new"), "testnet");
-  }
-
   @BeforeEach
   void theOldNetworkDies() throws IOException {
     chains.alphaBlock(pay(chains.alpha, 100, "rent"));
     chains.alphaBlock();
     chains.deltaBlock(pay(chains.delta, 7_000, "car"));
     chains.deltaBlock();
-    Directories.copy(homes.resolve("new"), directory.resolve("old"));
-    HomeLayout home = new HomeLayout(directory.resolve("old"));
-    new ChainDirectory(new FileDisk(), home, old.id()).ensure(old);
-    for (ChainKind kind : ChainKind.values()) {
-      try (LevelBlockStore store = LevelBlockStore.open(home.blocks(old.id(), kind))) {
-        ChainHead head = ChainHead.genesis(store.initialize(GenesisGenerator.origin(old.of(kind))));
-        for (CertifiedBlock block : kind == ALPHA ? chains.alphaBlocks : chains.deltaBlocks) {
-          LedgerStep step = Ledger.apply(head, block, chains.view, TestChains.VERIFIER);
-          head = ((LedgerStep.Applied) step).storeIn(store);
-        }
-      }
-    }
+    begin(OLD);
+    store(chains);
     choose("");
-    report("alice", List.of(1), List.of());
-    report("bob", List.of(2), List.of());
   }
 
   @Test
@@ -333,6 +295,16 @@ class RestartTest {
         .isPresent();
   }
 
+  @Test
+  void theOldPinFileIsToldOfTheRestart() throws IOException {
+    found().exitsWith(0);
+    new Cli().run("genesis", "show", out(), "--pins", pins).isRefused(3, "network-restarted");
+
+    pin(Pins.of(Pairs.successor(OLD, 4, 1)));
+    new Cli().run("genesis", "show", out(), "--pins", pins).isRefused(3, "genesis-wrong-network");
+    new Cli().run("genesis", "show", out(), "--pins", out().resolve("pins.json")).exitsWith(0);
+  }
+
   private static SignedTransaction pay(ChainHead head, long amount, String key) {
     return TestChains.sign(head, PAYER, TestChains.payOnce(PAYEE, amount, key));
   }
@@ -341,94 +313,7 @@ class RestartTest {
     return new Address(NetworkId.TESTNET, Actors.v(validator)).toString();
   }
 
-  private static List<SignedVote> precommits(Block block, Integer... validators) {
-    CommitCertificate all =
-        TestChains.certify(
-                block.header().chain(), block, Stream.of(validators).map(Actors::v).toList())
-            .certificate();
-    return all.signatures().stream()
-        .map(one -> new SignedVote(all.vote(one.validator()), one.signature()))
-        .toList();
-  }
-
-  private void report(String name, List<Integer> keys, List<Block> blocks, Integer... precommitted)
-      throws IOException {
-    List<ChainEnd> ends = new ArrayList<>();
-    for (ChainKind kind : ChainKind.values()) {
-      List<Block> own = blocks.stream().filter(one -> one.header().chain().kind() == kind).toList();
-      List<SignedVote> votes =
-          own.stream().flatMap(one -> precommits(one, precommitted).stream()).toList();
-      ends.add(
-          ChainEnd.of(old.id().chain(kind), own, votes, keys.stream().map(Actors::pair).toList()));
-    }
-    write(name, new StopReport(ends, false));
-  }
-
-  private void write(String name, StopReport report) throws IOException {
-    reports.addAll(List.of("--stopped", Files.write(file(name), report.canonical().toArray())));
-  }
-
-  /** Names the newest blocks of {@link #chains} in the founding file. */
   private void choose(String more) throws IOException {
-    Files.write(
-        file("founding"),
-        List.of(
-            "network = testnet",
-            "governors = alice, bob",
-            FoundingFile.Restart.line(
-                ALPHA, new Anchor(chains.alpha.height(), chains.alpha.hash())),
-            FoundingFile.Restart.line(
-                DELTA, new Anchor(chains.delta.height(), chains.delta.hash())),
-            more));
-  }
-
-  private Cli.Outcome applyAlice() throws IOException {
-    Files.deleteIfExists(file("alice.json"));
-    return new Cli()
-        .type(
-            "validator apply --founding %s --name alice --home %s --stopped %s --out %s",
-            file("founding"), homes.resolve("new"), file("alice"), file("alice.json"));
-  }
-
-  private void apply() throws IOException {
-    applyAlice().exitsWith(0);
-    ChainId id =
-        FoundingFile.read(file("founding")).id(InputFile.read(file("bob"), StopReport.CODEC));
-    Application signed = Application.sign(id, bob, Optional.empty(), DisplayName.parse("bob"));
-    Files.write(file("bob.json"), Json.write(ApplicationJson.of(id, signed)).toArray());
-  }
-
-  private Cli.Outcome found() throws IOException {
-    apply();
-    return build();
-  }
-
-  private Cli.Outcome build() {
-    runs++;
-    List<Object> words =
-        new ArrayList<>(List.of("genesis", "found", "--yes", "-o", "json", file("founding")));
-    words.addAll(List.of(file("alice.json"), file("bob.json"), "--old-home", file("old")));
-    words.addAll(List.of("--home", homes.resolve("new"), "--out", out()));
-    words.addAll(reports);
-    return new Cli().run(words.toArray());
-  }
-
-  private String refused(int exitCode) throws IOException {
-    Cli.Outcome outcome = found().exitsWith(exitCode);
-    assertThat(out()).doesNotExist();
-    return outcome.err();
-  }
-
-  private GenesisPair pair(JsonNode found) throws IOException {
-    return InputFile.read(
-        Path.of(found.path("directory").asText(), "genesis.pair"), GenesisPair.CODEC);
-  }
-
-  private Path out() {
-    return file("genesis" + runs);
-  }
-
-  private Path file(String name) {
-    return directory.resolve(name);
+    choose(chains.alpha, chains.delta, more);
   }
 }

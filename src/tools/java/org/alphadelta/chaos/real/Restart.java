@@ -273,11 +273,12 @@ final class Restart {
         outcome =
             note(
                 build.type(
-                    "genesis found %s %s %s --old-home %s --home %s --out %s --yes -o json",
+                    "genesis found %s %s %s --old-home %s --old-pins %s --home %s --out %s --yes -o json",
                     file,
                     applications,
                     reports.stream().map(one -> "--stopped=" + one).toList(),
                     path(survivors.get(i)),
+                    run.homes().genesis().folder(crew.stage().pair()).resolve("pins.json"),
                     path(founder),
                     folder.resolve(founder)));
         if (outcome.exitCode() == ExitCode.DONE) {
