@@ -1,6 +1,8 @@
 package org.alphadelta.wire;
 
 import java.time.Duration;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signature;
 
 /**
  * The worst-case work that one peer message causes, counted in signature checks, disk reads and
@@ -42,6 +44,9 @@ public record Cost(int checks, int reads, int writes) {
   /** The estimated CPU time for decrypting and dispatching one TLS record, whatever its size. */
   private static final Duration RECORD = Duration.ofNanos(150_000);
 
+  /** The least bytes of a signature with its key. */
+  private static final int SIGNED_BYTES = Signature.LENGTH + PublicKey.LENGTH;
+
   static final Cost NOTHING = new Cost(0, 0, 0);
 
   /**
@@ -51,6 +56,18 @@ public record Cost(int checks, int reads, int writes) {
    */
   public static long recordNanos(int length) {
     return RECORD.toNanos() * Math.max(0, FULL_RECORD - length) / FULL_RECORD;
+  }
+
+  /** Returns the CPU time for receiving and decoding this many bytes. */
+  public static long decodingNanos(long bytes) {
+    return bytes * BYTE.toNanos();
+  }
+
+  /**
+   * Returns the CPU time for decoding this many bytes, and for verifying all that they can sign.
+   */
+  public static long verifyingNanos(long bytes) {
+    return decodingNanos(bytes) + bytes / SIGNED_BYTES * CHECK.toNanos();
   }
 
   static Cost checks(int checks) {

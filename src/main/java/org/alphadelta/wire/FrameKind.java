@@ -38,6 +38,7 @@ import org.alphadelta.consensus.message.ConsensusMessage.ValueResponse;
 import org.alphadelta.consensus.message.ConsensusMessage.VoteMessage;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.ledger.tree.StateChunk;
 import org.alphadelta.wire.CompactMessage.CompactBody;
 import org.alphadelta.wire.CompactMessage.MissingRequest;
 import org.alphadelta.wire.CompactMessage.MissingResponse;
@@ -182,6 +183,9 @@ public enum FrameKind {
 
   private static final Map<FrameKind, Integer> ANSWER_BYTES = new EnumMap<>(FrameKind.class);
 
+  private static final Set<FrameKind> OPAQUE =
+      EnumSet.of(PROPOSAL, VALUE_RESPONSE, BLOCKS_RESPONSE, STATE_CHUNK_RESPONSE);
+
   static {
     for (FrameKind kind : values()) {
       BY_NUMBER.put((long) kind.number, kind);
@@ -232,6 +236,10 @@ public enum FrameKind {
     return number;
   }
 
+  Class<? extends Canonical> type() {
+    return type;
+  }
+
   boolean carries(Class<? extends WireMessage> family) {
     return family.isAssignableFrom(type);
   }
@@ -275,6 +283,45 @@ public enum FrameKind {
   /** Returns the maximum size of a response to this kind in bytes, or 0 if it is not a request. */
   public int answerBytes() {
     return ANSWER_BYTES.getOrDefault(this, 0);
+  }
+
+  /**
+   * Returns the most heap, in bytes, that a frame of this length takes until it is handled: its
+   * bytes, and the objects that its connection or its recipient decodes from them.
+   */
+  public long memoryBytes(long length) {
+    return switch (this) {
+      // Consensus decodes a block only once it has room of its own.
+      case PROPOSAL, VALUE_RESPONSE -> (length > Limits.UNASKED_BYTES ? 2 : 4) * length;
+      case STATE_CHUNK_RESPONSE -> Math.min(16 * length, 2 * length + StateChunk.MAX_OBJECT_BYTES);
+      // These can be full of committees, whose members take up to six times their encoding.
+      case REFUSAL,
+          TRANSACTIONS,
+          BLOCKS_RESPONSE,
+          PARAMETERS_RESPONSE,
+          CERTIFICATES,
+          SNAPSHOT_RESPONSE,
+          INHERITANCE_RESPONSE,
+          CHANGES_RESPONSE,
+          COMPACT_BODY,
+          MISSING_RESPONSE ->
+          8 * length;
+      case HEIGHT_ANSWER, STATE_OUTLINE_RESPONSE -> 5 * length;
+      default -> 4 * length;
+    };
+  }
+
+  /**
+   * Returns whether decoding a frame of this length is too much work for the thread that carries
+   * votes. A block or a file is only copied there.
+   */
+  public boolean isHeavy(int length) {
+    return length > Limits.UNASKED_BYTES && !OPAQUE.contains(this);
+  }
+
+  /** Returns whether a node that catches up requests a long series of these from one peer. */
+  public boolean isBulk() {
+    return this == BLOCKS_RESPONSE || this == STATE_CHUNK_RESPONSE;
   }
 
   /** Returns the receiver's worst-case CPU time for a message of this kind with this many items. */

@@ -3,6 +3,7 @@ package org.alphadelta.wire;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.SignedProposal;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -80,6 +81,26 @@ public sealed interface PeerMessage extends WireMessage
     public FrameKind frameKind() {
       return FrameKind.carrying(message);
     }
+
+    /** The kind's cost has one signature check. Polkas and height answers need many more. */
+    @Override
+    public long costNanos() {
+      int further =
+          switch (message) {
+            case ConsensusMessage.ProposalMessage one -> signatures(one.proposal()) - 1;
+            case ConsensusMessage.PolkaMessage polka -> polka.certificate().signatures().size();
+            case ConsensusMessage.HeightAnswer all ->
+                all.votes().size()
+                    + all.proposals().stream().mapToInt(ConsensusFrame::signatures).sum()
+                    + all.polkas().stream().mapToInt(polka -> polka.signatures().size()).sum();
+            default -> 0;
+          };
+      return frameKind().costNanos(1) + further * Cost.CHECK.toNanos();
+    }
+
+    private static int signatures(SignedProposal signed) {
+      return 1 + signed.polka().map(polka -> polka.signatures().size()).orElse(0);
+    }
   }
 
   @Encoded(maxBytes = Limits.UNASKED_BYTES)
@@ -106,6 +127,14 @@ public sealed interface PeerMessage extends WireMessage
     @Override
     public int items() {
       return transactions.size();
+    }
+
+    /** Transfers hold no committee. Counting them as if they did would evict honest senders. */
+    @Override
+    public long memoryBytes(int length) {
+      return transactions.stream().allMatch(SignedTransaction::isTransfer)
+          ? 4L * length
+          : frameKind().memoryBytes(length);
     }
   }
 

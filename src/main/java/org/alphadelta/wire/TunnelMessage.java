@@ -51,6 +51,11 @@ public sealed interface TunnelMessage extends PeerMessage {
       near = Bounds.limited(near, MAX_KEYS);
       far = Bounds.limited(far, MAX_KEYS);
     }
+
+    /** Returns the heap, in bytes, that the receiver keeps until the next message of this kind. */
+    public long keptBytes() {
+      return 84L * (guarded.size() + wanted.size() + near.size() + far.size());
+    }
   }
 
   /**

@@ -23,6 +23,11 @@ public sealed interface WireMessage extends Canonical permits HandshakeMessage, 
     return frameKind().costNanos(items());
   }
 
+  /** Returns the most heap, in bytes, that this message takes, given the length of its frame. */
+  default long memoryBytes(int length) {
+    return frameKind().memoryBytes(length);
+  }
+
   /** Encodes the message without its {@link Envelope}. */
   @Override
   default Bytes canonical() {

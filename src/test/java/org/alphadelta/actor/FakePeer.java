@@ -9,6 +9,7 @@ import akka.actor.typed.ActorRef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.alphadelta.actor.peer.Peer;
@@ -30,6 +31,10 @@ import org.alphadelta.wire.Wanted;
 /** A fake peer that the test controls. */
 public final class FakePeer {
   public final PeerConnection connection;
+
+  /** The CPU time that recipients have charged for this peer's responses. */
+  public final AtomicLong chargedNanos = new AtomicLong();
+
   private final TestProbe<Peer.Command> heard;
   private final Consumer<PeerConnection.Event> to;
   private int handled;
@@ -50,6 +55,7 @@ public final class FakePeer {
     this.heard = life.probe();
     this.to = to;
     this.connection = connect.apply(heard.getRef());
+    connection.standing().chargeTo(chargedNanos::addAndGet);
   }
 
   /** Returns an outbound connection to a peer that has no genesis yet. */
@@ -101,7 +107,7 @@ public final class FakePeer {
   }
 
   public FakePeer says(PeerMessage message) {
-    to.accept(new PeerConnection.Received(connection, message, 0));
+    to.accept(new PeerConnection.Received(connection, message, 0, message.canonical().length()));
     return this;
   }
 

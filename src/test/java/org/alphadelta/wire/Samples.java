@@ -85,7 +85,7 @@ public final class Samples {
       return (int) number(Integer.MAX_VALUE);
     } else if (raw == long.class || raw == Long.class) {
       return number(Long.MAX_VALUE);
-    } else if (raw == boolean.class) {
+    } else if (raw == boolean.class || raw == Boolean.class) {
       return random.nextBoolean();
     } else if (raw == String.class) {
       return text(name);

@@ -31,6 +31,8 @@ import org.alphadelta.ledger.sync.BlockSync;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.metrics.GaugeShare;
 import org.alphadelta.store.genesis.TrustStore;
+import org.alphadelta.wire.Cost;
+import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
@@ -198,7 +200,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
         connection.keys().forEach(memberClocks::left);
       }
       case PeerConnection.Received received -> {
-        received(connection, received.message());
+        received(received);
         received.done();
       }
     }
@@ -228,7 +230,9 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     }
   }
 
-  private void received(PeerConnection connection, PeerMessage message) {
+  private void received(PeerConnection.Received received) {
+    PeerConnection connection = received.connection();
+    PeerMessage message = received.message();
     if (message instanceof PeerMessage.ChainStatus status) {
       sync.claimed(connection, status.height());
       // A standby machine opens no tunnels, but would reach these members once it signs.
@@ -243,8 +247,10 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
       if (status.height() > head.nextHeight()) {
         ask();
       }
-    } else if (message instanceof PeerMessage.BlocksResponse response && sync.awaits(connection)) {
-      answered(connection, response);
+    } else if (message instanceof PeerMessage.BlocksResponse response) {
+      if (!sync.awaits(connection) || !answered(connection, response)) {
+        received.useless();
+      }
     } else if (message instanceof StateMessage.AncestorResponse response) {
       ancestors
           .take(connection, response.query(), response.proof())
@@ -254,7 +260,9 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     }
   }
 
-  private void answered(PeerConnection connection, PeerMessage.BlocksResponse response) {
+  /** Returns whether the response has blocks that this node lacks. */
+  private boolean answered(PeerConnection connection, PeerMessage.BlocksResponse response) {
+    boolean useful = false;
     switch (response.decode()) {
       case Decoded.Malformed<List<CommittedBlock>> malformed -> {
         sync.answered(connection, List.of(), head, clock.millis());
@@ -268,10 +276,12 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
         if (connection.peerClass() != PeerClass.UNTRUSTED) {
           early.start(head, buffered);
         }
+        useful = !buffered.isEmpty();
         applyNext();
       }
     }
     ask();
+    return useful;
   }
 
   /**
@@ -377,6 +387,12 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private void refused(BlockBatch batch, Rejection why) {
     SyncRule.evidence(head, batch.last().certificate(), verifier)
         .forEach(found -> evidence.tell(new Consensus.EvidenceFound(head.kind(), found)));
-    sync.refused(clock.millis()).ifPresent(sender -> drop(sender, why));
+    sync.refused(clock.millis())
+        .ifPresent(
+            sender -> {
+              // The rest of its response was decoded too, and is lost with it.
+              sender.charge(Cost.decodingNanos(FrameKind.BLOCKS_RESPONSE.cap()));
+              drop(sender, why);
+            });
   }
 }

@@ -365,7 +365,9 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
 
   /** Names a peer by the key that it has at the current height, if it has one there. */
   private PeerIdentity peer(PeerConnection connection) {
-    return new PeerIdentity(connection.name(), connection.keyIn(committee).or(connection::member));
+    return new PeerIdentity(
+        connection.name(),
+        connection.keyIn(committee).or(connection::member).or(connection.standing()::departedKey));
   }
 
   private void run(EngineInput input) {

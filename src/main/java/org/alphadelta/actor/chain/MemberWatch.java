@@ -13,7 +13,10 @@ import org.alphadelta.ledger.ChainHead;
 final class MemberWatch {
   /** Everything from which the members follow. */
   private record Basis(
-      CommitteeHistory alpha, Optional<CommitteeHistory> delta, Optional<PublicKey> incoming) {}
+      CommitteeHistory alpha,
+      Optional<CommitteeHistory> delta,
+      Optional<PublicKey> incoming,
+      boolean goneOn) {}
 
   private final Map<ChainKind, ChainHead> heads = new EnumMap<>(ChainKind.class);
   private Optional<Basis> basis = Optional.empty();
@@ -30,7 +33,10 @@ final class MemberWatch {
     basis =
         Optional.of(
             new Basis(
-                alpha.committees(), delta.map(ChainHead::committees), Members.incoming(alpha)));
+                alpha.committees(),
+                delta.map(ChainHead::committees),
+                Members.incoming(alpha),
+                Members.haveGoneOn(alpha, delta)));
     return basis.equals(before) ? Optional.empty() : Optional.of(Members.of(alpha, delta));
   }
 }

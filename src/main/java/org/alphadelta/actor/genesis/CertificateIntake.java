@@ -1,9 +1,11 @@
 package org.alphadelta.actor.genesis;
 
 import akka.actor.typed.ActorRef;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.genesis.GenesisStore.CertificatesContradict;
 import org.alphadelta.actor.genesis.GenesisStore.Contested;
@@ -54,17 +56,39 @@ final class CertificateIntake {
     writeCertificates();
   }
 
-  void received(PeerConnection from, GenesisMessage.Certificates found) {
+  void received(PeerConnection.Received message, GenesisMessage.Certificates found) {
+    PeerConnection from = message.connection();
     imported.ifPresent(search -> offered(search, from, found));
-    if (!certified(found.certificates())) {
+    List<Trust.Verdict> verdicts = new ArrayList<>();
+    if (!certified(found.certificates(), verdicts::add)) {
       from.close(GoodbyeReason.MISBEHAVED, "an upgrade certificate is invalid");
+    }
+    if (verdicts.stream().anyMatch(one -> one instanceof Trust.Verdict.Invalid)) {
+      message.refused();
+    } else if (!found.certificates().stream().allMatch(this::isKnownUpgrade)) {
+      message.useless();
     }
   }
 
+  /** Honest certificates of one upgrade differ in their signatures. */
+  private boolean isKnownUpgrade(UpgradeCertificate offered) {
+    return certificates.proven().stream()
+        .anyMatch(
+            known ->
+                known.activation().equals(offered.activation())
+                    && known.changes().size() == offered.changes().size());
+  }
+
+  void certified(List<UpgradeCertificate> found) {
+    certified(found, verdict -> {});
+  }
+
   /** Returns false if a certificate for a served pair is invalid, which no honest peer sends. */
-  boolean certified(List<UpgradeCertificate> found) {
+  private boolean certified(List<UpgradeCertificate> found, Consumer<Trust.Verdict> judged) {
     for (UpgradeCertificate certificate : Succession.oldestFirst(found)) {
-      switch (certificates.keep(certificate)) {
+      Trust.Verdict verdict = certificates.keep(certificate);
+      judged.accept(verdict);
+      switch (verdict) {
         case Trust.Verdict.New kept -> writeCertificates();
         case Trust.Verdict.RuledOut rival ->
             certificates.contested().ifPresent(why -> node.tell(new Contested(why)));

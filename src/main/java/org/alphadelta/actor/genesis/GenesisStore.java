@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import org.alphadelta.actor.ChildFailures;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
@@ -135,6 +136,9 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   record AwaitUpgrade(GenesisPair pair, ActorRef<GenesisFetcher.Command> replyTo)
       implements Command {}
 
+  /** The certificates of a peer that has refused this node's handshake. */
+  private record Refused(List<UpgradeCertificate> certificates) implements Command {}
+
   private record FetchDue() implements Command {}
 
   private record FromGateways(GatewayRequests.Report report) implements Command {}
@@ -187,6 +191,10 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   /** Any member can propose files that nobody has, so they are requested less often after 10 s. */
   private static final int EAGER_TICKS = 10_000 / ParameterRequests.TICK_MILLIS;
 
+  /** No budget covers a refusal, so only this many may wait. The next dial brings a dropped one. */
+  static final int MAX_REFUSALS = 2;
+
+  private final Semaphore refusals = new Semaphore(MAX_REFUSALS);
   private final ActorRef<Peers.Command> peers;
   private final ActorRef<Notification> node;
   private final Set<PeerConnection> connections = new LinkedHashSet<>();
@@ -249,7 +257,11 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     peers.tell(
         new Peers.ServeGenesis(
             Recipient.of(Destination.GENESIS_STORE, self, Event::new),
-            found -> self.tell(new Certified(found))));
+            found -> {
+              if (!found.isEmpty() && refusals.tryAcquire()) {
+                self.tell(new Refused(found));
+              }
+            }));
     intake.writeCertificates();
     publish();
   }
@@ -284,6 +296,11 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       case Certified certified -> {
         intake.certified(certified.certificates());
         publish();
+      }
+      case Refused(List<UpgradeCertificate> found) -> {
+        intake.certified(found);
+        publish();
+        refusals.release();
       }
       case CatchUp(GenesisPair pair, int configured) ->
           fetcher.tell(
@@ -367,11 +384,11 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
         case GenesisMessage.Attestations attestations ->
             check(received, attestations.attestations());
         case GenesisMessage.ParametersResponse answer -> {
-          take(received.connection(), answer);
+          take(received, answer);
           received.done();
         }
         case GenesisMessage.Certificates found -> {
-          intake.received(received.connection(), found);
+          intake.received(received, found);
           publish();
           received.done();
         }
@@ -395,13 +412,18 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     }
   }
 
-  private void take(PeerConnection from, GenesisMessage.ParametersResponse answer) {
+  private void take(PeerConnection.Received received, GenesisMessage.ParametersResponse answer) {
+    PeerConnection from = received.connection();
     requests
         .take(
             from,
             answer,
             file -> updateFiles(() -> files.take(answer.cid(), file, "peer " + from.address())))
-        .ifPresent(why -> from.close(GoodbyeReason.MISBEHAVED, why.sentence()));
+        .ifPresent(
+            why -> {
+              received.useless();
+              from.close(GoodbyeReason.MISBEHAVED, why.sentence());
+            });
   }
 
   private void take(Gateways.Fetched file) {

@@ -356,6 +356,9 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
             .filter(download -> download.isOf(tree))
             .flatMap(download -> download.requested(message.connection(), chunk.part()).stream())
             .findFirst();
+    if (part.isEmpty() && message.connection().account().isPresent()) {
+      message.useless(); // untrusted peers share a budget, so a late chunk would pause them all
+    }
     if (part.isEmpty() || chunk.content().isEmpty() || verifying >= MAX_VERIFYING) {
       take(message, tree, chunk);
       return;
@@ -397,7 +400,11 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   /** Runs {@code use}, drops the sender if that returns a reason, and acknowledges the message. */
   private void handle(PeerConnection.Received message, Supplier<Optional<Rejection>> use) {
     try {
-      use.get().ifPresent(why -> disconnect(message.connection(), why));
+      Optional<Rejection> wrong = use.get();
+      if (wrong.isPresent()) {
+        message.refused();
+        disconnect(message.connection(), wrong.get());
+      }
     } finally {
       message.done();
     }

@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import org.alphadelta.actor.peer.budget.PeerMemory;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.ExpectedFrames;
 import org.alphadelta.wire.FrameGate;
 import org.alphadelta.wire.FrameKind;
@@ -20,9 +21,6 @@ import org.alphadelta.wire.Phase;
  * send now, and reads a large frame only after memory has been reserved for it.
  */
 final class FrameReceiver {
-  /** Decoded transactions and votes take about four times their size on the wire. */
-  static final int DECODED_FACTOR = 4;
-
   private final PeerMemory.Holder memory;
   private final Supplier<PeerClass> sender;
   private final Supplier<BooleanSupplier> awaited;
@@ -49,15 +47,11 @@ final class FrameReceiver {
     this.memoryGranted = memoryGranted;
   }
 
-  /** Returns the bytes to reserve for a large frame. Most kinds are decoded into one more copy. */
-  static long memoryOf(FrameKind kind, long length) {
-    boolean isList = kind == FrameKind.MISSING_RESPONSE || kind == FrameKind.HEIGHT_ANSWER;
-    return (isList ? DECODED_FACTOR : 2) * length;
-  }
-
-  /** Drops the bytes of an unfinished frame, because the connection has closed. */
-  void discard() {
+  /** Drops the bytes of an unfinished frame of a closed connection, and returns their number. */
+  int discard() {
+    int unfinished = reader.buffered();
     reader = new FrameReader();
+    return unfinished;
   }
 
   void feed(ByteString bytes) {
@@ -130,8 +124,10 @@ final class FrameReceiver {
     @Override
     public boolean hasRoom(FrameKind kind, int length) {
       if (reserved.isEmpty()) {
-        reserved =
-            Optional.of(memory.forFrame(memoryOf(kind, length), awaited.get(), memoryGranted));
+        // Below the default heap, the worst shape of a frame may exceed all the room there is.
+        long room = Math.max(2L * length, memory.roomForFrame(kind.isFor(Destination.CONSENSUS)));
+        long bytes = Math.min(kind.memoryBytes(length), room);
+        reserved = Optional.of(memory.forFrame(bytes, awaited.get(), memoryGranted));
       }
       return reserved.get().isHeld();
     }

@@ -15,11 +15,9 @@ public record HeapShare(long heapBytes, int percent, int maxPeers) {
   /** The memory in bytes that a connection may use during its handshake. */
   static final int HANDSHAKE_BYTES = 64 * 1024;
 
+  /** The least room for frames: the bytes of the largest one, and a copy. */
   private static final long LARGEST_FRAME =
-      Stream.of(FrameKind.values())
-          .mapToLong(kind -> FrameReceiver.memoryOf(kind, kind.cap()))
-          .max()
-          .orElseThrow();
+      2 * Stream.of(FrameKind.values()).mapToLong(FrameKind::cap).max().orElseThrow();
 
   private static final int MIB = 1024 * 1024;
 

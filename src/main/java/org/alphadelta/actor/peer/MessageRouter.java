@@ -13,7 +13,7 @@ import org.alphadelta.wire.PeerMessage;
 /**
  * Routes a connection's incoming messages to actors, according to their {@link
  * org.alphadelta.wire.FrameKind}. It drops messages that no actor receives, and consensus messages
- * from peers outside the committee.
+ * from peers outside the committee, unless their key has left it in an upgrade.
  *
  * <p>A request whose response may be large is held back until memory is available and the receiving
  * actor's previous response to this peer has been written. A peer therefore cannot tie up memory by
@@ -103,7 +103,9 @@ final class MessageRouter {
   }
 
   private List<Recipient<?>> to(PeerConnection from, PeerMessage message) {
-    if (message.frameKind().isFor(Destination.CONSENSUS) && from.peerClass() != PeerClass.MEMBER) {
+    if (message.frameKind().isFor(Destination.CONSENSUS)
+        && from.peerClass() != PeerClass.MEMBER
+        && from.standing().departedKey().isEmpty()) {
       return List.of();
     }
     return recipients.orElse(List.of()).stream().filter(r -> r.takes(message)).toList();
@@ -120,13 +122,13 @@ final class MessageRouter {
             .map(
                 recipient ->
                     gate.delivered(
-                        recipient.actor(),
-                        arrived.message().frameKind(),
-                        arrived.bytes(),
-                        arrived.lease()))
+                        recipient.actor(), arrived.message(), arrived.bytes(), arrived.lease()))
             .toList();
     for (int i = 0; i < to.size(); i++) {
-      to.get(i).tell(new PeerConnection.Received(from, arrived.message(), numbers.get(i)));
+      to.get(i)
+          .tell(
+              new PeerConnection.Received(
+                  from, arrived.message(), numbers.get(i), arrived.bytes()));
     }
   }
 }

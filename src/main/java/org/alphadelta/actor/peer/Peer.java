@@ -2,6 +2,7 @@ package org.alphadelta.actor.peer;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.Signal;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
@@ -13,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.alphadelta.actor.LocalMessage;
@@ -102,6 +104,9 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
 
   /** Memory has become available for a waiting frame or response. */
   private record MemoryGranted() implements Command {}
+
+  /** Another thread has decoded a large frame. */
+  private record Offloaded(CompletableFuture<Runnable> result) implements Command {}
 
   /** The budget has taken back the memory of this connection. */
   private record Evicted() implements Command {}
@@ -251,6 +256,10 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
         reader.recipientStopped(stopped.recipient());
         return unlessOver();
       }
+      case Offloaded(var result) -> {
+        result.join().run();
+        return unlessOver();
+      }
       case MemoryGranted found -> reader.memoryGranted();
       case Evicted evicted -> {
         log.slow();
@@ -362,7 +371,9 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
       } else if (message instanceof PeerMessage.Pong pong) {
         other.connection().ifPresent(c -> c.standing().roundTrip().received(pong));
       } else if (message instanceof TunnelMessage.Routes routes) {
-        other.connection().ifPresent(c -> c.standing().offers(routes, settings.nodeKey()));
+        PeerClassification standing = other.connection().orElseThrow().standing();
+        memory.addBuffered(routes.keptBytes() - standing.routes().keptBytes());
+        standing.offers(routes, settings.nodeKey());
       } else if (message instanceof TunnelMessage ofTunnel) {
         tunnels.receive(other.connection().orElseThrow(), ofTunnel);
       } else if (message instanceof PeerMessage.Goodbye goodbye) {
@@ -393,6 +404,15 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     @Override
     public void close(GoodbyeReason reason, String text) {
       Peer.this.close(reason, text);
+    }
+
+    @Override
+    public void offload(Supplier<Runnable> work) {
+      ActorRef<Command> self = getContext().getSelf();
+      var result =
+          CompletableFuture.supplyAsync(
+              work, getContext().getSystem().dispatchers().lookup(DispatcherSelector.blocking()));
+      var unused = result.whenComplete((then, failure) -> self.tell(new Offloaded(result)));
     }
   }
 

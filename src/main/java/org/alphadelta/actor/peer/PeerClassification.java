@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongConsumer;
 import org.alphadelta.actor.peer.budget.AddressRange;
 import org.alphadelta.actor.peer.socket.RoundTrip;
 import org.alphadelta.actor.peer.socket.Silence;
@@ -46,6 +47,7 @@ public final class PeerClassification {
   private final Set<ChainKind> awaitedOn = ConcurrentHashMap.newKeySet();
   private volatile Rank rank;
   private volatile Map<PublicKey, PublicKey> aliases = Map.of();
+  private volatile Optional<PublicKey> departedKey = Optional.empty();
   private volatile boolean configured;
   private volatile boolean wholeBlocks;
   private volatile SentryRole role = new SentryRole(false, false, List.of());
@@ -54,6 +56,7 @@ public final class PeerClassification {
   private volatile Optional<ListenAddress> advertised = Optional.empty();
   private volatile Optional<PeerMessage.Recognition.Verdict> recognition = Optional.empty();
   private volatile Optional<Long> activation = Optional.empty();
+  private volatile LongConsumer budget = workNanos -> {};
   private Departure departure = Departure.LOST;
 
   /**
@@ -136,8 +139,29 @@ public final class PeerClassification {
     aliases = now;
   }
 
+  /**
+   * Returns the peer's key that has left the connection's chains in their upgrade. It has no
+   * member's budget, but consensus still keeps what it signs as evidence.
+   */
+  public Optional<PublicKey> departedKey() {
+    return departedKey;
+  }
+
+  public void departedKey(Optional<PublicKey> now) {
+    departedKey = now;
+  }
+
   PublicKey ownerOf(PublicKey key) {
     return aliases.getOrDefault(key, key);
+  }
+
+  /** Sets the receiver of {@link PeerConnection#charge}, which any thread may call. */
+  public void chargeTo(LongConsumer now) {
+    budget = now;
+  }
+
+  void charge(long workNanos) {
+    budget.accept(workNanos);
   }
 
   public void become(Rank next) {

@@ -12,6 +12,7 @@ import org.alphadelta.actor.tunnel.Neighbor;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.wire.Cost;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
@@ -154,6 +155,11 @@ public record PeerConnection(
     to.forEach(connection -> connection.peer().tell(new Peer.Send(frame, Optional.empty())));
   }
 
+  @Override
+  public void charge(long workNanos) {
+    standing.charge(workNanos);
+  }
+
   /** Sends a goodbye and closes the connection. */
   public void close(GoodbyeReason reason, String text) {
     standing.departs(Departure.byThisNode(reason));
@@ -242,9 +248,24 @@ public record PeerConnection(
    * peer with too many unhandled messages, so no peer can flood a mailbox.
    *
    * @param delivery the message's sequence number on this connection
+   * @param bytes the length of the message's frame, or 0 if it did not come from a socket
    */
-  public record Received(PeerConnection connection, PeerMessage message, long delivery)
+  public record Received(PeerConnection connection, PeerMessage message, long delivery, int bytes)
       implements Event {
+    public Received(PeerConnection connection, PeerMessage message, long delivery) {
+      this(connection, message, delivery, 0);
+    }
+
+    /** Charges the peer for a response that this node had no use for, and has not verified. */
+    public void useless() {
+      connection.charge(Cost.decodingNanos(bytes));
+    }
+
+    /** Charges the peer for a response that has failed its checks. */
+    public void refused() {
+      connection.charge(Cost.verifyingNanos(bytes));
+    }
+
     public void done() {
       connection.peer().tell(new Peer.Handled(delivery));
     }

@@ -230,7 +230,9 @@ final class PeerHandshake {
     log.refused(rejection);
     if (rejection instanceof HandshakeRejection.RefusedByPeer byPeer
         && byPeer.refusal().code() == RefusalCode.WRONG_GENESIS) {
-      shared.reports().accept(new PeerReport.RefusedWith(byPeer.refusal().certificates()));
+      if (origin.side() == Side.DIALER) { // only a listener has a reason to send certificates
+        shared.reports().accept(new PeerReport.RefusedWith(byPeer.refusal().certificates()));
+      }
       if (origin instanceof ConnectionOrigin.Dialed dialed
           && settings().sentries().sentries().contains(handshake.orElseThrow().tlsPeer())) {
         shared

@@ -5,6 +5,7 @@ import akka.util.ByteString;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.alphadelta.actor.peer.budget.CostOwner;
 import org.alphadelta.actor.peer.budget.PeerMemory;
 import org.alphadelta.actor.peer.budget.WorkBudget;
@@ -49,6 +50,9 @@ final class PeerReader {
     void pause(Duration pause);
 
     void close(GoodbyeReason reason, String text);
+
+    /** Runs {@code work} on another thread, and then its result on the connection's own. */
+    void offload(Supplier<Runnable> work);
   }
 
   /**
@@ -64,17 +68,30 @@ final class PeerReader {
    */
   private static final int EXHAUSTED_PRICE = 4;
 
+  /** Charges a peer's CPU budget from any thread. It keeps none of the connection's buffers. */
+  private record Meter(RemotePeer other, Budgets budgets, MonotonicClock clock) {
+    Duration spend(long workNanos) {
+      CostOwner holder = other.holder();
+      long price =
+          budgets.memory().hasExhaustedShare() && !other.isOwnMachine() ? EXHAUSTED_PRICE : 1;
+      return budgets
+          .work()
+          .spend(holder.peerClass(), holder.account(), price * workNanos, clock.nanos());
+    }
+  }
+
   private final RemotePeer other;
-  private final PeerMemory.Holder memory;
   private final Connection connection;
-  private final WorkBudget work;
-  private final MonotonicClock clock;
+  private final Meter meter;
   private final FrameReceiver receiver;
   private final MessageRouter router;
   private final ReadGate gate;
   private final IdleDetector idle = new IdleDetector();
   private Optional<Runnable> unread = Optional.empty();
   private boolean stopped;
+
+  /** The memory of the frame that another thread is decoding. Later frames wait for it. */
+  private Optional<PeerMemory.Lease> decoding = Optional.empty();
 
   /**
    * The number of received bytes whose processing time has not been charged to the peer's CPU
@@ -96,10 +113,9 @@ final class PeerReader {
       Runnable memoryGranted) {
     this.other = other;
     this.connection = connection;
-    this.work = budgets.work();
-    this.memory = budgets.memory();
+    this.meter = new Meter(other, budgets, clock);
+    PeerMemory.Holder memory = budgets.memory();
     this.gate = new ReadGate(memory);
-    this.clock = clock;
     this.receiver = new FrameReceiver(memory, other::peerClass, other::awaited, memoryGranted);
     this.router = new MessageRouter(memory, memoryGranted, gate);
   }
@@ -119,6 +135,7 @@ final class PeerReader {
    */
   void route(List<Recipient<?>> recipients) {
     router.open(recipients);
+    other.connection().ifPresent(open -> open.standing().chargeTo(meter::spend));
     charge(0);
     read();
   }
@@ -190,13 +207,16 @@ final class PeerReader {
 
   /** Returns whether the receiving actors have handled all messages from this connection. */
   boolean isIdle() {
-    return gate.isIdle();
+    return gate.isIdle() && decoding.isEmpty();
   }
 
   /** Releases the memory of undelivered messages after the socket has closed. */
   void release() {
     receiver.takeLease().ifPresent(PeerMemory.Lease::release);
-    receiver.discard();
+    int unfinished = receiver.discard();
+    if (other.isValidator()) {
+      spend(unfinished * Cost.BYTE_OF_ANSWER.toNanos()); // decrypted, but never decoded
+    }
     router.dropWaiting();
   }
 
@@ -207,10 +227,14 @@ final class PeerReader {
   void giveUp() {
     release();
     gate.giveUp();
+    decoding.ifPresent(PeerMemory.Lease::release);
   }
 
   private boolean isReading() {
-    return !stopped && gate.isOpen() && (other.connection().isEmpty() || router.isReady());
+    return !stopped
+        && decoding.isEmpty()
+        && gate.isOpen()
+        && (other.connection().isEmpty() || router.isReady());
   }
 
   private void read() {
@@ -241,8 +265,33 @@ final class PeerReader {
   }
 
   private void take(FrameRead.Whole whole, Optional<PeerMemory.Lease> memory) {
-    switch (Envelope.decode(whole.kind(), whole.content())) {
+    FrameKind kind = whole.kind();
+    int bytes = whole.content().length();
+    if (!kind.isHeavy(bytes)) {
+      take(Envelope.decode(kind, whole.content()), bytes, memory);
+      return;
+    }
+    decoding = memory;
+    connection.offload(
+        () -> {
+          Decoded<WireMessage> decoded = Envelope.decode(kind, whole.content());
+          return () -> {
+            decoding = Optional.empty();
+            take(decoded, bytes, memory);
+            read();
+          };
+        });
+  }
+
+  private void take(Decoded<WireMessage> decoded, int bytes, Optional<PeerMemory.Lease> memory) {
+    if (stopped) { // the connection has closed while its frame was decoded
+      memory.ifPresent(PeerMemory.Lease::release);
+      chargeLost(bytes);
+      return;
+    }
+    switch (decoded) {
       case Decoded.Malformed<WireMessage> malformed -> {
+        chargeLost(bytes);
         memory.ifPresent(PeerMemory.Lease::release);
         connection.close(GoodbyeReason.MALFORMED, malformed.rejection().sentence());
       }
@@ -251,13 +300,20 @@ final class PeerReader {
         memory.ifPresent(PeerMemory.Lease::release);
       }
       case Decoded.Ok<WireMessage>(PeerMessage message) -> {
-        charge(price(message, whole.content().length()));
-        if (whole.kind().isFor(Destination.CONNECTION)) {
+        charge(price(message, bytes));
+        if (message.frameKind().isFor(Destination.CONNECTION)) {
           connection.onControl(message);
         } else {
-          offer(new MessageRouter.Arrived(message, whole.content().length(), memory));
+          offer(new MessageRouter.Arrived(message, bytes, memory));
         }
       }
+    }
+  }
+
+  /** Charges for a frame that was decoded in vain. An untrusted inbound peer has paid already. */
+  private void chargeLost(int bytes) {
+    if (other.connection().isPresent() && !other.isUntrustedInbound()) {
+      spend(Cost.decodingNanos(bytes));
     }
   }
 
@@ -265,29 +321,33 @@ final class PeerReader {
   private void offer(MessageRouter.Arrived arrived) {
     PeerConnection from = other.connection().orElseThrow();
     PeerMessage message = arrived.message();
-    if (connection.isTaken(new PeerConnection.Received(from, message, gate.nextDelivery()))) {
-      gate.delivered(from.peer(), message.frameKind(), arrived.bytes(), arrived.lease());
+    if (connection.isTaken(
+        new PeerConnection.Received(from, message, gate.nextDelivery(), arrived.bytes()))) {
+      gate.delivered(from.peer(), message, arrived.bytes(), arrived.lease());
     } else {
       router.route(from, arrived);
     }
   }
 
   /**
-   * Returns the CPU time, in nanoseconds, to charge to the peer's budget for a message. A response
-   * that this node requested is charged only the fixed cost of a frame, {@link Cost#FRAME}.
-   * Untrusted inbound peers pay in full even for such responses, because they can make this node
-   * send them any number of requests.
+   * Returns the CPU time, in nanoseconds, to charge to the peer's budget for a message.
+   *
+   * <p>A peer that can connect at will can make this node send it any number of requests, so it
+   * pays for its responses too. Catching up must not wait for a budget, however. A validator's
+   * blocks and chunks, and all responses of a peer that this node has chosen, are therefore charged
+   * by their recipient, if they prove {@link PeerConnection.Received#useless useless} or {@link
+   * PeerConnection.Received#refused false}.
    */
   private long price(PeerMessage message, int bytes) {
-    if (message instanceof TunnelMessage.TunnelData && other.isOwnMachine()) {
-      return 0; // its origin has paid there, and must not slow down the other tunnels here
+    if (message instanceof TunnelMessage.TunnelData) {
+      return 0; // the peer may only be its relay, so the tunnel is throttled and not this link
     }
     if (other.isUntrustedInbound()) {
       return message.costNanos();
     }
-    return receiver.wasAsked()
+    return receiver.wasAsked() && (message.frameKind().isBulk() || !other.isValidator())
         ? Cost.FRAME.toNanos()
-        : message.costNanos() + bytes * Cost.BYTE.toNanos();
+        : message.costNanos() + Cost.decodingNanos(bytes);
   }
 
   /**
@@ -295,13 +355,11 @@ final class PeerReader {
    * peer, which is zero while the peer is within its budget.
    */
   Duration spend(long workNanos) {
-    CostOwner holder = other.holder();
-    long price = memory.hasExhaustedShare() && !other.isOwnMachine() ? EXHAUSTED_PRICE : 1;
-    return work.spend(holder.peerClass(), holder.account(), price * workNanos, clock.nanos());
+    return meter.spend(workNanos);
   }
 
   private void charge(long workNanos) {
-    Duration pause = spend(workNanos + unpaidBytes * Cost.BYTE.toNanos());
+    Duration pause = spend(workNanos + Cost.decodingNanos(unpaidBytes));
     unpaidBytes = 0;
     if (!pause.isZero()) {
       gate.pause();

@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.alphadelta.actor.peer.budget.PeerMemory;
 import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.Limits;
+import org.alphadelta.wire.WireMessage;
 
 /**
  * Applies backpressure to a connection. Reading pauses while the peer is over its CPU budget or has
@@ -31,14 +32,13 @@ final class ReadGate {
   /** The window while memory is short. It has room for a few votes and requests. */
   static final int TIGHT_WINDOW_BYTES = 2 * 1024;
 
+  /** {@code weight} is the memory, in bytes, that the message takes outside a lease. */
   private record Delivery(
-      ActorRef<?> recipient, FrameKind kind, int bytes, Optional<PeerMemory.Lease> lease) {
-    /** Returns the memory that the message takes outside a lease. */
-    long weight() {
-      return FrameWriter.FRAME_OVERHEAD_BYTES
-          + (bytes > Limits.UNASKED_BYTES ? 0 : (long) FrameReceiver.DECODED_FACTOR * bytes);
-    }
-  }
+      ActorRef<?> recipient,
+      FrameKind kind,
+      int bytes,
+      long weight,
+      Optional<PeerMemory.Lease> lease) {}
 
   private final PeerMemory.Holder memory;
 
@@ -70,9 +70,12 @@ final class ReadGate {
    * #handled} when the actor has finished with the message.
    */
   long delivered(
-      ActorRef<?> recipient, FrameKind kind, int size, Optional<PeerMemory.Lease> lease) {
+      ActorRef<?> recipient, WireMessage message, int size, Optional<PeerMemory.Lease> lease) {
     last++;
-    Delivery delivery = new Delivery(recipient, kind, size, lease);
+    long unleased =
+        FrameWriter.FRAME_OVERHEAD_BYTES
+            + (size > Limits.UNASKED_BYTES ? 0 : message.memoryBytes(size));
+    Delivery delivery = new Delivery(recipient, message.frameKind(), size, unleased, lease);
     unhandled.put(last, delivery);
     weight += delivery.weight();
     memory.setUnhandled(weight);

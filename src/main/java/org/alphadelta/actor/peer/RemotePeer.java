@@ -58,6 +58,11 @@ final class RemotePeer {
     return connection.filter(open -> open.isOwnSentry() || open.isPrivatePeer()).isPresent();
   }
 
+  /** Returns whether the peer is another validator, or a sentry that shares its budget. */
+  boolean isValidator() {
+    return connection.flatMap(PeerConnection::account).isPresent() && !isOwnMachine();
+  }
+
   /** Returns whether this is an untrusted inbound peer. */
   boolean isUntrustedInbound() {
     return origin.side() == Side.LISTENER && peerClass() == PeerClass.UNTRUSTED;

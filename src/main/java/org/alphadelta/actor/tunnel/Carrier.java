@@ -148,7 +148,11 @@ final class Carrier {
     void dataTaken(int weight) {
       memory.addBuffered(-weight);
       uncredited += weight;
-      if (uncredited >= TunnelMessage.WINDOW_BYTES / 4) {
+      giveCredit();
+    }
+
+    void giveCredit() {
+      if (uncredited >= TunnelMessage.WINDOW_BYTES / 4 && !tunnels.isInDebt(neighbor)) {
         tell(new TunnelCredit(id, uncredited));
         uncredited = 0;
       }

@@ -56,6 +56,9 @@ public interface Neighbor {
   /** Sends a message. {@code written} runs later, once the socket has taken it. */
   void send(PeerMessage message, Runnable written);
 
+  /** Charges CPU time to the peer's budget, even if the connection has closed. */
+  void charge(long workNanos);
+
   /**
    * Returns the key under which the peer's work is counted: a member's key for the member and its
    * sentries, and a node key for the operator's own machines. Empty if the peer may not use

@@ -8,8 +8,11 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
 import org.alphadelta.actor.peer.budget.CostOwner;
 import org.alphadelta.actor.peer.budget.PeerMemory;
+import org.alphadelta.actor.peer.budget.WorkBudget;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.TimeDebt;
+import org.alphadelta.wire.Cost;
 import org.alphadelta.wire.TunnelMessage;
 import org.alphadelta.wire.TunnelMessage.Cause;
 import org.alphadelta.wire.TunnelMessage.Routes;
@@ -24,11 +27,24 @@ import org.alphadelta.wire.TunnelMessage.TunnelOpen;
  */
 public final class Tunnels {
 
+  /**
+   * The least price of a frame of tunnel data. It keeps the TLS records of such frames, which the
+   * link pays for, to about a third of the link's budget.
+   */
+  private static final long MIN_DATA_NANOS = 4 * Cost.FRAME.toNanos();
+
   private final MonotonicClock clock;
   private final PeerMemory memory;
   private final BiConsumer<Neighbor, TunnelChannel> accepted;
   private final Map<Neighbor, Carrier> carriers = new HashMap<>();
   private final TunnelQuota quota = new TunnelQuota();
+
+  /**
+   * The CPU time for the tunnel data from each account. While an account is in debt, its tunnels
+   * get no credit. Its links stay as fast as before, because the data may be that of others.
+   */
+  private final Map<PublicKey, TimeDebt> debts = new HashMap<>();
+
   private Neighbors neighbors = Neighbors.NONE;
 
   /**
@@ -45,17 +61,20 @@ public final class Tunnels {
 
   /**
    * Sets the current connections, and ends the tunnels of those that have closed or lost their
-   * trust.
+   * trust. Call this several times a second, because it also resumes throttled tunnels.
    */
   public synchronized void update(Neighbors now) {
     neighbors = now;
     quota.forgetPaid(clock.millis());
+    debts.values().removeIf(debt -> debt.owedNanos(clock.nanos()) == -WorkBudget.BURST_NANOS);
     for (Neighbor neighbor : List.copyOf(carriers.keySet())) {
       if (!now.all().contains(neighbor)) {
         carrier(neighbor).legs().forEach(leg -> leg.closed(Cause.ENDED));
         carriers.remove(neighbor);
       } else if (neighbor.account().isEmpty()) {
         carrier(neighbor).legs().forEach(leg -> leg.end(Cause.UNTRUSTED));
+      } else {
+        carrier(neighbor).legs().forEach(Carrier.Leg::giveCredit);
       }
     }
   }
@@ -76,12 +95,38 @@ public final class Tunnels {
       case TunnelOpen open ->
           admit(from, open)
               .ifPresent(cause -> from.send(new TunnelClose(open.id(), cause), () -> {}));
-      case TunnelData data -> leg(from, data.id()).ifPresent(leg -> leg.received(data.content()));
+      case TunnelData data -> received(from, data);
       case TunnelCredit credit ->
           leg(from, credit.id()).ifPresent(leg -> leg.credited(credit.bytes()));
       case TunnelClose close -> leg(from, close.id()).ifPresent(leg -> leg.closed(close.cause()));
       case Routes routes -> {} // the connection keeps them
     }
+  }
+
+  /** The operator's own machines pay nothing, because the origin of their data has paid there. */
+  private void received(Neighbor from, TunnelData data) {
+    Optional<Carrier.Leg> leg = leg(from, data.id());
+    if (!from.isOwnSentry() && !from.isPrivatePeer()) {
+      long nanos = Cost.FRAME.toNanos() + Cost.decodingNanos(data.content().length());
+      Optional<PublicKey> account = from.account();
+      if (leg.isPresent() && account.isPresent()) {
+        debts
+            .computeIfAbsent(
+                account.get(), first -> new TimeDebt(WorkBudget.BURST_NANOS, clock.nanos()))
+            .charge(Math.max(MIN_DATA_NANOS, nanos), clock.nanos());
+      } else {
+        from.charge(nanos);
+      }
+    }
+    leg.ifPresent(open -> open.received(data.content()));
+  }
+
+  boolean isInDebt(Neighbor neighbor) {
+    return neighbor
+        .account()
+        .map(debts::get)
+        .filter(debt -> debt.owedNanos(clock.nanos()) > 0)
+        .isPresent();
   }
 
   /** Accepts or relays a tunnel, or returns why not. */

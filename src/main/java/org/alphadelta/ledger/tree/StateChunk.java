@@ -34,6 +34,9 @@ public record StateChunk(@Field(value = 1, max = MAX_ENTRIES) List<Entry> entrie
    */
   private static final int MAX_ENTRIES = CONTENT_BYTES / 32;
 
+  /** The most heap, in bytes, that a decoded chunk takes beside its keys and values. */
+  public static final int MAX_OBJECT_BYTES = 112 * MAX_ENTRIES;
+
   /** A key in UTF-8 and the canonical bytes of its value. */
   @Encoded(name = "state entry", maxBytes = MAX_BYTES)
   public record Entry(@Field(1) Bytes key, @Field(2) Bytes value) implements Canonical {}

@@ -110,6 +110,25 @@ class BlockFetcherTest extends ActorSystemTest {
       peer.says(answer(block(height)));
     }
     reaches(4);
+    assertThat(peer.chargedNanos).hasValue(0);
+  }
+
+  @Test
+  void chargesForBlocksThatItDidNotRequest() {
+    FakePeer liar = peer("liar", 4);
+    liar.hears(BlocksRequest.class);
+    liar.says(answer(block(3)));
+    pair.awaitAssert(
+        ActorSystemRun.PATIENCE, () -> assertThat(liar.chargedNanos).hasPositiveValue());
+  }
+
+  @Test
+  void chargesForABlockThatNobodySigned() {
+    FakePeer liar = peer("liar", 4);
+    liar.hears(BlocksRequest.class);
+    liar.says(answer(TestChains.certify(chains.alpha.chain(), block(1).block(), List.of())));
+    assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED)).isNotEmpty();
+    assertThat(liar.chargedNanos).hasPositiveValue();
   }
 
   @Test

@@ -43,6 +43,7 @@ import org.alphadelta.ledger.tree.StatePartitioner;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.genesis.ParameterStore;
+import org.alphadelta.wire.Cost;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.GenesisMessage.Attestations;
 import org.alphadelta.wire.GenesisMessage.AttestationsRequest;
@@ -50,6 +51,7 @@ import org.alphadelta.wire.GenesisMessage.CertificatesRequest;
 import org.alphadelta.wire.GenesisMessage.ParametersRequest;
 import org.alphadelta.wire.GenesisMessage.ParametersResponse;
 import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.Samples;
 import org.alphadelta.wire.StateMessage;
 import org.junit.jupiter.api.BeforeEach;
@@ -150,11 +152,19 @@ class GenesisStoreTest extends RestartedActorTest {
     liar.hears(AttestationsRequest.class);
     liar.says(new GenesisMessage.Certificates(List.of(unrelated))).isHandled(1);
     liar.hearsNothing();
+    assertThat(liar.chargedNanos.getAndSet(0)).isPositive();
     UpgradeCertificate genuine =
         Pairs.certificate(HELD, Pairs.successor(HELD, 5, 1000), 100, List.of(1, 2, 3, 4, 5));
     liar.says(
         new GenesisMessage.Certificates(List.of(Records.with(genuine, "yesVotes", List.of()))));
     assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED)).contains("certificate");
+
+    FakePeer honest = peer("honest");
+    PeerMessage answer = new GenesisMessage.Certificates(List.of(genuine));
+    honest.says(answer).says(answer);
+    served(HELD);
+    assertThat(honest.chargedNanos).hasValue(0);
+    assertThat(liar.chargedNanos).hasValueGreaterThan(10 * Cost.CHECK.toNanos());
   }
 
   @Test

@@ -60,7 +60,7 @@ class MessageRouterTest {
 
   /** Returns the message as its next recipient receives it. */
   private PeerConnection.Received received(PeerMessage message) {
-    return new PeerConnection.Received(connection, message, ++last);
+    return new PeerConnection.Received(connection, message, ++last, BYTES);
   }
 
   private static MessageRouter.Arrived arrived(PeerMessage message) {

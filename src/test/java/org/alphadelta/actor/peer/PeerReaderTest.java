@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.alphadelta.actor.peer.budget.AddressRange;
 import org.alphadelta.actor.peer.budget.CostOwner;
 import org.alphadelta.actor.peer.budget.WorkBudget;
@@ -58,6 +59,9 @@ class PeerReaderTest {
 
           @Override
           public void close(GoodbyeReason reason, String text) {}
+
+          @Override
+          public void offload(Supplier<Runnable> work) {}
         },
         new PeerReader.Budgets(budget.holder, work),
         () -> 0,

@@ -6,18 +6,20 @@ import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.actor.typed.ActorRef;
 import java.util.Optional;
 import org.alphadelta.actor.peer.budget.PeerMemory;
-import org.alphadelta.wire.FrameKind;
+import org.alphadelta.wire.PeerMessage;
 import org.junit.jupiter.api.Test;
 
 class ReadGateTest {
   private static final ActorRef<String> ONE = TestInbox.<String>create("one").getRef();
   private static final ActorRef<String> OTHER = TestInbox.<String>create("other").getRef();
 
+  private static final PeerMessage SMALL = new PeerMessage.Ping(0);
+
   private final SmallBudget budget = new SmallBudget(1_000);
   private final ReadGate gate = new ReadGate(budget.holder);
 
   private long delivered(ActorRef<?> recipient, int bytes) {
-    return gate.delivered(recipient, FrameKind.VOTE, bytes, Optional.empty());
+    return gate.delivered(recipient, SMALL, bytes, Optional.empty());
   }
 
   @Test
@@ -67,8 +69,8 @@ class ReadGateTest {
 
     Optional<PeerMemory.Lease> lease =
         Optional.of(budget.holder.forFrame(700, () -> false, () -> {}));
-    long first = gate.delivered(ONE, FrameKind.ATTESTATIONS, 1, lease);
-    long second = gate.delivered(OTHER, FrameKind.ATTESTATIONS, 1, lease);
+    long first = gate.delivered(ONE, SMALL, 1, lease);
+    long second = gate.delivered(OTHER, SMALL, 1, lease);
     gate.handled(first);
     assertThat(budget.leased()).isEqualTo(700);
     gate.handled(second);

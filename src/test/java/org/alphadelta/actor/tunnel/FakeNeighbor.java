@@ -25,6 +25,7 @@ final class FakeNeighbor implements Neighbor {
   List<PublicKey> memberKeys;
   List<PublicKey> sentryOf = List.of();
   Routes routes = Routes.NONE;
+  long chargedNanos;
   boolean isPrivatePeer;
   boolean seeksOtherPath;
   boolean isUnclaimed;
@@ -53,6 +54,11 @@ final class FakeNeighbor implements Neighbor {
   @Override
   public PublicKey nodeKey() {
     return nodeKey;
+  }
+
+  @Override
+  public void charge(long workNanos) {
+    chargedNanos += workNanos;
   }
 
   @Override

@@ -100,6 +100,35 @@ class TunnelsTest {
   }
 
   @Test
+  void aFloodOfDataThrottlesTheTunnelAndNotTheLinkOfItsRelay() {
+    opens(honest, 1, 4);
+    long onward = target.got(TunnelOpen.class).getFirst().id();
+    int inFlight = 0;
+    int frames = 0;
+    while (inFlight + TunnelData.weight(FULL) <= TunnelMessage.WINDOW_BYTES && ++frames < 1_000) {
+      sends(honest, 1, 1);
+      target.readsAll();
+      tunnels.receive(target, new TunnelCredit(onward, TunnelData.weight(FULL)));
+      inFlight = frames * TunnelData.weight(FULL);
+      inFlight -= honest.got(TunnelCredit.class).stream().mapToInt(TunnelCredit::bytes).sum();
+    }
+    assertThat(frames).isBetween(100, 200);
+    assertThat(causes(honest)).isEmpty();
+    assertThat(honest.chargedNanos).isZero();
+
+    honest.sent.clear();
+    nowMillis += 200;
+    tunnels.update(neighbors);
+    assertThat(honest.sent).containsExactly(new TunnelCredit(1, inFlight));
+  }
+
+  @Test
+  void dataOfNoTunnelIsChargedToTheLink() {
+    sends(liar, 1, 1);
+    assertThat(liar.chargedNanos).isGreaterThan(FULL.length() * 100L);
+  }
+
+  @Test
   void theTunnelsOfARemovedMemberEnd() {
     opens(liar, 1, 4);
     liar.memberKeys = List.of();

@@ -46,7 +46,7 @@ public final class PeerMemory {
   /** The bytes of a full proposal, as a frame and as a message. */
   static final int PROPOSAL_BYTES = 2 * ConsensusMessage.MAX_PROPOSAL_BYTES;
 
-  /** The room that is kept free for a proposal on each chain. */
+  /** The least room that is kept free for a proposal on each chain. */
   public static final int CONSENSUS_BYTES = 2 * PROPOSAL_BYTES;
 
   /** How long an owner is reported after it has exhausted its share. */
@@ -98,7 +98,8 @@ public final class PeerMemory {
 
   public PeerMemory(Size trusted, Size untrusted, MonotonicClock clock) {
     this.clock = clock;
-    this.trusted = new Part(trusted, RESERVED_BYTES, CONSENSUS_BYTES);
+    this.trusted =
+        new Part(trusted, RESERVED_BYTES, Math.max(CONSENSUS_BYTES, trusted.leases() / 4));
     this.untrusted = new Part(untrusted, 0, 0);
     this.halvedMillis = clock.millis();
   }
@@ -224,6 +225,14 @@ public final class PeerMemory {
       synchronized (PeerMemory.this) {
         long limit = share.part.sharesLimit();
         return share.bytes > limit / 4 || share.part.sharedBytes > limit * 3 / 4;
+      }
+    }
+
+    /** Returns the most bytes that one frame can get, of the room for consensus or of the rest. */
+    public long roomForFrame(boolean ofConsensus) {
+      synchronized (PeerMemory.this) {
+        Part part = share.part;
+        return ofConsensus ? part.consensusBytes : part.size.leases() - part.consensusBytes;
       }
     }
 

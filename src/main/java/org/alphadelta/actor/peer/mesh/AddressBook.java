@@ -371,6 +371,7 @@ final class AddressBook {
     PeerClass other = isConfigured(peer.nodeKey()) ? PeerClass.PINNED : PeerClass.UNTRUSTED;
     peer.standing().configured(other == PeerClass.PINNED);
     peer.standing().aliases(served.aliases());
+    peer.standing().departedKey(keys.stream().filter(key -> served.hasLeft(key, peer)).findFirst());
     classifySentry(peer);
     peer.standing()
         .become(

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.governance.Application;
@@ -15,10 +16,10 @@ import org.alphadelta.ledger.ChainHead;
 /**
  * The validator keys that count as committee members on the connections of one chain pair.
  *
- * @param committee Alpha's committee. After an upgrade it is the committee that approved it,
- *     because the validators that have parted still fetch blocks and files from each other.
- * @param keys that committee, then Delta's, then the incoming key of a scheduled change, then the
- *     keys that have left Alpha and that Delta has yet to reach
+ * @param committee Alpha's committee. After an upgrade it is the committee that approved it.
+ * @param keys that committee (only those who stayed, once both chains {@link #haveGoneOn}), then
+ *     Delta's, then the incoming key of a scheduled change, then the keys that have left Alpha and
+ *     that Delta has yet to reach
  * @param retired the keys that validator changes have taken off both chains
  * @param aliases for each earlier or scheduled key of a validator, its key in {@code committee}
  */
@@ -40,8 +41,10 @@ public record Members(
 
   /** Returns the members after these blocks. {@code delta} is empty until that chain is open. */
   public static Members of(ChainHead alpha, Optional<ChainHead> delta) {
-    Set<PublicKey> keys = new LinkedHashSet<>(alpha.lastBeforeSplit().keys());
-    delta.ifPresent(head -> keys.addAll(head.lastBeforeSplit().keys()));
+    Function<ChainHead, Committee> committee =
+        haveGoneOn(alpha, delta) ? ChainHead::committee : ChainHead::lastBeforeSplit;
+    Set<PublicKey> keys = new LinkedHashSet<>(committee.apply(alpha).keys());
+    delta.ifPresent(head -> keys.addAll(committee.apply(head).keys()));
     incoming(alpha).ifPresent(keys::add);
     Set<PublicKey> retired = new HashSet<>();
     for (PublicKey key : alpha.departed()) {
@@ -50,6 +53,18 @@ public record Members(
       }
     }
     return new Members(alpha.lastBeforeSplit(), List.copyOf(keys), retired, aliases(alpha, keys));
+  }
+
+  /**
+   * Returns whether the validators that stayed in an upgrade have continued both chains. The keys
+   * that left are then no members any more.
+   */
+  public static boolean haveGoneOn(ChainHead alpha, Optional<ChainHead> delta) {
+    return isPastSplit(alpha) && delta.filter(Members::isPastSplit).isPresent();
+  }
+
+  private static boolean isPastSplit(ChainHead head) {
+    return head.height() > head.split().orElse(Long.MAX_VALUE);
   }
 
   private static Map<PublicKey, PublicKey> aliases(ChainHead alpha, Set<PublicKey> keys) {

@@ -67,19 +67,26 @@ final class ServedPairs {
   List<Recipient<?>> serve(Peers.Serve serve) {
     Optional<Peers.Serve> before = Optional.ofNullable(served.put(serve.pair(), serve));
     if (!members.containsKey(serve.pair())) {
-      follow(serve.pair(), Members.of(serve.members()));
+      members.put(serve.pair(), Members.of(serve.members()));
     }
+    rank();
     return serve.recipients().stream()
         .filter(to -> before.filter(b -> isAmong(to, b.recipients())).isEmpty())
         .toList();
   }
 
-  /**
-   * Replaces the members of a chain pair. The newest chains that know a key decide about it, so
-   * that archived chains do not keep a key in its class that has been removed since.
-   */
+  /** Replaces the members of a chain pair. */
   void follow(GenesisPairId pair, Members now) {
     members.put(pair, now);
+    rank();
+  }
+
+  /**
+   * The newest chains that know a key decide about it, so that archived chains do not keep a key in
+   * its class that a validator change has removed since. Chains that an upgrade has replaced add no
+   * keys at all.
+   */
+  private void rank() {
     Map<PublicKey, PublicKey> all = new HashMap<>();
     members.values().forEach(one -> all.putAll(one.aliases()));
     aliases = Map.copyOf(all);
@@ -87,14 +94,25 @@ final class ServedPairs {
     retired.clear();
     members.entrySet().stream()
         .sorted(Map.Entry.comparingByKey(NEWEST_FIRST))
-        .map(Map.Entry::getValue)
         .forEach(
-            one -> {
+            entry -> {
+              Members one = entry.getValue();
+              if (isReplaced(entry.getKey())) {
+                one.keys().stream().filter(key -> !isMember(key)).forEach(retired::add);
+              }
               one.keys().stream()
                   .filter(key -> !retired.contains(key))
                   .forEach(key -> ranks.putIfAbsent(key, ranks.size()));
               one.retired().stream().filter(key -> !isMember(key)).forEach(retired::add);
             });
+  }
+
+  /** Until this node has closed both chains, they may need the vote of a key that is leaving. */
+  private boolean isReplaced(GenesisPairId pair) {
+    Peers.Serve serve = served.get(pair);
+    return serve != null
+        && serve.scope() == Scope.READ_ONLY
+        && served.keySet().stream().anyMatch(other -> other.isLaterThan(pair));
   }
 
   /** Returns the keys of the members of one served pair. */
@@ -215,12 +233,18 @@ final class ServedPairs {
         && on.pair().map(members::get).map(of -> of.keys().contains(validator)).orElse(true);
   }
 
+  /** Returns whether a key was a member of a peer's chains until their upgrade. */
+  boolean hasLeft(PublicKey validator, PeerConnection on) {
+    return !isMember(validator, on)
+        && on.pair().map(members::get).filter(of -> of.committee().contains(validator)).isPresent();
+  }
+
   /** Returns the {@link Members#aliases} of all served chains. */
   Map<PublicKey, PublicKey> aliases() {
     return aliases;
   }
 
-  /** Returns whether a validator change has taken this key off the newest chains that know it. */
+  /** Returns whether a validator change or an upgrade has removed this key. */
   boolean isRetired(PublicKey validator) {
     return retired.contains(validator);
   }

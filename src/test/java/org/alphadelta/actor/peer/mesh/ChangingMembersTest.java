@@ -210,6 +210,23 @@ class ChangingMembersTest {
   }
 
   @Test
+  void aKeyThatAnUpgradeHasRemovedIsNoMemberOnceTheOldChainsAreClosed() throws IOException {
+    GenesisPair next = Pairs.successor(ListeningNode.PAIR, 3, 1000);
+    node.peers.tell(
+        new Peers.Serve(next.id(), Scope.FULL, false, Actors.committee(2, 0), List.of()));
+    Dialer removed = node.member(3);
+    assertThat(removed.read(Recognition.class).verdict()).isEqualTo(Verdict.MEMBER);
+
+    node.peers.tell(
+        new Peers.Serve(
+            ListeningNode.PAIR.id(), Scope.READ_ONLY, false, ListeningNode.MEMBERS, List.of()));
+
+    assertThat(onlyConnection().account()).isEmpty();
+    assertThat(node.member(3).read(Recognition.class).verdict()).isEqualTo(Verdict.NO_MEMBER);
+    assertThat(node.member(2).read(Recognition.class).verdict()).isEqualTo(Verdict.MEMBER);
+  }
+
+  @Test
   void aMemberThatReadsNoBlocksIsDisconnectedAndNamed() throws IOException {
     node.member(1);
     PeerConnection deaf = node.next(PeerConnection.Opened.class).connection();

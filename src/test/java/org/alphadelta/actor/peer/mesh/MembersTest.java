@@ -51,6 +51,20 @@ class MembersTest {
         .endsWith(", this node)");
   }
 
+  @Test
+  void theKeysThatLeftInAnUpgradeAreNoMembersOnceBothChainsHaveGoneOn() {
+    TestChains old = new TestChains(Actors.committee(4, 1), 0);
+    old.splitAt(30);
+    old.alphaBlock();
+    while (old.delta.split().isEmpty()) {
+      assertThat(Members.of(old.alpha, Optional.of(old.delta)).keys()).hasSize(5);
+      old.deltaBlock();
+    }
+    old.deltaBlock();
+
+    assertThat(Members.of(old.alpha, Optional.of(old.delta)).keys()).containsExactly(v(4));
+  }
+
   private Members members() {
     return Members.of(chains.alpha, Optional.of(chains.delta));
   }
