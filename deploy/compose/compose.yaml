@@ -5,8 +5,6 @@ name: adn
 x-validator: &validator
   image: ${IMAGE:-adn:0.2.0}
   command: [start, --home, /var/lib/adn]
-  environment:
-    ADN_JAVA_OPTS: -Xmx256m
   read_only: true
   # adn may unpack LevelDB's native library here.
   tmpfs: ["/tmp:exec,mode=1777"]
