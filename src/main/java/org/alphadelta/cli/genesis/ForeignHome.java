@@ -97,7 +97,9 @@ final class ForeignHome {
   /** Returns the refusal of a home whose content is false or damaged. */
   static OperatorError unproven(String why) {
     return OperatorError.no(
-        "The old home is forged or damaged: " + why + " Use another node's copy.");
+        "The old home is forged or damaged: "
+            + why.replaceFirst("\\.$", "")
+            + ". Use another node's copy.");
   }
 
   private static void require(Optional<Rejection> rejection) {

@@ -183,9 +183,9 @@ final class GenesisFound extends AdnCommand {
       SyncedFiles.syncName(Files.move(state, out.resolve(AccountsFile.STATE)));
       write(filled.genesis(keys, accounts), own, Optional.of(old));
     } catch (StoreDamage damage) {
-      throw ForeignHome.unproven(damage.what() + ".");
+      throw ForeignHome.unproven(damage.what());
     } catch (IllegalArgumentException malformed) {
-      throw ForeignHome.unproven(malformed.getMessage() + ".");
+      throw ForeignHome.unproven(String.valueOf(malformed.getMessage()));
     }
     return ExitCode.DONE;
   }
