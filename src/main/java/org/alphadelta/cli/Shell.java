@@ -36,7 +36,7 @@ public record Shell(
   /** Returns a shell with the standard streams and environment of this process. */
   public static Shell ofProcess() {
     return new Shell(
-        new StandardOutput(),
+        StandardOutput.ofProcess(),
         new PrintWriter(System.err, true, StandardCharsets.UTF_8),
         System.getenv(),
         isTerminal()

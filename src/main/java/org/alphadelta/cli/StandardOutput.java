@@ -9,14 +9,38 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 
 /** The standard output of this process, and the check that a command's result has arrived there. */
-public final class StandardOutput extends PrintWriter {
+public final class StandardOutput {
   // The file types in st_mode; see inode(7).
   private static final int TYPE = 0xF000;
   private static final int PIPE = 0x1000;
   private static final int SOCKET = 0xC000;
 
-  StandardOutput() {
-    super(System.out, true, StandardCharsets.UTF_8);
+  /** A writer that may lead to a pipe or a socket, whose reader can leave. */
+  public interface MayBePipe {
+    boolean isPipe();
+  }
+
+  /** The process's own output. */
+  private static final class OfProcess extends PrintWriter implements MayBePipe {
+    OfProcess() {
+      super(System.out, true, StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public boolean isPipe() {
+      try {
+        int type = (int) Files.getAttribute(Path.of("/dev/stdout"), "unix:mode") & TYPE;
+        return type == PIPE || type == SOCKET;
+      } catch (IOException unknown) {
+        return false;
+      }
+    }
+  }
+
+  private StandardOutput() {}
+
+  static PrintWriter ofProcess() {
+    return new OfProcess();
   }
 
   /**
@@ -44,12 +68,6 @@ public final class StandardOutput extends PrintWriter {
   }
 
   private static boolean isPipe(PrintWriter out) {
-    try {
-      return out instanceof StandardOutput
-          && Files.getAttribute(Path.of("/dev/stdout"), "unix:mode") instanceof Integer mode
-          && ((mode & TYPE) == PIPE || (mode & TYPE) == SOCKET);
-    } catch (IOException unknown) {
-      return false;
-    }
+    return out instanceof MayBePipe own && own.isPipe();
   }
 }

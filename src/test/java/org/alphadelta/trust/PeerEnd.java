@@ -56,7 +56,7 @@ final class PeerEnd {
     SignatureChecks checks = node.environment().checks();
     // The lock holds back the thread that verifies attestations, so that it never races the actors.
     synchronized (checks) {
-      tell(takers, new PeerConnection.Received(connection, message, 0));
+      tell(takers, new PeerConnection.Received(connection, message, 0, 0));
     }
     if (message instanceof GenesisMessage.Attestations) {
       CompletableFuture<Object> last = new CompletableFuture<>();

@@ -248,14 +248,10 @@ public record PeerConnection(
    * peer with too many unhandled messages, so no peer can flood a mailbox.
    *
    * @param delivery the message's sequence number on this connection
-   * @param bytes the length of the message's frame, or 0 if it did not come from a socket
+   * @param bytes the length of the message's frame
    */
   public record Received(PeerConnection connection, PeerMessage message, long delivery, int bytes)
       implements Event {
-    public Received(PeerConnection connection, PeerMessage message, long delivery) {
-      this(connection, message, delivery, 0);
-    }
-
     /** Charges the peer for a response that this node had no use for, and has not verified. */
     public void useless() {
       connection.charge(Cost.decodingNanos(bytes));

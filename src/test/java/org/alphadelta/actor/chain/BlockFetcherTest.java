@@ -179,6 +179,7 @@ class BlockFetcherTest extends ActorSystemTest {
               new PeerConnection.Received(
                   FakePeer.ofMember(members.getRef(), member, PAIR),
                   new ChainStatus(ChainKind.ALPHA, 0, chains.alpha.hash(), before - hour),
+                  0,
                   0)));
     }
     pair.expectMessageClass(ChainLedger.Advanced.class);

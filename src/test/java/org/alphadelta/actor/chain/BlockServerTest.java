@@ -133,7 +133,7 @@ class BlockServerTest extends ActorSystemTest {
       PeerConnection peer =
           FakePeer.ofMember(inboxes.getLast().getRef(), validator, "node " + inboxes.size());
       kit.run(new BlockServer.Event(new PeerConnection.Opened(peer)));
-      kit.run(new BlockServer.Event(new PeerConnection.Received(peer, request(1), 0)));
+      kit.run(new BlockServer.Event(new PeerConnection.Received(peer, request(1), 0, 0)));
     }
     kit.runOne();
     kit.runOne();

@@ -174,7 +174,7 @@ class ValidatorPairTest {
     events.add(new PeerConnection.Closed(hostile));
     for (ChainKind kind : ChainKind.values()) {
       for (PeerMessage message : wrong(kind)) {
-        events.add(new PeerConnection.Received(hostile, message, events.size()));
+        events.add(new PeerConnection.Received(hostile, message, events.size(), 0));
       }
     }
     Random random = new Random(7);

@@ -145,7 +145,8 @@ class DishonestStatePeerTest {
     }
 
     void says(StateMessage answer) {
-      tell(new StateFetcher.Answered(new PeerConnection.Received(connection, answer, 0), answer));
+      tell(
+          new StateFetcher.Answered(new PeerConnection.Received(connection, answer, 0, 0), answer));
     }
 
     void assertDroppedFor(String code) {

@@ -132,7 +132,8 @@ class InheritanceDownloadsTest {
     }
 
     void says(StateMessage answer) {
-      tell(new StateFetcher.Answered(new PeerConnection.Received(connection, answer, 0), answer));
+      tell(
+          new StateFetcher.Answered(new PeerConnection.Received(connection, answer, 0, 0), answer));
     }
 
     void serve() {

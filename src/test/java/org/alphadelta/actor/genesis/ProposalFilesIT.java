@@ -107,7 +107,8 @@ class ProposalFilesIT extends RestartedActorTest {
                   if (command instanceof Peer.Send send) {
                     answer(send.frame().message())
                         .map(
-                            answer -> new PeerConnection.Received(connection.getFirst(), answer, 0))
+                            answer ->
+                                new PeerConnection.Received(connection.getFirst(), answer, 0, 0))
                         .ifPresent(received -> started.tell(new GenesisStore.Event(received)));
                   }
                   return Behaviors.same();

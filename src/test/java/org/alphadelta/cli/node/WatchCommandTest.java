@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.Cli;
+import org.alphadelta.cli.StandardOutput;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,16 +57,24 @@ class WatchCommandTest {
   /** Runs the command into a pipe whose reader leaves after some lines. */
   private List<String> watch(int lines, String format) {
     StringWriter out = new StringWriter();
-    PrintWriter pipe =
-        new PrintWriter(out) {
-          @Override
-          public boolean checkError() {
-            return out.toString().lines().count() >= lines;
-          }
-        };
+    class Pipe extends PrintWriter implements StandardOutput.MayBePipe {
+      Pipe(StringWriter reader) {
+        super(reader);
+      }
+
+      @Override
+      public boolean checkError() {
+        return out.toString().lines().count() >= lines;
+      }
+
+      @Override
+      public boolean isPipe() {
+        return true;
+      }
+    }
     int exitCode =
         new Cli()
-            .root(pipe, new PrintWriter(new StringWriter()))
+            .root(new Pipe(out), new PrintWriter(new StringWriter()))
             .execute("watch", "--node", url, "-o", format);
     assertThat(exitCode).isZero();
     return out.toString().lines().toList();

@@ -133,7 +133,9 @@ class VolumesTest {
     assertThat(check.folders()).containsExactly(home.root(), blocks, mempool, home.journal());
     assertThat(check.freeBytes()).isLessThanOrEqualTo(1 << 20);
     assertThat(check.warning().orElseThrow()).contains(blocks + " ", home.journal() + " ");
-    assertThat(check.shortage().orElseThrow()).contains(blocks + " ").doesNotContain("journal");
+    assertThat(check.shortage().orElseThrow())
+        .contains(blocks + " ")
+        .doesNotContain(home.journal() + " ");
   }
 
   @Test

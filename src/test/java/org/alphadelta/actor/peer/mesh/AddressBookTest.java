@@ -353,7 +353,8 @@ class AddressBookTest {
               new PeerConnection.Received(
                   from(++host, 1, PeerClass.MEMBER),
                   new GenesisMessage.Endpoints(List.of(signed)),
-                  1),
+                  1,
+                  0),
               new SignatureChecks.Checked<>(List.of(signed), Optional.empty())),
           0);
       gossip.release(() -> listener, 0);
