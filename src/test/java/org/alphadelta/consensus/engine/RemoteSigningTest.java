@@ -513,6 +513,23 @@ class RemoteSigningTest {
     assertThat(stage.on(new EngineInput.AskSigner()).askedFor(A)).hasSize(1);
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"AWAY", "SLOW", "REFUSING"})
+  void votesForAProposalThatFoundNoRoomOnceItsSignerAnswers(Mood before) {
+    startedWhile(before);
+    attack(0, 11, RemoteSigningTest::fullBlock);
+    stage.hearsVotes(PREVOTE, 12, VALUE, 0, 1).hearsProposal(12, BODY_A);
+    assertThat(holds(BODY_A)).isFalse();
+
+    answered();
+    stage
+        .hears(0, new ConsensusMessage.ValueResponse(1, A, BODY_A))
+        .on(new EngineInput.ValueValidated(1, A, Optional.empty()));
+    answered();
+    assertThat(asked.stream().flatMap(request -> request.vote().stream()))
+        .contains(stage.vote(PRECOMMIT, 1, 12, VALUE, 3).vote());
+  }
+
   @Test
   void smallBlocksDoNotPileUpWhileTheSignerIsAway() {
     startedWhile(Mood.AWAY);
