@@ -77,7 +77,7 @@ final class PoolCapacity {
   }
 
   private Optional<Rejection> checkTransfer(Source source) {
-    return checkQuota(source)
+    return checkQuota(source, List.of())
         .or(
             () ->
                 mustEvict(source) && evictable(source.share()).isEmpty()
@@ -85,18 +85,22 @@ final class PoolCapacity {
                     : Optional.empty());
   }
 
-  /** Returns a rejection if the source is a client, and its quota of transfers is used up. */
-  Optional<Rejection> checkQuota(Source source) {
+  /**
+   * Returns a rejection if the source is a client whose quota has no room for one more transfer,
+   * after it has taken over the {@code earlier} ones from peers.
+   */
+  Optional<Rejection> checkQuota(Source source, List<PooledTransaction> earlier) {
     if (source.equals(Source.LOCAL)) {
-      return full("transfers from local clients", local, localLimit());
+      long bytes = localBytes + earlier.stream().mapToLong(PooledTransaction::size).sum();
+      return full("transfers from local clients", local + earlier.size(), localLimit(bytes));
     }
     return isRemote(source)
-        ? full("transfers from remote clients", remote, remoteLimit())
+        ? full("transfers from remote clients", remote + earlier.size(), remoteLimit())
         : Optional.empty();
   }
 
-  private int localLimit() {
-    return localBytes < 2L * most * LOCAL_TRANSFER_BYTES ? 2 * most : local;
+  private int localLimit(long bytes) {
+    return bytes < 2L * most * LOCAL_TRANSFER_BYTES ? 2 * most : local;
   }
 
   private int remoteLimit() {
@@ -179,7 +183,8 @@ final class PoolCapacity {
   }
 
   Optional<FullPool> fullness() {
-    int clientRoom = Math.min(Math.min(remoteLimit(), most - own) - remote, localLimit() - local);
+    int clientRoom =
+        Math.min(Math.min(remoteLimit(), most - own) - remote, localLimit(localBytes) - local);
     if (clientRoom > 0 && transfers() < most - most / 4) {
       return Optional.empty();
     }

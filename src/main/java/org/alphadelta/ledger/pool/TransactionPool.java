@@ -277,29 +277,39 @@ public final class TransactionPool {
    */
   public Check claimIfKnown(SignedTransaction signed, Source source, Check check) {
     Transaction transaction = signed.transaction();
-    return check instanceof Check.Known
-            && queue(transaction.sender()).at(transaction.sequence()).isPresent()
-        ? claim(signed, source).<Check>map(Check.Refused::new).orElse(check)
-        : check;
+    List<PooledTransaction> claimed =
+        check instanceof Check.Known
+                && queue(transaction.sender()).at(transaction.sequence()).isPresent()
+            ? claimedBy(signed, source)
+            : List.of();
+    if (claimed.isEmpty()) {
+      return check;
+    }
+    Optional<Rejection> full = capacity.checkQuota(source, claimed.subList(0, claimed.size() - 1));
+    if (full.isPresent()) {
+      return new Check.Refused(full.get());
+    }
+    claim(claimed, source);
+    return check;
   }
 
   /**
-   * Charges a client's transfer, and those of its sender before it, to the client instead of the
-   * peers that delivered them. Otherwise other senders could evict an accepted transfer.
+   * Returns the peers' transfers that a client must take over: its own and those of its sender
+   * before it. Otherwise other senders could evict an accepted transfer.
    */
-  private Optional<Rejection> claim(SignedTransaction signed, Source source) {
-    if (!source.isClient() || !signed.isTransfer()) {
-      return Optional.empty();
-    }
+  private List<PooledTransaction> claimedBy(SignedTransaction signed, Source source) {
     Transaction transaction = signed.transaction();
-    for (PooledTransaction one : queue(transaction.sender()).ofPeersUpTo(transaction.sequence())) {
-      Optional<Rejection> full = capacity.checkQuota(source);
-      if (full.isPresent()) {
-        return full;
-      }
-      replace(one, one.with(one.cost(), source));
-    }
-    return Optional.empty();
+    return source.isClient() && signed.isTransfer()
+        ? queue(transaction.sender()).ofPeersUpTo(transaction.sequence())
+        : List.of();
+  }
+
+  /**
+   * Charges transfers to a client. Only an accepted request may do so, because only then does the
+   * node pass them on. They would otherwise fill the quota and never pay.
+   */
+  private void claim(List<PooledTransaction> claimed, Source source) {
+    claimed.forEach(one -> replace(one, one.with(one.cost(), source)));
   }
 
   private void replace(PooledTransaction old, PooledTransaction changed) {
@@ -314,18 +324,19 @@ public final class TransactionPool {
    * repeated: scheduling a validator change drops every pending proposal.
    */
   private Check admit(SignedTransaction signed, Source source, Check applies) {
+    List<PooledTransaction> claimed = claimedBy(signed, source);
     Optional<Rejection> refused =
         signed.transaction().payload() instanceof Payload.SubmitProposal(ProposalTerms terms)
             ? ProposalRules.checkCommittees(terms, next.committee())
                 .or(() -> ProposalRules.checkIdentities(terms, next.committee()))
-            : claim(signed, source)
-                .or(() -> signed.isTransfer() ? capacity.checkQuota(source) : Optional.empty());
+            : capacity.checkQuota(source, claimed).filter(full -> signed.isTransfer());
     if (refused.isPresent()) {
       return new Check.Refused(refused.get());
     }
     if (signed.isTransfer() && capacity.mustEvict(source) && !evictFor(signed, source)) {
       return new Check.Refused(capacity.noRoom());
     }
+    claim(claimed, source);
     hold(signed, source);
     return applies;
   }

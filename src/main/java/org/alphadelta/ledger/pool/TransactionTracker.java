@@ -15,6 +15,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.ledger.LedgerRejections;
+import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionPool.Source;
 
@@ -42,11 +43,17 @@ public final class TransactionTracker {
   static final int MAX_OFFERED_PER_SENDER = 100;
 
   /**
-   * A transfer is held back if it arrived this much later than the oldest one that this node must
-   * deliver. All of them have one share in a peer's mempool, so an endless stream of later
-   * transfers could otherwise take every place that becomes free there.
+   * New transfers are held back once a local transfer has been the first of its sender for this
+   * long. All of them have one share in a peer's mempool, so an endless stream of later transfers
+   * could otherwise take every place that becomes free there.
    */
   static final long MAX_OVERTAKING_MILLIS = 60_000;
+
+  /**
+   * No transfer is held back for longer. A dishonest member can keep a transfer stuck until it
+   * expires, by giving a rival to the observers on its way.
+   */
+  static final long MAX_HELD_MILLIS = 60_000;
 
   /**
    * The number of dropped transactions that are remembered. Those of peers have their own limit, so
@@ -71,6 +78,9 @@ public final class TransactionTracker {
     long offerAt;
     long pause = FIRST_PAUSE_MILLIS;
     boolean local;
+
+    /** The time since which it has been both local and the first of its sender. */
+    long waitingSince;
 
     Entry(SignedTransaction signed, Source source, long expiresAt, long offerAt) {
       this.id = signed.id();
@@ -118,6 +128,7 @@ public final class TransactionTracker {
   private final SequencedMap<Hash, Drop> droppedLocal = new LinkedHashMap<>();
   private final SequencedMap<Hash, Drop> droppedOfPeers = new LinkedHashMap<>();
   private long height;
+  private long lastOffersAt;
 
   /** Transfers that expire after this time are held back. {@link #offers} updates it. */
   private long lastPassedExpiry = Long.MAX_VALUE;
@@ -143,6 +154,7 @@ public final class TransactionTracker {
     long remaining = Math.min(before.remainingMillis(), lifetimeMillis);
     Entry entry = new Entry(before.transaction(), source, now + remaining, now);
     entry.local = true;
+    entry.waitingSince = now;
     follow(entry);
   }
 
@@ -174,6 +186,7 @@ public final class TransactionTracker {
             .toList();
     for (Entry entry : adopted.reversed()) {
       entry.local = true;
+      entry.waitingSince = now;
       localChanges.accept(entry.fate(now));
     }
     if (again) {
@@ -216,6 +229,8 @@ public final class TransactionTracker {
     TreeMap<Long, Entry> queue = senders.get(entry.sender());
     if (queue != null && queue.remove(entry.sequence(), entry) && queue.isEmpty()) {
       senders.remove(entry.sender());
+    } else if (queue != null && first(queue).sequence() > entry.sequence()) {
+      first(queue).waitingSince = Math.max(first(queue).waitingSince, lastOffersAt);
     }
     return entry.local;
   }
@@ -258,10 +273,12 @@ public final class TransactionTracker {
    * delivered go last, because that member offers them to the proposers.
    */
   public List<Offer> offers(long now) {
+    lastOffersAt = now;
     lastPassedExpiry =
         senders.values().stream()
-            .filter(queue -> !isOfMember(queue))
-            .mapToLong(queue -> first(queue).expiresAt + MAX_OVERTAKING_MILLIS)
+            .map(TransactionTracker::first)
+            .filter(entry -> mayHoldBackOthers(entry, now))
+            .mapToLong(entry -> entry.waitingSince + MAX_OVERTAKING_MILLIS + lifetimeMillis)
             .min()
             .orElse(Long.MAX_VALUE);
     List<TreeMap<Long, Entry>> due =
@@ -287,6 +304,17 @@ public final class TransactionTracker {
   /** Returns whether a transfer that arrives now must wait for older ones before it is gossiped. */
   public boolean holdsBack(Source source, long now) {
     return (source.isClient() || !source.member()) && now + lifetimeMillis > lastPassedExpiry;
+  }
+
+  /**
+   * Waiting must be able to help. A peer's transfer may have no route but back to that peer, and
+   * validators refuse one that expires too soon. Either would delay all clients at no cost.
+   */
+  private boolean mayHoldBackOthers(Entry entry, long now) {
+    return entry.local
+        && now - entry.waitingSince < MAX_OVERTAKING_MILLIS + MAX_HELD_MILLIS
+        && entry.signed.transaction().payload() instanceof Payload.TransferPublic transfer
+        && !transfer.isExpiredAt(height + TransactionPool.MIN_VALID_BLOCKS);
   }
 
   private boolean isHeldBack(TreeMap<Long, Entry> queue) {

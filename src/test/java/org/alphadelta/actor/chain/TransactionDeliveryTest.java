@@ -25,6 +25,7 @@ import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.BlockContext;
+import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.pool.FullPool;
@@ -418,6 +419,70 @@ class TransactionDeliveryTest extends ActorSystemTest {
     block(pay(2, 0));
     pass(Duration.ZERO);
     assertThat(reads(validator)).containsExactly(pay(3, 0));
+  }
+
+  /**
+   * This node has nobody to whom it could pass the peer's transfer, so it waits until it expires.
+   */
+  @Test
+  void aPeersTransferThatIsStuckHoldsBackNoClient() {
+    FakePeer sentry = peer("sentry", PeerClass.PINNED);
+    gossips(sentry, pay(2, 0));
+    pass(Duration.ofSeconds(61));
+    assertThat(fate(pay(2, 0))).isEqualTo("pending");
+
+    post(pay(3, 0));
+    assertThat(reads(sentry)).containsExactly(pay(3, 0));
+  }
+
+  /** The next observer may hold a rival from a dishonest member, which nobody ever proposes. */
+  @Test
+  void aClientsTransferThatIsStuckHoldsBackOthersOnlyForAMinute() {
+    post(pay(2, 0));
+    assertPassesOnAfter(Duration.ofSeconds(120), pay(2, 0));
+  }
+
+  @Test
+  void aLongQueueThatAdvancesHoldsBackNoClient() {
+    post(pay(2, 0));
+    post(pay(2, 1));
+    pass(Duration.ofSeconds(50));
+    block(pay(2, 0));
+    assertPassesOnAfter(Duration.ofSeconds(50), pay(2, 1));
+  }
+
+  /** Validators refuse it, and an idle chain may take minutes to reach its last valid height. */
+  @Test
+  void aTransferThatExpiresTooSoonHoldsBackNoClient() {
+    Payload soon =
+        Records.with(
+            new Payload.TransferPublic(Actors.v(4), 1),
+            "lastValidHeight",
+            chains.alpha.height() + 3);
+    SignedTransaction stuck = TestChains.sign(chains.alpha.chain(), Actors.pair(2), 0, soon);
+    assertThat(post(stuck)).isEqualTo("accepted");
+    block();
+    assertPassesOnAfter(Duration.ofSeconds(61), stuck);
+  }
+
+  private void assertPassesOnAfter(Duration time, SignedTransaction waiting) {
+    pass(time);
+    FakePeer validator = peer("validator", PeerClass.MEMBER);
+    assertThat(reads(validator)).containsExactly(waiting);
+    post(pay(3, 0));
+    assertThat(reads(validator)).containsExactly(pay(3, 0));
+  }
+
+  /** An observer never passes on a member's transfers, so these would never pay or leave. */
+  @Test
+  void aRefusedRequestTakesNothingFromTheClientsQuota() {
+    capacity = 8;
+    restartAfter(Duration.ZERO);
+    floods(validator(1, "first"), 1, 5);
+    assertThat(post(pay(1, 4))).isEqualTo("mempool-full");
+    assertThat(post(pay(1, 5))).isEqualTo("mempool-full");
+
+    assertThat(LongStream.range(0, 4).mapToObj(i -> post(pay(2, i)))).containsOnly("accepted");
   }
 
   @Test
