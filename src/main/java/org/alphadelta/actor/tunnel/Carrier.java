@@ -9,6 +9,7 @@ import java.util.Set;
 import org.alphadelta.actor.peer.budget.PeerMemory;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.TimeDebt;
 import org.alphadelta.wire.TunnelMessage;
 import org.alphadelta.wire.TunnelMessage.Cause;
 import org.alphadelta.wire.TunnelMessage.TunnelClose;
@@ -64,6 +65,14 @@ final class Carrier {
     return List.copyOf(legs.values());
   }
 
+  int legCount() {
+    return legs.size();
+  }
+
+  Neighbor neighbor() {
+    return neighbor;
+  }
+
   private void tell(TunnelMessage message) {
     neighbor.send(message, () -> {});
   }
@@ -89,6 +98,10 @@ final class Carrier {
   final class Leg extends Half {
     private final long id;
     final PeerMemory.Holder memory;
+
+    /** The CPU time that this tunnel has taken beyond its part, while its neighbor was in debt. */
+    final TimeDebt excess = tunnels.newDebt(0);
+
     private int inFlight;
     private int uncredited;
 
@@ -152,7 +165,7 @@ final class Carrier {
     }
 
     void giveCredit() {
-      if (uncredited >= TunnelMessage.WINDOW_BYTES / 4 && !tunnels.isInDebt(neighbor)) {
+      if (uncredited >= TunnelMessage.WINDOW_BYTES / 4 && !tunnels.isThrottled(neighbor, this)) {
         tell(new TunnelCredit(id, uncredited));
         uncredited = 0;
       }

@@ -40,8 +40,9 @@ public final class Tunnels {
   private final TunnelQuota quota = new TunnelQuota();
 
   /**
-   * The CPU time for the tunnel data from each account. While an account is in debt, its tunnels
-   * get no credit. Its links stay as fast as before, because the data may be that of others.
+   * The CPU time for the tunnel data from each account. While an account is in debt, those of its
+   * tunnels get no credit that take more than an equal part. Its other tunnels and its links stay
+   * as fast as before, because the data may be that of others.
    */
   private final Map<PublicKey, TimeDebt> debts = new HashMap<>();
 
@@ -110,15 +111,33 @@ public final class Tunnels {
       long nanos = Cost.FRAME.toNanos() + Cost.decodingNanos(data.content().length());
       Optional<PublicKey> account = from.account();
       if (leg.isPresent() && account.isPresent()) {
-        debts
-            .computeIfAbsent(
-                account.get(), first -> new TimeDebt(WorkBudget.BURST_NANOS, clock.nanos()))
-            .charge(Math.max(MIN_DATA_NANOS, nanos), clock.nanos());
+        long price = Math.max(MIN_DATA_NANOS, nanos);
+        if (debts
+                .computeIfAbsent(account.get(), first -> newDebt(WorkBudget.BURST_NANOS))
+                .charge(price, clock.nanos())
+            > 0) {
+          leg.get().excess.charge(price * legCount(account), clock.nanos());
+        }
       } else {
         from.charge(nanos);
       }
     }
     leg.ifPresent(open -> open.received(data.content()));
+  }
+
+  private long legCount(Optional<PublicKey> account) {
+    return carriers.values().stream()
+        .filter(carrier -> carrier.neighbor().account().equals(account))
+        .mapToLong(Carrier::legCount)
+        .sum();
+  }
+
+  TimeDebt newDebt(long burstNanos) {
+    return new TimeDebt(burstNanos, clock.nanos());
+  }
+
+  boolean isThrottled(Neighbor neighbor, Carrier.Leg leg) {
+    return isInDebt(neighbor) && leg.excess.owedNanos(clock.nanos()) > 0;
   }
 
   boolean isInDebt(Neighbor neighbor) {

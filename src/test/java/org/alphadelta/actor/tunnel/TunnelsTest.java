@@ -123,6 +123,32 @@ class TunnelsTest {
   }
 
   @Test
+  void aFloodThroughAnHonestRelayDoesNotThrottleItsOtherTunnels() {
+    for (long id = 1; id <= 17; id += 2) {
+      opens(honest, id, 4);
+    }
+    Bytes tiny = Bytes.of(new byte[1]);
+    for (long id = 3; id <= 17; id += 2) {
+      for (int i = 0; i < TunnelMessage.WINDOW_BYTES / TunnelData.weight(tiny); i++) {
+        tunnels.receive(honest, new TunnelData(id, tiny));
+        target.readsAll();
+      }
+    }
+    honest.sent.clear();
+
+    sends(honest, 1, 2);
+    target.readsAll();
+    nowMillis += 200;
+    tunnels.update(neighbors);
+
+    assertThat(tunnels.isInDebt(honest)).isTrue();
+    assertThat(honest.sent)
+        .contains(new TunnelCredit(1, 2 * TunnelData.weight(FULL)))
+        .doesNotHaveAnyElementsOfTypes(TunnelClose.class);
+    assertThat(honest.got(TunnelCredit.class)).noneMatch(credit -> credit.id() == 17);
+  }
+
+  @Test
   void dataOfNoTunnelIsChargedToTheLink() {
     sends(liar, 1, 1);
     assertThat(liar.chargedNanos).isGreaterThan(FULL.length() * 100L);
