@@ -160,6 +160,9 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   private boolean closing;
   private boolean ended;
 
+  /** Why the socket has closed while another thread was decoding its last frame. */
+  private Optional<String> hungUp = Optional.empty();
+
   /** The dependencies that all connections of a node share. */
   public record Shared(
       HandshakeFactory handshakes,
@@ -258,7 +261,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
       }
       case Offloaded(var result) -> {
         result.join().run();
-        return unlessOver();
+        return hungUp.map(this::gone).orElseGet(this::unlessOver);
       }
       case MemoryGranted found -> reader.memoryGranted();
       case Evicted evicted -> {
@@ -319,6 +322,10 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
         case PeerSocket.Writable now -> writer.writable();
         case PeerSocket.Paused paused -> timers.startSingleTimer(new RecordsPaid(), paused.pause());
         case PeerSocket.Flooded flooded -> reports.accept(new PeerReport.Ban(other.origin()));
+        case PeerSocket.Closed closed when reader.isDecoding() -> {
+          hungUp = Optional.of(closed.reason()); // the frame may be a refusal with certificates
+          socket.close();
+        }
         case PeerSocket.Closed closed -> {
           return gone(closed.reason());
         }
@@ -537,7 +544,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
    * that no peer can delay a stop or the handoff of a cluster's seat. A busy socket may lose it.
    */
   private void sayStopping() {
-    if (!closing && other.connection().isPresent()) {
+    if (!closing && hungUp.isEmpty() && other.connection().isPresent()) {
       writer.send(
           new SharedFrame(new PeerMessage.Goodbye(GoodbyeReason.STOPPING, "the node is stopping")),
           () -> {});
@@ -561,6 +568,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
    * so that those messages still count against the memory and connection limits.
    */
   private Behavior<Command> gone(String reason) {
+    hungUp = Optional.empty();
     log.gone(reason);
     handshake.closed(reason);
     prover.close();

@@ -210,6 +210,10 @@ final class PeerReader {
     return gate.isIdle() && decoding.isEmpty();
   }
 
+  boolean isDecoding() {
+    return decoding.isPresent();
+  }
+
   /** Releases the memory of undelivered messages after the socket has closed. */
   void release() {
     receiver.takeLease().ifPresent(PeerMemory.Lease::release);

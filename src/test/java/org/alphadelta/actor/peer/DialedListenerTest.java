@@ -8,14 +8,26 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
+import org.alphadelta.Records;
 import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.crypto.NodeTls;
+import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.wire.Destination;
+import org.alphadelta.wire.FrameKind;
+import org.alphadelta.wire.Frames;
+import org.alphadelta.wire.HandshakeMessage;
 import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.wire.RefusalCode;
+import org.alphadelta.wire.Samples;
 import org.alphadelta.wire.Scope;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,6 +68,42 @@ class DialedListenerTest {
       }
       hostile.setSoTimeout(1);
       assertThatExceptionOfType(SocketTimeoutException.class).isThrownBy(hostile::accept);
+    }
+  }
+
+  /** On a slow link, the end of a long refusal arrives together with the end of the connection. */
+  @Test
+  void aLongRefusalCountsAlthoughItsSenderHangsUpAtOnce() throws Exception {
+    Samples samples = new Samples(1);
+    CommitteeChange change =
+        Records.with(samples.of(CommitteeChange.class), "next", Actors.committee(9, 0));
+    List<UpgradeCertificate> certificates =
+        List.of(
+            Records.with(
+                samples.of(UpgradeCertificate.class), "changes", Collections.nCopies(200, change)));
+    Bytes refusal =
+        Frames.encode(
+            new HandshakeMessage.Refusal(
+                RefusalCode.WRONG_GENESIS, "old", "new", Optional.empty(), certificates));
+    assertThat(FrameKind.REFUSAL.isHeavy(refusal.length())).isTrue();
+    CompletableFuture<List<UpgradeCertificate>> learned = new CompletableFuture<>();
+    try (ServerSocket upgraded = listening("127.0.1.1");
+        ListeningNode node =
+            new ListeningNode(home, ListeningNode.Patience.ENDLESS, List.of(address(upgraded)))) {
+      node.peers.tell(
+          new Peers.ServeGenesis(
+              Recipient.of(Destination.GENESIS_STORE, node.chain.getRef(), event -> event),
+              learned::complete));
+      node.serve(node.chain.getRef(), true);
+      try (SSLSocket dialer = NodeTls.of(Actors.pair(9)).serverSocket(upgraded.accept())) {
+        dialer.setSoTimeout((int) ListeningNode.PATIENCE.toMillis());
+        assertThat(dialer.getInputStream().read()).isNotNegative(); // of the hello
+        dialer.getOutputStream().write(refusal.toArray());
+        dialer.shutdownOutput();
+        dialer.getInputStream().readAllBytes();
+      }
+
+      assertThat(learned).succeedsWithin(ListeningNode.PATIENCE).isEqualTo(certificates);
     }
   }
 
