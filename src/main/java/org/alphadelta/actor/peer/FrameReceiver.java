@@ -127,7 +127,7 @@ final class FrameReceiver {
         // Below the default heap, the worst shape of a frame may exceed all the room there is.
         long room = Math.max(2L * length, memory.roomForFrame(kind.isFor(Destination.CONSENSUS)));
         long bytes = Math.min(kind.memoryBytes(length), room);
-        reserved = Optional.of(memory.forFrame(bytes, awaited.get(), memoryGranted));
+        reserved = Optional.of(memory.forFrame(length, bytes, awaited.get(), memoryGranted));
       }
       return reserved.get().isHeld();
     }

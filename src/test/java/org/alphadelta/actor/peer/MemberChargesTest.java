@@ -51,7 +51,8 @@ class MemberChargesTest {
   private static final PeerMessage UNSIGNED = unsignedCertificates();
   private static final byte[] FRAME = Frames.encode(UNSIGNED).toArray();
 
-  private final PeerMemory memory = new HeapShare(752L << 20, 40, 64).budget(() -> 0);
+  private long memoryNanos;
+  private final PeerMemory memory = new HeapShare(752L << 20, 40, 64).budget(() -> memoryNanos);
   private final WorkBudget work = new WorkBudget();
 
   private static PeerMessage unsignedCertificates() {
@@ -170,6 +171,27 @@ class MemberChargesTest {
     new Link().asked(ASK).sends(Arrays.copyOf(FRAME, 100));
 
     assertThat(memory.usedBytes()).isGreaterThan(7L * FRAME.length);
+  }
+
+  @Test
+  void aSlowBlockThatMustMakeRoomIsNotReportedAsAFlood() {
+    var blocks =
+        new PeerMessage.BlocksResponse(ChainKind.ALPHA, List.of(Bytes.of(new byte[1 << 20])));
+    new Link()
+        .asked(new PeerMessage.BlocksRequest(ChainKind.ALPHA, 1, 1))
+        .sends(Arrays.copyOf(Frames.encode(blocks).toArray(), 100));
+    PeerMemory.Lease ofLiar =
+        memory
+            .open(CostOwner.validator(Actors.v(2)), PeerMemory.Kind.CONNECTION, () -> {})
+            .forFrame(8 << 20, 64 << 20, () -> false, () -> {});
+    assertThat(ofLiar.isHeld()).isFalse();
+
+    memoryNanos += Duration.ofSeconds(3).toNanos();
+    memory.tick();
+    memory.tick();
+
+    assertThat(ofLiar.isHeld()).isTrue();
+    assertThat(memory.exhausted()).isEmpty();
   }
 
   @Test

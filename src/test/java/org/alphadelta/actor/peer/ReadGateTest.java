@@ -68,7 +68,7 @@ class ReadGateTest {
   void memoryIsReleasedByTheLastRecipient() {
 
     Optional<PeerMemory.Lease> lease =
-        Optional.of(budget.holder.forFrame(700, () -> false, () -> {}));
+        Optional.of(budget.holder.forFrame(700 / 2, 700, () -> false, () -> {}));
     long first = gate.delivered(ONE, SMALL, 1, lease);
     long second = gate.delivered(OTHER, SMALL, 1, lease);
     gate.handled(first);

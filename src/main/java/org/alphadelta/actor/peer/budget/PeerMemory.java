@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.MonotonicClock;
@@ -237,14 +238,16 @@ public final class PeerMemory {
     }
 
     /**
-     * Requests memory for a large incoming frame.
+     * Requests {@code bytes} of memory for a large incoming frame of this length.
      *
      * @param awaited says whether consensus is waiting for this peer's block
      * @param granted runs if the lease had to wait, once it is held
      */
-    public Lease forFrame(long bytes, BooleanSupplier awaited, Runnable granted) {
+    public Lease forFrame(long length, long bytes, BooleanSupplier awaited, Runnable granted) {
       Use use = kind == Kind.CONNECTION ? Use.FRAME : Use.TUNNELED_FRAME;
-      return request(new Lease(this, use, bytes, new Object()), awaited, granted);
+      Lease lease = new Lease(this, use, bytes, new Object());
+      lease.blamedBytes = 2 * length;
+      return request(lease, awaited, granted);
     }
 
     /** Requests memory for a large response that this node is about to build. */
@@ -363,12 +366,16 @@ public final class PeerMemory {
     private boolean awaitsPeer = true;
     private long sinceMillis;
 
+    /** Leaves out the room for a frame's worst shape, which is no fault of an honest sender. */
+    private long blamedBytes;
+
     private Lease(Holder holder, Use use, long bytes, Object content) {
       this.holder = holder;
       this.part = holder.share.part;
       this.owner = holder.share.owner;
       this.use = use;
       this.bytes = bytes;
+      this.blamedBytes = bytes;
       this.content = content;
     }
 
@@ -485,10 +492,14 @@ public final class PeerMemory {
     }
 
     long leased(Predicate<Lease> counted) {
+      return sum(counted, lease -> lease.bytes);
+    }
+
+    long sum(Predicate<Lease> counted, ToLongFunction<Lease> bytes) {
       Set<Object> seen = Sets.newIdentityHashSet();
       long sum = 0;
       for (Lease lease : held) {
-        sum += counted.test(lease) && seen.add(lease.content) ? lease.bytes : 0;
+        sum += counted.test(lease) && seen.add(lease.content) ? bytes.applyAsLong(lease) : 0;
       }
       return sum;
     }
@@ -543,7 +554,8 @@ public final class PeerMemory {
 
     /** An owner within its quota is merely slow, and is not reported. */
     void evict(Lease slow) {
-      if (leased(lease -> lease.owner.equals(slow.owner)) > PROPOSAL_BYTES) {
+      if (sum(lease -> lease.owner.equals(slow.owner), lease -> lease.blamedBytes)
+          > PROPOSAL_BYTES) {
         exhaustedBy(slow.owner);
       }
       slow.holder.evict();

@@ -43,7 +43,7 @@ class PeerMemoryTest {
   }
 
   private static PeerMemory.Lease frame(PeerMemory.Holder from, long bytes) {
-    return from.forFrame(bytes, () -> false, () -> {});
+    return from.forFrame(bytes / 2, bytes, () -> false, () -> {});
   }
 
   private void pass(long millis) {
@@ -66,7 +66,8 @@ class PeerMemoryTest {
         one.forAnswer(BLOCK, () -> {});
         one.addBuffered(MIB);
       }
-      PeerMemory.Lease proposal = honest.getFirst().forFrame(2 * BLOCK, () -> true, () -> {});
+      PeerMemory.Lease proposal =
+          honest.getFirst().forFrame(BLOCK, 2 * BLOCK, () -> true, () -> {});
       assertThat(proposal.isHeld()).isTrue();
       assertThat(memory.usedBytes()).isLessThan((long) mib * MIB);
       proposal.release();
@@ -94,7 +95,7 @@ class PeerMemoryTest {
     honest.forEach(one -> one.queueBlock(block, BLOCK));
     PeerMemory.Holder liar = member(0);
     assertThat(frame(liar, 16 * MIB).isHeld()).isTrue();
-    assertThat(member(0).forFrame(4 * BLOCK, () -> true, () -> {}).isHeld()).isTrue();
+    assertThat(member(0).forFrame(2 * BLOCK, 4 * BLOCK, () -> true, () -> {}).isHeld()).isTrue();
     assertThat(liar.isClosed()).isTrue();
     assertThat(honest).noneMatch(PeerMemory.Holder::isClosed);
   }
