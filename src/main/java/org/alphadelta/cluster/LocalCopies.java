@@ -51,10 +51,19 @@ record LocalCopies(Disk disk, HomeLayout home) {
 
   Optional<Path> log(ChainId chain) {
 
-    return logs()
-        .filter(log -> isOfPair(name(log), chain))
-        .filter(log -> log.endsWith(Path.of(chain.kind().label(), SharedDisk.LOG)))
-        .findFirst();
+    return logs().filter(log -> isLogOf(name(log), chain)).findFirst();
+  }
+
+  private static boolean isLogOf(String name, ChainId chain) {
+    return isOfPair(name, chain)
+        && name.endsWith("/" + chain.kind().label() + "/" + SharedDisk.LOG);
+  }
+
+  /** Returns whether a file in the database is the consensus log of a barred chain. */
+  boolean isBarredLog(String name) {
+    return signStates().stream()
+        .map(this::record)
+        .anyMatch(signed -> signed.bar().isPresent() && isLogOf(name, signed.chain()));
   }
 
   /**
@@ -68,12 +77,13 @@ record LocalCopies(Disk disk, HomeLayout home) {
 
   /**
    * Returns whether a consensus log belongs to a chain pair that the validator has left through an
-   * upgrade.
+   * upgrade, or to a barred chain.
    */
   boolean isOfLeftPair(String log) {
-    return signStates().stream()
-        .map(this::record)
-        .anyMatch(signed -> signed.lastHeight().isPresent() && isOfPair(log, signed.chain()));
+    return isBarredLog(log)
+        || signStates().stream()
+            .map(this::record)
+            .anyMatch(signed -> signed.lastHeight().isPresent() && isOfPair(log, signed.chain()));
   }
 
   /**

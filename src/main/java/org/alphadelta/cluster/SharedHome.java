@@ -373,9 +373,17 @@ public final class SharedHome {
     disk.replace(file, local.read(file, LIMIT).orElseThrow(), copies.position(file));
   }
 
-  /** Applies {@link SigningOrigin#recover} to the database. Signing stays paused. */
+  /**
+   * Applies {@link SigningOrigin#recover} to the database. Signing stays paused. The logs of barred
+   * chains are emptied, or a machine would wait for old blocks that no peer may have.
+   */
   public void recover(ValidatorId validator, Recovery recovery) {
     uploadLost();
     new SigningOrigin(disk, home, validator).recover(recovery);
+    store.entries().keySet().stream()
+        .filter(copies::isBarredLog)
+        .forEach(
+            log ->
+                disk.replace(home.root().resolve(log), FileConsensusLog.blank(), Optional.empty()));
   }
 }

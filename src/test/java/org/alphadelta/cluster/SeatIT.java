@@ -25,6 +25,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -38,6 +39,8 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.signing.FileConsensusLog;
 import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.store.signing.Recovery;
+import org.alphadelta.store.signing.SigningFolder;
 import org.alphadelta.wire.Samples;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -288,6 +291,29 @@ class SeatIT extends OnPostgres {
     SharedHome later = two.beside(two.take());
     assertThat(later.copyUnlessTooLate()).isTrue();
     assertThat(later.hasBlocks(SharedHome::storedHeight, true)).isTrue();
+  }
+
+  @Test
+  void noMachineWaitsForTheBlocksOfABarredChain() throws Exception {
+    FileConsensusLog log = one.log(one.shares(one.take()));
+    log.startHeight(5);
+    log.sync();
+    one.signs(one.take()).create();
+    assertThat(one.shares(one.take()).hasBlocks(SharedHome::storedHeight, true)).isFalse();
+    GenesisPairId next =
+        new GenesisPairId(
+            Machine.CHAIN.network(),
+            Machine.CHAIN.generation() + 1,
+            Sha256.tagged("alpha"),
+            Sha256.tagged("delta"));
+    ValidatorId validator = new SigningFolder(one.home()).states().getFirst().record().validator();
+
+    one.shares(one.take())
+        .recover(validator, new Recovery(Map.of(next.chain(ChainKind.ALPHA), Position.NONE), 0));
+
+    assertThat(one.shares(one.take()).hasBlocks(SharedHome::storedHeight, true)).isTrue();
+    new ChainPointer(new FileDisk(), two.home()).pointAt(next);
+    assertThat(two.beside(two.take()).copyUnlessTooLate()).isTrue();
   }
 
   /**

@@ -114,7 +114,7 @@ public final class FileConsensusLog implements ConsensusLog {
    */
   static FileConsensusLog opened(Disk disk, Path path) {
     if (!disk.exists(path)) {
-      new AtomicFile(disk, path).replace(firstRecord(0, LogRecords.newSalt()));
+      new AtomicFile(disk, path).replace(blank());
     }
     DiskFile file = disk.open(path);
     try {
@@ -123,6 +123,11 @@ public final class FileConsensusLog implements ConsensusLog {
       file.close();
       throw e;
     }
+  }
+
+  /** Returns the content of a log in which no height has begun. */
+  public static Bytes blank() {
+    return firstRecord(0, LogRecords.newSalt());
   }
 
   public Optional<TornTail> torn() {
