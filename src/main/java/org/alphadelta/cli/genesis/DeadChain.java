@@ -156,6 +156,9 @@ final class DeadChain {
       throw ForeignHome.unproven("Its chain ends before one of its own validator changes.");
     }
     if (height == 0) {
+      if (store.split().isPresent()) {
+        throw ForeignHome.unproven("Its chain has a split, but no block.");
+      }
       return;
     }
     String block = changes.chain().kind() + " block " + height;
@@ -338,7 +341,29 @@ final class DeadChain {
       }
     }
     requireTrusted();
+    bodies.values().forEach(block -> requireKnownSigners(block.header()));
     return unchecked;
+  }
+
+  /**
+   * Keys that have left can continue a chain from before their change, and only the blocks of their
+   * successors then contradict it. An honest report has no vote of a stranger to its chain, so a
+   * member cannot cause this failure through somebody else's report.
+   */
+  private void requireKnownSigners(Header shown) {
+    long height = shown.height();
+    if (height <= last().height()
+        && !shown.committee().equals(committee(height).hash())
+        && client.checkpoint(head.chain(), height).isEmpty()
+        && votes.stream()
+            .map(SignedVote::vote)
+            .filter(vote -> vote.value().equals(Optional.of(shown.hash())))
+            .anyMatch(vote -> !committee(height).contains(vote.validator()))) {
+      throw OperatorError.cannotTell(
+          lenientFormat(
+              "%s has another %s block %s, from validators that the old home does not know. Either that report is invented, or keys that have left have forged the home. Give --old-pins a file with a recent block, or use a survivor's own home.",
+              shownBy.get(shown.hash()), head.kind(), height));
+    }
   }
 
   /**
@@ -479,11 +504,15 @@ final class DeadChain {
             && listed.round() > shown.round());
   }
 
-  /** Returns the height of a shown block that may be of a later committee, and so is unproven. */
+  /** Returns the height of a shown block that may be of another committee, and so is unproven. */
   Optional<Long> unproven() {
     return bodies.values().stream()
+        .filter(
+            block ->
+                block.height() > head.nextHeight()
+                    || !block.header().committee().equals(committee(block.height()).hash()))
         .map(Block::height)
-        .filter(at -> at > head.nextHeight() && counts(at))
+        .filter(this::counts)
         .max(Long::compare);
   }
 

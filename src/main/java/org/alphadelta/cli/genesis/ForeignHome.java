@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.alphadelta.cli.client.LightClient;
 import org.alphadelta.cli.client.RemoteGenesis;
@@ -26,6 +28,7 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.crypto.Ed25519;
@@ -40,6 +43,7 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.store.chain.ChainStart;
 import org.alphadelta.store.chain.HomeView;
 import org.alphadelta.store.chain.InheritedStores;
@@ -179,8 +183,40 @@ final class ForeignHome {
    */
   List<DeadChain> open(GenesisPair pair, boolean stayers) throws IOException {
     LightClient client = client(pair);
+    for (UpgradeCertificate upgrade : client.upgrades()) {
+      Stream.of(ChainKind.values()).forEach(kind -> requireNoRival(upgrade, kind));
+    }
     DeadChain alpha = open(client, ChainKind.ALPHA, Optional.empty(), stayers);
     return List.of(alpha, open(client, ChainKind.DELTA, Optional.of(alpha), stayers));
+  }
+
+  /** Compares the reports with what the home still has of a chain that an upgrade has ended. */
+  private void requireNoRival(UpgradeCertificate upgrade, ChainKind kind) {
+    GenesisPairId source = UpgradeCertificates.source(upgrade);
+    Optional<Path> store =
+        Optional.of(view.home().blocks(source, kind)).filter(any -> view.hasStore(source, kind));
+    Map<Long, Hash> proven = new HashMap<>();
+    if (kind == ChainKind.ALPHA) {
+      upgrade.history().blocks().forEach(block -> proven.put(block.height(), block.hash()));
+    }
+    CommitteeHistory committees =
+        store
+            .map(blocks -> StoredBlocks.committees(blocks, upgrade.founders()))
+            .orElse(CommitteeHistory.of(upgrade.committee()));
+    Optional<SplitProof> split = store.flatMap(StoredBlocks::split);
+    for (Committee signers : committees.from(0)) {
+      for (CommitCertificate other : certificates(source.chain(kind), signers)) {
+        long height = other.height();
+        Optional<Hash> own =
+            Optional.ofNullable(proven.get(height))
+                .or(() -> store.map(at -> StoredBlocks.hashes(at, Set.of(height)).get(height)));
+        if (own.filter(hash -> !hash.equals(other.value())).isPresent()
+            && committees.from(height).contains(signers)
+            && split.filter(at -> at.isBefore(height)).isEmpty()) {
+          throw DeadChain.forked("A stop report on " + source, kind, height);
+        }
+      }
+    }
   }
 
   private LightClient client(GenesisPair pair) {

@@ -60,6 +60,7 @@ import org.alphadelta.ledger.tree.StateTree;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.chain.ChainStart;
+import org.alphadelta.store.chain.ForgedRecords;
 import org.alphadelta.store.chain.InheritedStores;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.chain.Retention;
@@ -188,6 +189,55 @@ class ForeignHomeTest extends RestartScene {
 
       assertThat(refused(3)).contains("forged", "state");
     }
+  }
+
+  @Test
+  void aForgedSplitCannotTakeBlocksBack() throws IOException {
+    ChainHead first = chains.delta;
+    CertifiedBlock block = chains.deltaBlocks.getFirst();
+    Block paid = chains.deltaBlock(pay(first, 7)).block();
+    report("exchange", List.of(), List.of(block.block(), paid), 1, 2, 3, 4);
+    store(chains, chains.alpha.height(), 0, Retention.STANDARD);
+    ForgedRecords.split(
+        home().blocks(SOURCE.id(), DELTA),
+        new SplitProof(block.block().header(), block.certificate(), first.committee(), List.of()));
+    choose(chains.alpha, first, "");
+
+    assertThat(refused(3)).contains("forged", "split");
+  }
+
+  @Test
+  void aReportOfLaterValidatorsExposesAChainOfKeysThatHaveLeft() throws IOException {
+    TestChains forged = Pairs.chains(ChangedUpgrade.SOURCE);
+    Block real = ChangedUpgrade.CHAINS.alphaBlocks.getLast().block();
+    forged.alphaTo(real.height() + 1);
+    begin(ChangedUpgrade.SOURCE);
+    store(forged);
+    choose(forged.alpha, forged.delta, "");
+    report("bob", List.of(3), List.of(real), 3, 4, 6);
+
+    assertThat(refused(4)).contains("bob", "keys that have left");
+
+    // A member can get such a block into an honest report, but no stranger's vote for it.
+    report("bob", List.of(3), List.of(real));
+    found().exitsWith(0);
+  }
+
+  @Test
+  void aRivalFromBeforeTheUpgradeStopsTheRestart() throws IOException {
+    upgrade(HEIR);
+    report("stayer", List.of(4), stayersGoOn(), 4, 5);
+    store(chains);
+    ChainHead alpha = follow(HEIR, true);
+    inherit(DELTA);
+    assertRestarts(alpha, heir(DELTA, closing));
+
+    report("exchange", List.of(), List.of(rival(chains, 3)), 1, 2, 3, 4);
+    assertThat(refused(3)).contains("another alpha block 3");
+
+    Directories.delete(home().blocks(SOURCE.id(), ALPHA));
+    report("exchange", List.of(), List.of(rival(chains, ACTIVATION)), 1, 2, 3, 4);
+    assertThat(refused(3)).contains("another alpha block 30");
   }
 
   @Test
