@@ -29,11 +29,13 @@ import org.alphadelta.genesis.AttestationTally;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.KnownHistories;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.Succession;
 import org.alphadelta.genesis.Trust;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.ledger.History;
 
 /**
  * Fetches the genesis blocks of Alpha and Delta from a node's public port. The blocks are decoded
@@ -47,6 +49,16 @@ public final class RemoteGenesis {
   public static final String UNVERIFIED =
       "note: the genesis from this node is not verified. Add --pins FILE to require "
           + "attestations from the governors that you trust.";
+
+  /**
+   * What a caller knows from its own files.
+   *
+   * @param certificates those that a node may lack
+   * @param histories those of its executed chains, which overrule a node's
+   */
+  public record Own(List<UpgradeCertificate> certificates, List<History> histories) {
+    public static final Own NONE = new Own(List.of(), List.of());
+  }
 
   private RemoteGenesis() {}
 
@@ -102,17 +114,18 @@ public final class RemoteGenesis {
    * node's upgrade certificates. Fails with exit code 3 if the genesis is unproven or disputed.
    */
   public static LightClient verified(NodeHttpClient node, Path pins) throws ConfigException {
-    return verified(node, pins, true, List.of());
+    return verified(node, pins, true, Own.NONE);
   }
 
   private static LightClient verified(
-      NodeHttpClient node, Path pins, boolean needsAttestations, List<UpgradeCertificate> own)
-      throws ConfigException {
+      NodeHttpClient node, Path pins, boolean needsAttestations, Own own) throws ConfigException {
     GenesisPair pair = pair(node);
     Trust trust =
-        Trust.of(PinFile.read(pins))
-            .withCertificates(
-                Stream.concat(own.stream(), upgrades(node).stream()).toList(), Ed25519.verifier());
+        Trust.of(
+            PinFile.read(pins),
+            new KnownHistories(own.histories(), List.of()),
+            Stream.concat(own.certificates().stream(), upgrades(node).stream()).toList(),
+            Ed25519.verifier());
     return verified(
         node,
         pair,
@@ -156,10 +169,8 @@ public final class RemoteGenesis {
   /**
    * Like {@link #verified}, but needs no attestations if the pin file or a certificate names the
    * genesis hashes. This is for a governor whose own attestation may be the missing one.
-   *
-   * @param own certificates that the node may lack
    */
-  public static LightClient certified(NodeHttpClient node, Path pins, List<UpgradeCertificate> own)
+  public static LightClient certified(NodeHttpClient node, Path pins, Own own)
       throws ConfigException {
     return verified(node, pins, false, own);
   }

@@ -65,7 +65,7 @@ public final class RemoteProofs {
     return new RemoteProofs(
         node,
         pins.isPresent()
-            ? RemoteGenesis.certified(node, pins.get(), List.of())
+            ? RemoteGenesis.certified(node, pins.get(), RemoteGenesis.Own.NONE)
             : RemoteGenesis.trusting(node, RemoteGenesis.pair(node)));
   }
 

@@ -94,19 +94,19 @@ final class CertifiedHeights {
    * recover. A node that fails, here or later, is skipped with a note. The error of the last
    * remaining node ends the command.
    *
-   * @param stored the certificates that the owner of the signing state has kept
+   * @param stored what the owner of the signing state has kept
    */
   CertifiedHeights(
       List<NodeHttpClient> named,
       Path pins,
       List<PublicKey> keys,
-      List<UpgradeCertificate> stored,
+      RemoteGenesis.Own stored,
       Shell shell)
       throws ConfigException {
     this.shell = shell;
     this.keys = keys;
     Map<NodeHttpClient, LightClient> clients = new LinkedHashMap<>();
-    List<UpgradeCertificate> upgrades = new ArrayList<>(stored);
+    List<UpgradeCertificate> upgrades = new ArrayList<>(stored.certificates());
     nodes.addAll(named);
     for (NodeHttpClient node : named) {
       try {

@@ -20,6 +20,7 @@ import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.TimeInput;
 import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.cluster.PausedDatabase;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.ConfigKeys;
@@ -41,6 +42,7 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.chain.HomeView;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.Recovery;
 import org.alphadelta.store.signing.SigningHold;
@@ -197,7 +199,8 @@ final class SignerRecover extends AdnCommand {
             nodes.stream().map(NodeHttpClient::at).toList(),
             pinFile,
             owner.keys(),
-            owner.certificates(),
+            new RemoteGenesis.Own(
+                owner.certificates(), new HomeView(new HomeLayout(home.path())).changes()),
             shell());
     requireOwnChains(owner, heights);
     List<ChainTip> tips = heights.watch(Duration.ofSeconds(waitSeconds));

@@ -2,6 +2,7 @@ package org.alphadelta.store.chain;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +16,8 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainTrust;
 import org.alphadelta.ledger.CommittedBlock;
+import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.History;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.ReadOnlyDisk;
@@ -80,6 +83,20 @@ public record HomeView(HomeLayout home) {
         .check(
             trust ->
                 trust.checkHeader(header, newest.get().certificate(), StoredBlocks.split(blocks)));
+  }
+
+  /** Returns the history of each stored chain that has changed a validator, without its split. */
+  public List<History> changes() {
+    List<History> histories = new ArrayList<>();
+    for (GenesisPair pair : pairs()) {
+      for (ChainKind kind : ChainKind.values()) {
+        if (hasStore(pair.id(), kind)) {
+          List<CommitteeChange> changes = StoredBlocks.changes(home.blocks(pair.id(), kind));
+          histories.add(History.of(pair.id().chain(kind), changes, Optional.empty()));
+        }
+      }
+    }
+    return histories.stream().filter(history -> history.epoch() > 0).toList();
   }
 
   /** Returns the block stores of all chains that are not dropped, whether or not they exist. */

@@ -18,6 +18,7 @@ import org.alphadelta.cli.StubServer;
 import org.alphadelta.cli.client.ProofCase;
 import org.alphadelta.cli.client.ProofCase.Head;
 import org.alphadelta.cli.client.ProofCase.Node;
+import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Header;
@@ -55,7 +56,7 @@ class CertifiedHeightsTest {
                   Node.at(25, ProofCase::real).serve(honest)),
               pins,
               PAIR.committee().keys().subList(0, 1),
-              List.of(),
+              RemoteGenesis.Own.NONE,
               shell);
 
       assertThat(heights.watch(Duration.ZERO)).map(ChainTip::height).containsExactly(25L, 25L);
@@ -84,7 +85,8 @@ class CertifiedHeightsTest {
     long timeMillis = System.currentTimeMillis() + aheadMillis;
     try (StubServer server = new StubServer()) {
       var node = node(25, timeMillis, splits).serve(server);
-      var heights = new CertifiedHeights(List.of(node), pins, List.of(OWN), List.of(), shell);
+      var heights =
+          new CertifiedHeights(List.of(node), pins, List.of(OWN), RemoteGenesis.Own.NONE, shell);
       assertThat(heights.watch(Duration.ZERO)).noneMatch(ChainTip::hasSafePosition);
 
       node(26, isSafe ? System.currentTimeMillis() + aheadMillis : timeMillis, splits)

@@ -9,6 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
+import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
+import org.alphadelta.api.json.GenesisApi.PairJson;
+import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.backup.SignStates;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.HomeFiles;
@@ -26,11 +31,17 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Passphrase;
 import org.alphadelta.crypto.QuickKeys;
+import org.alphadelta.genesis.ChangedUpgrade;
+import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.signer.serve.HeldKey;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.signer.serve.SignerSettings;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.chain.LevelBlockStore;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.store.signing.FollowedCommittee;
 import org.junit.jupiter.api.BeforeEach;
@@ -115,6 +126,30 @@ class SignerRecoverTest {
     ChainId later = Pairs.successor(PAIR, 3, 1000).id().chain(ChainKind.ALPHA);
     has(later, 3);
     recover(ChainTip.ACCEPT + " --yes").isRefused(ExitCode.NO, later.toString());
+  }
+
+  @Test
+  void keysThatTheHomeHasSeenLeaveCannotLeadItToAnUpgrade() throws IOException {
+    GenesisPair source = ChangedUpgrade.SOURCE;
+    GenesisPair forged = Pairs.successor(source, 1, 5);
+    HomeLayout home = new HomeLayout(directory.resolve("node"));
+    Cli.init(home.root(), "testnet");
+    Files.writeString(home.pins(), PinFile.text(Pins.of(source)));
+    new ChainDirectory(new FileDisk(), home, source.id()).ensure(source);
+    try (LevelBlockStore store = LevelBlockStore.open(home.blocks(source.id(), ChainKind.ALPHA));
+        StubServer node = new StubServer()) {
+      ChangedUpgrade.CHAINS.storeAlpha(store);
+      var shown =
+          new GenesisCertificateJson(
+              PairJson.of(forged.id()),
+              List.of(),
+              List.of(UpgradeCertificateJson.of(ChangedUpgrade.FORGED)));
+      node.on("GET /network/genesis", 200, Json.write(GenesisPairJson.of(forged)).utf8());
+      node.on("GET /network/genesis/certificate", 200, Json.write(shown).utf8());
+
+      cli.type("signer recover --home %s --node %s --wait 0 --yes", home.root(), node.url())
+          .isRefused(ExitCode.NO, "certificates do not lead there");
+    }
   }
 
   @Test
