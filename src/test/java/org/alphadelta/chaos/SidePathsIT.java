@@ -18,6 +18,7 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.harness.Simulated;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -53,6 +54,21 @@ class SidePathsIT {
   @Test
   void aRestoredValidatorBehindASentrySaysThatItIsBarredAndReachesMainnet() throws IOException {
     isValid("private-restore-on-mainnet");
+
+    assertThat(conditions).contains(ConditionCode.CHAIN_BARRED.label());
+  }
+
+  @Test
+  @Tag("full")
+  void aRecoveredSignerBarsItsRestoredNodeWhichGetsPastMissingParameters() throws IOException {
+    isValid("restore-with-a-signer-past-dropped-chains");
+
+    assertThat(conditions).contains(ConditionCode.CHAIN_BARRED.label());
+  }
+
+  @Test
+  void aRecoveredSignerBarsItsRestoredNodeBehindASentryOfMainnet() throws IOException {
+    isValid("private-restore-with-a-signer");
 
     assertThat(conditions).contains(ConditionCode.CHAIN_BARRED.label());
   }

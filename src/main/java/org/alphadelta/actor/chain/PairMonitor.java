@@ -10,6 +10,8 @@ import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.genesis.Trust;
+import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.ledger.ChainHead;
 
 /**
@@ -83,11 +85,16 @@ final class PairMonitor {
 
   private Freshness unproven(ChainHead head) {
     long ageMillis = head.height() == 0 ? 0 : environment.clock().millis() - head.timeMillis();
-    Freshness.State state = held.getOrDefault(head.kind(), Freshness.State.BELOW_CHECKPOINT);
-    return environment
-        .node()
-        .trust()
-        .get()
+    Trust trust = environment.node().trust().get();
+    boolean isReplaced =
+        trust.line().certificates().stream()
+            .anyMatch(
+                one -> UpgradeCertificates.source(one).chain(head.kind()).equals(head.chain()));
+    Freshness.State state =
+        held.getOrDefault(
+            head.kind(),
+            isReplaced ? Freshness.State.BELOW_UPGRADE : Freshness.State.BELOW_CHECKPOINT);
+    return trust
         .checkpoint(head.chain(), head.nextHeight())
         .map(block -> new Freshness(state, ageMillis, block.height()))
         .orElse(new Freshness(Freshness.State.DISPUTED, ageMillis));

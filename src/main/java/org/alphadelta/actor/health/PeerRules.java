@@ -16,6 +16,7 @@ import org.alphadelta.actor.health.Facts.Chain;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.genesis.Pins;
@@ -176,11 +177,16 @@ final class PeerRules {
   private static String foreign(Facts facts) {
     List<String> foreign = facts.peers().foreign();
     return lenientFormat(
-        "this %s node has no peer: %s of its %s configured peers refused it, and claim to run %s",
+        "this %s node has no peer: %s of its %s configured peers refused it, and claim to run %s%s",
         facts.network(),
         foreign.size(),
         facts.peers().configured(),
-        ConditionRules.few(foreign.stream().distinct().toList(), " or ", text -> text));
+        ConditionRules.few(foreign.stream().distinct().toList(), " or ", text -> text),
+        facts.network() == NetworkId.TESTNET
+                && !facts.chains().isEmpty()
+                && foreign.contains(NetworkId.MAINNET.toString())
+            ? "; if this home is from before the handover and mainnet already runs, run 'adn upgrade follow --node URL --skip-closing' with a node of mainnet"
+            : "");
   }
 
   private static Condition search(Facts facts, Facts.Search search) {

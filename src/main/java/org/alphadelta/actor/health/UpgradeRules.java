@@ -53,10 +53,20 @@ final class UpgradeRules {
         .flatMap(step -> stalled(facts, step))
         .ifPresent(found::add);
     now.blocked()
-        .ifPresent(why -> found.add(ofNode(facts, SWAP_BLOCKED, "the upgrade is blocked: " + why)));
+        .ifPresent(
+            why ->
+                found.add(
+                    ofNode(facts, SWAP_BLOCKED, "the upgrade is blocked: " + why + remedy(why))));
     now.missed().ifPresent(terms -> found.add(leftBehind(facts, terms)));
     facts.awaited().ifPresent(chain -> found.add(awaited(facts, chain)));
     return found.stream();
+  }
+
+  /** Peers that have dropped the old chains refuse this node, so a retry alone may never help. */
+  private static String remedy(String obstacle) {
+    return obstacle.startsWith("parameters-missing")
+        ? "; if the new chains already run, get the file with 'adn upgrade follow --node URL' and one of their nodes"
+        : "";
   }
 
   /** Each step is a subject of its own, so the condition's delay starts again after progress. */

@@ -82,7 +82,7 @@ record WayForward(CertifiedHeights heights, List<URI> nodes) {
     }
     return List.of(
         lenientFormat(
-            "if this validator's node starts on earlier chains and stays there, run 'adn upgrade follow --node %s%s' on it.",
+            "if this validator's node starts on earlier chains and stays there, run 'adn upgrade follow --node %s%s' on it. In a cluster, that is the machine that holds the seat.",
             heights.source(),
             isHandover() && heights.unclosedSplit().isEmpty() ? " --skip-closing" : ""));
   }

@@ -32,6 +32,7 @@ import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.governance.Actors;
@@ -164,6 +165,25 @@ class ConditionRulesTest {
       assertThat(codes(SampleFacts.barred(SampleFacts.HEALTHY, bar)))
           .containsExactly(ConditionCode.CHAIN_BARRED);
     }
+  }
+
+  @Test
+  void anUpgradeThatLacksItsParametersNamesTheCommandThatFetchesThem() {
+    Facts blocked = SampleFacts.upgrades("blocked", Optional.of("parameters-missing at alpha"));
+    assertThat(found(blocked).getFirst().sentence()).contains("'adn upgrade follow --node URL'");
+  }
+
+  @Test
+  void aTestnetNodeAmongPeersOfMainnetNamesTheCommandThatLeadsThere() {
+    Facts alone =
+        with(
+            SampleFacts.HEALTHY,
+            "peers",
+            with(SampleFacts.NO_PEERS, "foreign", List.of("mainnet")));
+    assertThat(found(with(alone, "network", NetworkId.TESTNET)))
+        .anyMatch(one -> one.sentence().contains("'adn upgrade follow --node URL --skip-closing'"));
+    assertThat(found(with(alone, "network", NetworkId.DEVNET)))
+        .noneMatch(one -> one.sentence().contains("upgrade follow"));
   }
 
   @Test

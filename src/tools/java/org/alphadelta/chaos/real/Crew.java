@@ -386,7 +386,7 @@ final class Crew {
         .anyMatch(code -> NoFalseAlarm.mustClear(code, run.scenario()));
   }
 
-  private static Stream<String> conditions(NodeHome machine) {
+  static Stream<String> conditions(NodeHome machine) {
     return machine.member().status().stream()
         .flatMap(status -> status.conditions().stream())
         .map(ConditionJson::code);

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.GenesisApi.PairJson;
@@ -22,6 +23,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.harness.Terminal;
@@ -36,6 +38,9 @@ import org.alphadelta.store.signing.SigningOrigin;
 record Maintenance(RunContext run, Crew crew, NodeHome node) {
 
   private static final int DROP_ATTEMPTS = 5;
+
+  /** A node leaves barred chains after 15 s without a block. */
+  private static final long WATCH_MILLIS = 20_000;
 
   private Terminal build() {
     return run.terminal().on(node.build());
@@ -90,10 +95,22 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
     Stage now = crew.stage();
     // Nothing tells a node with a signer of the handover if its only peers are sentries of mainnet.
     boolean isCutOff = signer().isPresent() && isBehindMainnetSentries();
-    if ((Files.exists(followed()) || isCutOff) && now.place(node.name()) == now.pair()) {
+    if (now.place(node.name()) == now.pair()
+        && (Files.exists(followed()) || (signer().isPresent() && blocksSoon(now)) || isCutOff)) {
       crew.bringAbout(
           node.name() + " to follow again", () -> isOn(now.pair()), () -> typeFollow(now));
     }
+  }
+
+  /** Watches a node on its way to the newest chains. Its peers may refuse it their files. */
+  private boolean blocksSoon(Stage now) {
+    long endMillis = run.loop().nowMillis() + WATCH_MILLIS;
+    BooleanSupplier isBlocked =
+        () -> Crew.conditions(node).anyMatch(ConditionCode.SWAP_BLOCKED.label()::equals);
+    crew.await(
+        node.name() + " to move on, or to say why not",
+        () -> isOn(now.pair()) || isBlocked.getAsBoolean() || run.loop().nowMillis() >= endMillis);
+    return isBlocked.getAsBoolean();
   }
 
   private void restore(Path backup) {
