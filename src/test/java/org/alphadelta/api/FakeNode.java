@@ -28,6 +28,7 @@ import org.alphadelta.consensus.message.Offence;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
@@ -78,6 +79,7 @@ public final class FakeNode implements NodePort {
   static final long POOLED_SEQUENCE = 3;
 
   final SmallWorld world = new SmallWorld();
+  volatile Optional<Bar> alphaBar = Optional.empty();
   private final NodeMetrics metrics = new NodeMetrics();
   final List<String> commands = new ArrayList<>();
   private final NodeFeed feed = new NodeFeed();
@@ -158,6 +160,8 @@ public final class FakeNode implements NodePort {
 
   private NodeStatus running() {
     NodeStatus status = FakeStatus.running(world, seat);
+    NodeStatus.ChainProgress alpha = Records.with(status.chains().getFirst(), "bar", alphaBar);
+    status = Records.with(status, "chains", List.of(alpha, status.chains().getLast()));
     if (!conditions.isEmpty()) {
       status = Records.with(status, "conditions", conditions);
     }

@@ -29,6 +29,7 @@ import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.api.routes.BatchBody;
 import org.alphadelta.api.routes.ChainRoutes;
 import org.alphadelta.api.routes.NodeClient;
+import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Address;
@@ -494,6 +495,17 @@ class RestServerTest {
         .contains("adn_build_info{build=\"network-upgrades\"")
         .containsPattern("adn_height\\{chain=\"alpha\",[^}]*} 3.0")
         .containsPattern("adn_height\\{chain=\"delta\",[^}]*} 1.0");
+  }
+
+  @Test
+  void showsABarredChainWithItsReasonInItsMetrics() {
+    servers.node.alphaBar = Optional.of(Bar.RECOVERED_LATER);
+
+    Scrape scrape = new Scrape(servers.get("/metrics").body());
+
+    assertThat(scrape.sum("adn_chain_barred", "alpha", "recovered-later")).isEqualTo(1);
+    assertThat(scrape.series("adn_chain_barred")).hasSize(4);
+    assertThat(scrape.sum("adn_chain_barred")).isEqualTo(1);
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.consensus.message.Offence;
+import org.alphadelta.consensus.message.Position;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.genesis.GenesisEvent;
@@ -71,6 +72,26 @@ class NodeEventsTest {
       JournalRecord changed = Records.with(record, "payload", bytes).linked();
       assertThat(CODECS.read(changed)).isInstanceOf(EventReading.Malformed.class);
     }
+  }
+
+  @Test
+  void aBarIsToldWithItsReasonAndWithoutAHeight() {
+    var any = new Samples(5).of(NodeEvent.SignStateCreated.class);
+    String barred = " never signs on " + any.chain() + " again, because ";
+
+    assertThat(
+            sentence(
+                new NodeEvent.SignStateRaised(any.chain(), any.key(), Position.BARRED.height())))
+        .endsWith(barred + "it was recovered on later chains.");
+    assertThat(sentence(new NodeEvent.SignStateEnded(any.chain(), any.key(), 0)))
+        .endsWith(barred + "'adn signer stop' has ended its signing.");
+    assertThat(sentence(new NodeEvent.SignStateRaised(any.chain(), any.key(), 7)))
+        .endsWith(" up to height 7.");
+  }
+
+  private static String sentence(Canonical event) {
+    JournalRecord record = LinkChain.start("s").next(event, CODECS, 1).record();
+    return ((EventReading.Known) CODECS.read(record)).sentence();
   }
 
   @Test
