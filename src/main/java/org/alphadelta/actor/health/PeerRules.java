@@ -20,6 +20,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.governance.Progression;
 
 /** The conditions of a node's connections, and of its search for a genesis. */
 final class PeerRules {
@@ -182,9 +183,9 @@ final class PeerRules {
         foreign.size(),
         facts.peers().configured(),
         ConditionRules.few(foreign.stream().distinct().toList(), " or ", text -> text),
-        facts.network() == NetworkId.TESTNET
-                && !facts.chains().isEmpty()
-                && foreign.contains(NetworkId.MAINNET.toString())
+        !facts.chains().isEmpty()
+                && Stream.of(NetworkId.values())
+                    .anyMatch(one -> Progression.isFinal(one) && foreign.contains(one.toString()))
             ? "; if this home is from before the handover and mainnet already runs, run 'adn upgrade follow --node URL --skip-closing' with a node of mainnet"
             : "");
   }

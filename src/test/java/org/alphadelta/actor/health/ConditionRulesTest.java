@@ -182,7 +182,7 @@ class ConditionRulesTest {
             with(SampleFacts.NO_PEERS, "foreign", List.of("mainnet")));
     assertThat(found(with(alone, "network", NetworkId.TESTNET)))
         .anyMatch(one -> one.sentence().contains("'adn upgrade follow --node URL --skip-closing'"));
-    assertThat(found(with(alone, "network", NetworkId.DEVNET)))
+    assertThat(found(with(alone, "peers", with(alone.peers(), "foreign", List.of("devnet")))))
         .noneMatch(one -> one.sentence().contains("upgrade follow"));
   }
 
