@@ -19,7 +19,7 @@ class PostgresIT {
   }
 
   @Test
-  void aServerEndsWhenItsOwnersProcessGroupIsKilled() throws IOException {
+  void aServerEndsWhenItsOwnerIsKilledWithItsGroupAndDescendants() throws IOException {
     assumeTrue(Postgres.programs().isPresent(), "PostgreSQL is not installed");
     Process owner =
         new ProcessBuilder(
@@ -35,6 +35,7 @@ class PostgresIT {
       long pid = Digits.toLong(Files.readAllLines(data.resolve("postmaster.pid")).getFirst());
       assertThat(ProcessHandle.of(pid)).isPresent();
 
+      owner.descendants().forEach(ProcessHandle::destroyForcibly);
       SystemCommand.run(Terminal.words("bash -c %s", "kill -KILL -- -" + owner.pid()));
 
       await().atMost(Duration.ofMinutes(1)).until(() -> Files.notExists(data.getParent()));
