@@ -44,6 +44,7 @@ import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -425,6 +426,7 @@ class RemoteSigningTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("campaign")
   void keepsTheBlockOfALockThatOnlyItsAbsentSignerKnows(Loss loss) {
     Bytes locked = fullBlock(0);
     Optional<Hash> value = Optional.of(Sha256.plain(locked));

@@ -38,6 +38,7 @@ import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.Transaction;
 import org.alphadelta.ledger.pool.TransactionPool.Check;
 import org.alphadelta.ledger.pool.TransactionPool.Source;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -216,6 +217,7 @@ class BoundedWaitTest {
    */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  @Tag("campaign")
   void everyAcceptedTransferIsInABlockWithinItsBound(long seed) {
     Random random = new Random(seed);
     Payload vote = vote();
