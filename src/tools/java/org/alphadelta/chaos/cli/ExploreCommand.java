@@ -95,7 +95,7 @@ public final class ExploreCommand extends SearchCommand {
       names = "--jobs",
       paramLabel = "N",
       description =
-          "How many simulated lives run at once, each in a JVM of its own (default: one for each core and 2 GiB of memory).")
+          "How many simulated lives run at once, each in a JVM of its own (default: one for each core and 4 GiB of memory).")
   private Optional<Integer> jobs = Optional.empty();
 
   private BooleanSupplier noteDue = Shrinker.after(NOTE_EVERY);

@@ -28,7 +28,9 @@ import org.alphadelta.harness.simulator.Sandbox;
  * <p>A worker speaks in lines of JSON on its standard streams, and exits when its input ends.
  */
 public final class Simulators implements AutoCloseable {
-  private static final long BYTES_PER_WORKER = 2L << 30;
+  /** A worker has grown to 2.5 GB in 50 lives. */
+  private static final long BYTES_PER_WORKER = 4L << 30;
+
   private static final String ENDED = "ENDED";
   private static final String FAILED = "FAILED";
 
