@@ -347,8 +347,8 @@ final class DeadChain {
 
   /**
    * Keys that have left can continue a chain from before their change, and only the blocks of their
-   * successors then contradict it. An honest report has no vote of a non-member, so a
-   * member cannot cause this failure through somebody else's report.
+   * successors then contradict it. An honest report has no vote of a non-member, so a member cannot
+   * cause this failure through somebody else's report.
    */
   private void requireKnownSigners(Header shown) {
     long height = shown.height();
