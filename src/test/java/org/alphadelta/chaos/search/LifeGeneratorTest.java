@@ -43,7 +43,7 @@ class LifeGeneratorTest {
       assertThat(read(text)).as(text).isEqualTo(life).isEqualTo(LifeGenerator.draw(names, seed));
       assertThat(RealRun.refusals(life.withRules(List.of()))).as(text).isEmpty();
       assertThat(Tolerance.holds(life)).as(text).isTrue();
-      assertThat(life.stageAfter(life.life().size()).hasQuorum()).isTrue();
+      assertThat(LifeModel.of(life, life.life().size()).hasQuorum()).isTrue();
       assertThat(life.faults()).allMatch(fault -> fault.duration().isPresent());
     }
   }

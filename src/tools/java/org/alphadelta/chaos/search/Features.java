@@ -19,7 +19,6 @@ import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Span;
-import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
@@ -81,48 +80,48 @@ public final class Features implements Consumer<Entry> {
    */
   public static List<Part> parts(Scenario scenario, int number) {
     Operation operation = scenario.life().get(number - 1);
-    Stage before = scenario.stageAfter(number - 1);
-    Stage after = before.after(operation);
+    LifeModel before = LifeModel.of(scenario, number - 1);
+    LifeModel after = before.after(operation);
     List<Part> parts = new ArrayList<>();
     for (String node :
         operation.node().isEmpty()
-            ? before.places().keySet().stream()
-                .filter(one -> before.place(one) == before.pair())
+            ? before.places.keySet().stream()
+                .filter(one -> before.place(one) == before.pair)
                 .toList()
             : List.of(operation.node())) {
-      String name = after.rejected() != before.rejected() ? "rejection" : operation.kind().label();
+      String name = after.rejections != before.rejections ? "rejection" : operation.kind().label();
       if (operation.kind() == Operation.Kind.RESTART) {
         name = operation.arguments().list("lost").contains(node) ? "lost-key" : name;
-      } else if (after.pair() != before.pair()) {
-        String moving = after.network() == NetworkId.MAINNET ? "handover" : "upgrade";
-        name = after.place(node) != after.pair() ? "staying" : moving;
+      } else if (after.pair != before.pair) {
+        String moving = after.network == NetworkId.MAINNET ? "handover" : "upgrade";
+        name = after.place(node) != after.pair ? "staying" : moving;
       }
       parts.add(new Part(name, of(node, before, scenario.life().subList(0, number))));
     }
     return parts;
   }
 
-  private static Set<String> of(String node, Stage stage, List<Operation> soFar) {
+  private static Set<String> of(String node, LifeModel model, List<Operation> soFar) {
     Map<String, Boolean> has = new HashMap<>();
-    boolean member = stage.committee().members().contains(node);
-    boolean remote = stage.committee().hasSigner(node);
+    boolean member = model.committee.members().contains(node);
+    boolean remote = model.committee.hasSigner(node);
     String cluster = remote ? "cluster-with-signer" : "cluster";
-    has.put(stage.isClustered(node) ? cluster : remote ? "signer" : "local", member);
-    has.put(stage.deployment().tokens().contains(node) ? "token" : "key-file", member);
-    has.put("public", stage.committee().validators().contains(node));
-    has.put("pruned", stage.deployment().pruned().contains(node));
-    has.put(stage.network().label(), true);
-    has.put("upgraded", stage.place(node) != stage.founding());
-    has.put("restarted", stage.founding() != PairName.SOURCE);
+    has.put(model.isClustered(node) ? cluster : remote ? "signer" : "local", member);
+    has.put(model.deployment.tokens().contains(node) ? "token" : "key-file", member);
+    has.put("public", model.committee.validators().contains(node));
+    has.put("pruned", model.deployment.pruned().contains(node));
+    has.put(model.network.label(), true);
+    has.put("upgraded", model.place(node) != model.founding());
+    has.put("restarted", model.founding() != PairName.SOURCE);
     has.put("racing", soFar.getLast().races());
-    has.put("stayer", stage.stayers().contains(node));
-    has.put("observer", stage.observers().contains(node));
-    has.put("sentry", stage.deployment().allSentries().contains(node));
-    has.put("private", stage.deployment().sentries().containsKey(node));
-    has.put("stopped", stage.stopped().contains(node));
-    has.put("halted", !stage.hasQuorum());
-    has.put("no-margin", Tolerance.of(stage.committee().members().size()) == 0);
-    has.put("proposed", stage.proposed().isPresent());
+    has.put("stayer", model.isStayer(node));
+    has.put("observer", model.isObserver(node));
+    has.put("sentry", model.deployment.allSentries().contains(node));
+    has.put("private", model.deployment.sentries().containsKey(node));
+    has.put("stopped", model.stopped.contains(node));
+    has.put("halted", !model.hasQuorum());
+    has.put("no-margin", Tolerance.of(model.committee.members().size()) == 0);
+    has.put("proposed", model.proposed.isPresent());
     has.put(soFar.getLast().pins() + "-pins", soFar.getLast().kind() == Operation.Kind.JOIN);
     List<Operation> past = soFar.subList(0, soFar.size() - 1);
     has.put(

@@ -31,7 +31,6 @@ import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioDraft;
 import org.alphadelta.chaos.scenario.ScenarioReader;
 import org.alphadelta.chaos.scenario.Span;
-import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.chaos.scenario.Trigger;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.NetworkId;
@@ -114,47 +113,42 @@ public final class LifeGenerator {
   }
 
   private Optional<Scenario> draw(long seed) {
-    Stage first = deployment();
-    LifeTolerance now = LifeTolerance.of(first, Set.copyOf(liars));
+    LifeModel first = deployment();
+    LifeTolerance now = new LifeTolerance(first, Set.copyOf(liars));
     List<Rule> rules = new ArrayList<>();
     int length = dice.between(4, 9);
-    while (life.size() < length || now.stage().proposed().isPresent() || !now.stage().hasQuorum()) {
-      Stage stage = now.stage();
+    while (life.size() < length || now.model().proposed.isPresent() || !now.model().hasQuorum()) {
+      LifeModel model = now.model();
       Optional<Operation> next =
-          Stream.generate(() -> operation(dice.among(KINDS), stage))
+          Stream.generate(() -> operation(dice.among(KINDS), model))
               .limit(MAX_DRAWS)
               .filter(now::survives)
-              .filter(one -> fits(one, stage))
+              .filter(one -> fits(one, model))
               .findFirst();
       if (next.isEmpty() || life.size() == MAX_OPERATIONS) {
         return Optional.empty();
       }
       life.add(next.get());
-      rules.addAll(BRIEF.contains(next.get().kind()) ? List.of() : rules(stage, next.get()));
+      rules.addAll(BRIEF.contains(next.get().kind()) ? List.of() : rules(model, next.get()));
       now = now.after(next.get());
     }
     List<String> pruned =
-        first.deployment().pruned().stream().filter(now.stage().places()::containsKey).toList();
+        first.deployment.pruned().stream().filter(now.model().places::containsKey).toList();
     return Optional.of(
         ScenarioDraft.of(
             BLANK.withSeed(seed),
             d -> {
-              d.network = first.committee();
+              d.network = first.committee;
               d.deployment =
-                  first
-                      .deployment()
-                      .with(
-                          first.network(),
-                          first.deployment().relays(),
-                          first.deployment().tokens(),
-                          pruned);
+                  first.deployment.with(
+                      first.network, first.deployment.relays(), first.deployment.tokens(), pruned);
               d.life = life;
               d.rules = RuleDraft.join(List.of(), rules);
             }));
   }
 
   /** Clusters and tokens are rare, because they need real processes. */
-  private Stage deployment() {
+  private LifeModel deployment() {
     List<String> special = dice.some(2, honest(founders));
     boolean real = dice.oneIn(10);
     List<String> clustered = real ? each(2, special) : List.of();
@@ -175,7 +169,7 @@ public final class LifeGenerator {
         dice.oneIn(4) ? each(2, List.of(special.getFirst(), "n1", "n2")) : List.of();
     // One archive must have all blocks and a public address.
     int archives = 1 + pruned.size() + sentries.size();
-    return Stage.first(
+    return LifeModel.first(
         network,
         new Deployment(
             dice.among(List.of(NetworkId.DEVNET, NetworkId.TESTNET, NetworkId.TESTNET)),
@@ -189,47 +183,47 @@ public final class LifeGenerator {
             sentries));
   }
 
-  private boolean fits(Operation operation, Stage stage) {
-    return stage.after(operation).places().size() <= MAX_NODES
+  private boolean fits(Operation operation, LifeModel model) {
+    return model.after(operation).places.size() <= MAX_NODES
         && !operation.recoversReplacedKey(life);
   }
 
-  private Operation operation(Kind kind, Stage stage) {
+  private Operation operation(Kind kind, LifeModel model) {
     Text newcomer = new Text(newNames(1).getFirst());
     Arguments none = Arguments.NONE;
     Arguments drawn =
         switch (kind) {
           case ADD -> none.with("node", newcomer).with("role", word("governor", "public"));
-          case ROLE -> node(stage.committee().members()).with("role", word("governor", "public"));
-          case REPLACE -> node(stage.committee().members()).with("with", newcomer);
+          case ROLE -> node(model.committee.members()).with("role", word("governor", "public"));
+          case REPLACE -> node(model.committee.members()).with("with", newcomer);
           case JOIN ->
               sometimes(
                   6,
                   "stays",
                   none.with(
                           "node",
-                          stage.committee().members().stream()
-                              .filter(node -> !stage.places().containsKey(node))
+                          model.committee.members().stream()
+                              .filter(node -> !model.places.containsKey(node))
                               .findFirst()
                               .map(Text::new)
                               .orElse(newcomer))
                       .with("pins", word("first", "first", "latest", "recent")));
-          case UPGRADE, PROPOSE -> terms(stage, newcomer.text());
+          case UPGRADE, PROPOSE -> terms(model, newcomer.text());
           case FAIL_OVER ->
-              subject(kind, stage)
+              subject(kind, model)
                   .with(
                       "fault", word("kill", "database-cut", "database-restart", "move", "restart"));
-          case STOP -> sometimes(2, "kill", subject(kind, stage));
+          case STOP -> sometimes(2, "kill", subject(kind, model));
           case WAIT ->
-              stage.proposed().isPresent()
+              model.proposed.isPresent()
                   ? none
                   : none.with("blocks", new Arguments.Amount(dice.between(10, 90)));
           case ACTIVATE -> none;
           case TRANSFER -> node(founders); // Only they have credits.
 
           case SET_PARAMETERS -> values();
-          case RESTART -> disaster(stage);
-          default -> subject(kind, stage);
+          case RESTART -> disaster(model);
+          default -> subject(kind, model);
         };
     boolean mayRace = new Operation(kind, drawn).change().isPresent();
     return new Operation(kind, mayRace ? sometimes(5, "races", drawn) : drawn);
@@ -265,10 +259,10 @@ public final class LifeGenerator {
     return new Arguments(new TreeMap<>(Maps.transformValues(values, Arguments.Amount::new)));
   }
 
-  private Arguments disaster(Stage stage) {
-    List<String> lost = dice.part(stage.committee().members());
+  private Arguments disaster(LifeModel model) {
+    List<String> lost = dice.part(model.committee.members());
     List<String> survivors =
-        honest(stage.signing()).stream().filter(node -> !lost.contains(node)).toList();
+        honest(model.signing()).stream().filter(node -> !lost.contains(node)).toList();
     Arguments drawn =
         Arguments.NONE
             .with("lost", new Arguments.Words(lost))
@@ -276,8 +270,7 @@ public final class LifeGenerator {
                 "founders",
                 new Arguments.Words(
                     newNames(
-                        Math.max(
-                            1, Math.min(survivors.size(), MAX_NODES - stage.places().size())))));
+                        Math.max(1, Math.min(survivors.size(), MAX_NODES - model.places.size())))));
     return survivors.isEmpty() || dice.oneIn(2)
         ? drawn
         : drawn.with("behind", new Text(dice.among(survivors)));
@@ -289,13 +282,15 @@ public final class LifeGenerator {
   }
 
   /** Prefers the nodes that have been through something, so that operations pile up on one node. */
-  private Arguments subject(Kind kind, Stage stage) {
+  private Arguments subject(Kind kind, LifeModel model) {
     List<String> nodes =
         Stream.concat(
-                stage.places().keySet().stream(),
-                Stream.concat(stage.stayers().stream(), life.stream().map(Operation::node))
+                model.places.keySet().stream(),
+                Stream.concat(
+                        model.places.keySet().stream().filter(model::isStayer),
+                        life.stream().map(Operation::node))
                     .flatMap(node -> Stream.of(node, node)))
-            .filter(node -> stage.problem(Operation.of(kind, node)).isEmpty())
+            .filter(node -> new LifeTolerance(model, Set.of()).applies(Operation.of(kind, node)))
             .toList();
     return node(nodes.isEmpty() ? founders : nodes);
   }
@@ -304,16 +299,16 @@ public final class LifeGenerator {
     return Arguments.NONE.with("node", new Text(dice.among(choices)));
   }
 
-  private Arguments terms(Stage stage, String newcomer) {
-    List<String> members = stage.committee().members();
+  private Arguments terms(LifeModel model, String newcomer) {
+    List<String> members = model.committee.members();
     List<String> against =
-        stage.signing().stream().filter(node -> dice.oneIn(liars.contains(node) ? 2 : 4)).toList();
-    List<String> yes = stage.signing().stream().filter(node -> !against.contains(node)).toList();
+        model.signing().stream().filter(node -> dice.oneIn(liars.contains(node) ? 2 : 4)).toList();
+    List<String> yes = model.signing().stream().filter(node -> !against.contains(node)).toList();
     // A rejected upgrade is a life's last one, so it is rare.
     List<String> staying =
-        stage.approves(yes) || dice.oneIn(8)
+        model.approves(yes) || dice.oneIn(8)
             ? against
-            : dice.some(stage.committee().governors().size() > 3 ? 1 : 0, against);
+            : dice.some(model.committee.governors().size() > 3 ? 1 : 0, against);
     Map<String, List<String>> lists =
         Map.of(
             dice.oneIn(2) ? "no" : "absent",
@@ -322,11 +317,11 @@ public final class LifeGenerator {
             members.stream()
                 .filter(
                     node ->
-                        (staying.contains(node) || !stage.signing().contains(node))
+                        (staying.contains(node) || !model.signing().contains(node))
                             && !dice.oneIn(3))
                 .toList(),
             "promoted",
-            each(4, honest(stage.committee().validators())),
+            each(4, honest(model.committee.validators())),
             "newcomers",
             each(8, List.of(newcomer)));
     Arguments named =
@@ -335,8 +330,7 @@ public final class LifeGenerator {
                 Maps.transformValues(
                     Maps.filterValues(lists, nodes -> !nodes.isEmpty()), Arguments.Words::new)));
     return named
-        .with(
-            "target", word(stage.network().label(), stage.network().label(), "testnet", "mainnet"))
+        .with("target", word(model.network.label(), model.network.label(), "testnet", "mainnet"))
         .with("accounts", word("inherited", "inherited", "listed"));
   }
 
@@ -356,25 +350,25 @@ public final class LifeGenerator {
     return new Text(dice.among(List.of(choices)));
   }
 
-  private List<Rule> rules(Stage stage, Operation operation) {
+  private List<Rule> rules(LifeModel model, Operation operation) {
     List<RuleDraft> rules = new ArrayList<>();
-    for (String liar : liars.stream().filter(one -> !stage.isDead(one)).toList()) {
-      lies(liar, stage, operation).forEach(lie -> rules.add(new RuleDraft(lie.name()).by(liar)));
+    for (String liar : liars.stream().filter(one -> !model.isDead(one)).toList()) {
+      lies(liar, model, operation).forEach(lie -> rules.add(new RuleDraft(lie.name()).by(liar)));
     }
     if (hasFaults && dice.oneIn(2)) {
-      fault(stage, operation).ifPresent(fault -> rules.add(fault.lasting(dice.millis(1000, 4000))));
+      fault(model, operation).ifPresent(fault -> rules.add(fault.lasting(dice.millis(1000, 4000))));
     }
     return rules.stream()
         .map(one -> one.during(new Span(life.size(), life.size())).build())
         .toList();
   }
 
-  private List<CatalogEntry> lies(String liar, Stage stage, Operation operation) {
+  private List<CatalogEntry> lies(String liar, LifeModel model, Operation operation) {
     boolean mustSend = operation.kind().proposes() || operation.node().equals(liar);
     // A retired quorum may deceive an observer that has no recent pin.
     boolean steals =
         life.stream().anyMatch(one -> one.change().isPresent() || one.kind().proposes())
-            && stage.deployment().sentries().isEmpty()
+            && model.deployment.sentries().isEmpty()
             && life.stream()
                 .noneMatch(
                     one ->
@@ -388,7 +382,7 @@ public final class LifeGenerator {
                     !(mustSend && lie.name().equals("mute"))
                         && (steals || !lie.name().equals(Rule.RETIRED_KEYS)))
             .filter(lie -> !UNFIT.contains(lie.name()) && !lie.name().startsWith(Rule.FLOOD_PREFIX))
-            .filter(lie -> lie.needs().stream().allMatch(need -> has(liar, need, stage, operation)))
+            .filter(lie -> lie.needs().stream().allMatch(need -> has(liar, need, model, operation)))
             .toList();
     List<CatalogEntry> aimed =
         lies.stream()
@@ -401,28 +395,28 @@ public final class LifeGenerator {
         .toList();
   }
 
-  private boolean has(String liar, Need need, Stage stage, Operation operation) {
+  private boolean has(String liar, Need need, LifeModel model, Operation operation) {
     return switch (need) {
-      case MEMBER -> stage.signing(stage.place(liar)).contains(liar);
-      case GOVERNOR -> stage.committee().governors().contains(liar);
+      case MEMBER -> model.signing(model.place(liar)).contains(liar);
+      case GOVERNOR -> model.committee.governors().contains(liar);
       case UPGRADE -> operation.kind().proposes() || operation.kind() == Kind.ACTIVATE;
-      case YES_VOTE -> stage.after(operation).place(liar) != stage.place(liar);
+      case YES_VOTE -> model.after(operation).place(liar) != model.place(liar);
       case JOINER -> operation.kind() == Kind.JOIN;
       case LIFE -> true;
-      case SENTRIES -> !stage.deployment().sentries().isEmpty();
+      case SENTRIES -> !model.deployment.sentries().isEmpty();
       case OLD_KEY, ROTATION -> life.contains(Operation.of(Kind.ROTATE, liar));
     };
   }
 
-  private Optional<RuleDraft> fault(Stage stage, Operation operation) {
+  private Optional<RuleDraft> fault(LifeModel model, Operation operation) {
     List<String> nodes =
         Reductions.except(
-            honest(stage.running()), operation.kind() == Kind.ROTATE ? "" : operation.node());
+            honest(model.running()), operation.kind() == Kind.ROTATE ? "" : operation.node());
     if (nodes.isEmpty()) {
       return Optional.empty();
     }
     String node = dice.among(nodes);
-    if (stage.deployment().relays() && !dice.oneIn(3)) {
+    if (model.deployment.relays() && !dice.oneIn(3)) {
       NetworkFault kind = dice.among(List.of(NetworkFault.values()));
       RuleDraft fault = new RuleDraft(kind);
       return Optional.of(
@@ -430,14 +424,14 @@ public final class LifeGenerator {
               ? fault.with("sides", new Arguments.Sides(List.of(List.of(node))))
               : fault.percent(30));
     }
-    Stage after = stage.after(operation);
+    LifeModel after = model.after(operation);
     List<HostFault> kinds =
         Stream.of(HostFault.values())
             .filter(kind -> kind.entry().runsOn().contains(Mode.SIM))
             .filter(kind -> kind != HostFault.FLIPPED_BIT && kind != HostFault.RESTORED_DISK)
             .filter(
                 kind ->
-                    (!kind.needsSigner() || after.committee().hasSigner(node))
+                    (!kind.needsSigner() || after.committee.hasSigner(node))
                         && (!kind.needsCluster() || after.isClustered(node)))
             .toList();
     HostFault drawn = dice.among(kinds);
@@ -445,8 +439,8 @@ public final class LifeGenerator {
     if (drawn.countsSyncs()) {
       fault.with("sync", new Arguments.Amount(dice.between(1, 30)));
     }
-    if (after.pair() != stage.pair() && after.signing().contains(node)) {
-      boolean isHandover = after.network() == NetworkId.MAINNET;
+    if (after.pair != model.pair && after.signing().contains(node)) {
+      boolean isHandover = after.network == NetworkId.MAINNET;
       fault.at(Trigger.atStep(isHandover ? STEPS.getFirst() : dice.among(STEPS)));
     }
     return Optional.of(fault).filter(any -> operation.kind() != Kind.PROPOSE);

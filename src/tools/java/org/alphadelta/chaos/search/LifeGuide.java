@@ -114,6 +114,6 @@ public final class LifeGuide implements Explorer.Guide {
 
   /** The cost of a life grows with its nodes. */
   private static int nodes(Scenario life) {
-    return Math.max(Defaults.GOVERNORS, life.stageAfter(life.life().size()).places().size());
+    return Math.max(Defaults.GOVERNORS, LifeModel.of(life, life.life().size()).places.size());
   }
 }

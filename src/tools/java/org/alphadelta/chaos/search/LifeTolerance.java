@@ -2,29 +2,19 @@ package org.alphadelta.chaos.search;
 
 import java.util.List;
 import java.util.Set;
+import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Operation.Kind;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.governance.Progression;
 
-/**
- * Tells which operations must succeed after a part of a life, whatever the faulty nodes do.
- *
- * @param keepers the founders that have every block since the first genesis of the present network
- */
-record LifeTolerance(Stage stage, Set<String> faulty, List<String> keepers) {
-  private static final Set<Kind> WIPING =
-      Set.of(Kind.RESTORE, Kind.LOSE_DISK, Kind.HIJACK, Kind.FOLLOW, Kind.DROP_CHAINS);
-
-  static LifeTolerance of(Stage first, Set<String> faulty) {
-    return new LifeTolerance(first, faulty, first.signing());
-  }
-
+/** Tells which operations must succeed after a part of a life, whatever the faulty nodes do. */
+record LifeTolerance(LifeModel model, Set<String> faulty) {
   static boolean holds(Scenario scenario, Set<String> faulty) {
-    LifeTolerance now = of(scenario.stageAfter(0), faulty);
+    LifeTolerance now = new LifeTolerance(LifeModel.of(scenario, 0), faulty);
     for (Operation operation : scenario.life()) {
       if (!now.survives(operation)) {
         return false;
@@ -35,31 +25,80 @@ record LifeTolerance(Stage stage, Set<String> faulty, List<String> keepers) {
   }
 
   LifeTolerance after(Operation operation) {
-    boolean forgets = WIPING.contains(operation.kind()) && stage.pair() != stage.founding();
-    List<String> kept = forgets ? Reductions.except(keepers, operation.node()) : keepers;
-    return new LifeTolerance(
-        stage.after(operation),
-        faulty,
-        operation.kind() == Kind.RESTART ? operation.newcomers() : kept);
+    return new LifeTolerance(model.after(operation), faulty);
+  }
+
+  /** Returns whether the nodes are in a state in which an operator would try this. */
+  boolean applies(Operation operation) {
+    String node = operation.node();
+    boolean runs = model.running().contains(node);
+    boolean member = model.committee.members().contains(node);
+    boolean hasHome = runs || (model.stopped.contains(node) && !model.isClustered(node));
+    boolean calm = model.proposed.isEmpty();
+    boolean mayLeave = calm && model.rejections == 0 && model.pair.next().isPresent();
+    NetworkId target = operation.target().orElse(model.network);
+    return !model.isDead(node)
+        && switch (operation.kind()) {
+          case ADD, SET_PARAMETERS, SETTLE -> calm;
+          case REMOVE, REPLACE, ROLE, ROTATE, LEAVE ->
+              calm && member && changes(operation.change().orElseThrow());
+          case RESTART ->
+              mayLeave
+                  && !Quorum.agreement(
+                      survivors(operation).size(), model.committee.members().size());
+          case UPGRADE, PROPOSE ->
+              mayLeave
+                  && Progression.allows(model.network, 0, target, target == model.network ? 1 : 0);
+          case ACTIVATE -> !calm;
+          case JOIN ->
+              !model.places.containsKey(node) && !(member && operation.arguments().flag("stays"));
+          case START -> model.stopped.contains(node);
+          case STOP, PAY, EXCHANGE -> runs;
+          case LAG -> runs && model.isObserver(node) && model.deployment.relays();
+          case BACKUP, LOSE_DISK, MOVE -> hasHome;
+          case RESTORE -> hasHome && model.backups.contains(node);
+          case DROP_CHAINS -> runs && model.place(node) != model.founding();
+          case FOLLOW -> runs && member && model.place(node) != model.pair;
+          case TRANSFER -> model.signing().contains(node);
+          case HIJACK -> runs && model.committee.hasSigner(node);
+          case LOSE_SIGNER ->
+              runs && (model.committee.hasSigner(node) || model.deployment.tokens().contains(node));
+          case FAIL_OVER -> runs && model.isClustered(node);
+          default -> true;
+        };
+  }
+
+  private boolean changes(Change change) {
+    List<String> governors = change.applyTo(model.committee).governors();
+    return !governors.isEmpty()
+        && (!change.kind().isRequest() || model.signing().contains(change.node()))
+        && (change.kind() != Change.Kind.ROLE
+            || governors.size() != model.committee.governors().size());
+  }
+
+  private List<String> survivors(Operation restart) {
+    return model.signing().stream()
+        .filter(node -> !restart.arguments().list("lost").contains(node))
+        .toList();
   }
 
   /** The newest chains may halt for lack of validators, but must never depend on a liar. */
   boolean survives(Operation operation) {
-    if (stage.problem(operation).isPresent()) {
+    if (!applies(operation)) {
       return false;
     }
-    Stage after = stage.after(operation);
+    LifeModel after = model.after(operation);
     Kind kind = operation.kind();
     boolean resumes = kind == Kind.START || kind == Kind.FOLLOW;
-    boolean mayHalt = resumes || kind == Kind.STOP || after.pair() != stage.pair();
-    boolean mayBegin = after.pair() != stage.pair() || !stage.hasQuorum();
-    return (stage.hasQuorum() || resumes)
+    boolean mayHalt = resumes || kind == Kind.STOP || after.pair != model.pair;
+    boolean mayBegin = after.pair != model.pair || !model.hasQuorum();
+    return (model.hasQuorum() || resumes)
         && isPossible(operation)
-        && (!operation.races() || stage.approves(honest(stage.signing())))
-        && after.deployment().sentries().values().stream()
+        && (!operation.races() || model.approves(honest(model.signing())))
+        && after.deployment.sentries().values().stream()
             .allMatch(sentries -> honest(sentries).stream().anyMatch(after.running()::contains))
         && (after.hasQuorum()
-            ? decides(after, after.pair(), "")
+            ? decides(after, after.pair, "")
                 && (!mayBegin || after.approves(honest(after.signing())))
             : mayHalt);
   }
@@ -67,47 +106,49 @@ record LifeTolerance(Stage stage, Set<String> faulty, List<String> keepers) {
   private boolean isPossible(Operation operation) {
     String node = operation.node();
     boolean honest = !faulty.contains(node);
-    boolean elects = stage.approves(honest(stage.signing()));
+    boolean elects = model.approves(honest(model.signing()));
     return switch (operation.kind()) {
-      case ADD, REPLACE -> elects && hasSource("", stage.pair());
+      case ADD, REPLACE -> elects && hasSource("", model.pair);
       case REMOVE, SET_PARAMETERS -> elects;
-      case RESTART -> honest(stage.survivors(operation)).size() >= operation.newcomers().size();
+      case RESTART -> honest(survivors(operation)).size() >= operation.newcomers().size();
       case ROLE -> honest && elects;
       case UPGRADE, PROPOSE -> upgrades(operation);
-      case JOIN, FOLLOW -> honest && hasSource(node, stage.after(operation).place(node));
+      case JOIN, FOLLOW -> honest && hasSource(node, model.after(operation).place(node));
       case START ->
-          !stage.hasQuorum()
-              || hasSource(node, stage.place(node))
-              || (hasSource(node, stage.pair()) && stage.deployment().pruned().isEmpty());
+          !model.hasQuorum()
+              || hasSource(node, model.place(node))
+              || (hasSource(node, model.pair) && model.deployment.pruned().isEmpty());
       case RESTORE, LOSE_DISK, LOSE_SIGNER, HIJACK ->
-          honest && hasSource(node, stage.place(node)) && recovers(operation);
+          honest && hasSource(node, model.place(node)) && recovers(operation);
       case MOVE ->
           honest
-              && !stage.stopped().contains(node)
-              && (!stage.deployment().tokens().contains(node)
-                  || decides(stage, stage.place(node), node));
+              && !model.stopped.contains(node)
+              && (!model.deployment.tokens().contains(node)
+                  || decides(model, model.place(node), node));
       // A node on chains that have halted may never get their first blocks.
       case DROP_CHAINS ->
-          honest && decides(stage, stage.place(node), "") && hasSource(node, stage.pair());
-      case STOP -> honest || stage.stayers().contains(node);
+          honest && decides(model, model.place(node), "") && hasSource(node, model.pair);
+      case STOP -> honest || model.isStayer(node);
       case LEAVE, TRANSFER, BACKUP, FAIL_OVER, LAG, PAY, EXCHANGE -> honest;
-      case ROTATE, ACTIVATE, SETTLE, WAIT -> true;
+      default -> true;
     };
   }
 
   /** Returns whether other nodes serve all blocks up to the newest ones of these chains. */
   private boolean hasSource(String node, PairName place) {
     List<String> serving =
-        honest(stage.running()).stream()
+        honest(model.running()).stream()
             .filter(
                 other ->
                     !other.equals(node)
-                        && !stage.deployment().pruned().contains(other)
-                        && !stage.deployment().sentries().containsKey(other))
+                        && !model.deployment.pruned().contains(other)
+                        && !model.deployment.sentries().containsKey(other))
             .toList();
-    return serving.stream().anyMatch(other -> stage.place(other) == place)
-        && (stage.pair() == stage.founding()
-            || serving.stream().filter(keepers::contains).anyMatch(stage.signing()::contains));
+    return serving.stream().anyMatch(other -> model.place(other) == place)
+        && (model.pair == model.founding()
+            || serving.stream()
+                .filter(model.keepers::contains)
+                .anyMatch(model.signing()::contains));
   }
 
   /**
@@ -116,36 +157,36 @@ record LifeTolerance(Stage stage, Set<String> faulty, List<String> keepers) {
    */
   private boolean recovers(Operation operation) {
     String node = operation.node();
-    PairName place = stage.place(node);
-    List<String> members = stage.members(place);
+    PairName place = model.place(node);
+    List<String> members = model.members(place);
     // Neither the nodes nor the sentries of mainnet have the genesis of an earlier upgrade.
     boolean cutOff =
         operation.kind() == Kind.RESTORE
-            && stage.network() == NetworkId.MAINNET
-            && stage.older().size() > 1
-            && stage.deployment().sentries().containsKey(node);
+            && model.network == NetworkId.MAINNET
+            && model.older.size() > 1
+            && model.deployment.sentries().containsKey(node);
     return !cutOff
-        && (decides(stage, place, node)
-            || (members.size() > 1 && honest(stage.signing(place)).equals(members)));
+        && (decides(model, place, node)
+            || (members.size() > 1 && honest(model.signing(place)).equals(members)));
   }
 
   private boolean upgrades(Operation upgrade) {
-    Stage voted = stage.proposing(upgrade);
-    Stage next = voted.activated();
-    List<String> yes = voted.proposed().orElseThrow().yes();
+    LifeModel.Proposal votes = model.votes(upgrade);
+    LifeModel next = model.after(new Operation(Kind.UPGRADE, upgrade.arguments()));
+    List<String> yes = votes.yes();
     // Sentries join mainnet through a validator that they can dial.
     boolean isOpen =
-        next.network() != NetworkId.MAINNET
-            || !stage.deployment().sentries().keySet().containsAll(honest(yes));
+        next.network != NetworkId.MAINNET
+            || !model.deployment.sentries().keySet().containsAll(honest(yes));
     return isOpen
-        && (next.rejected() || stage.approves(honest(yes)))
-        && honest(yes).stream().anyMatch(stage.committee().governors()::contains)
-        && Quorum.agreement(yes.size(), voted.successors().members().size())
+        && (!votes.passes() || model.approves(honest(yes)))
+        && honest(yes).stream().anyMatch(model.committee.governors()::contains)
+        && Quorum.agreement(yes.size(), votes.listed().members().size())
         && (upgrade.kind() == Kind.UPGRADE
-            || next.committee().clustered().equals(stage.committee().clustered()));
+            || next.committee.clustered().equals(model.committee.clustered()));
   }
 
-  private boolean decides(Stage then, PairName pair, String without) {
+  private boolean decides(LifeModel then, PairName pair, String without) {
     return 3 * Reductions.except(honest(then.signing(pair)), without).size()
         > 2 * then.members(pair).size();
   }
