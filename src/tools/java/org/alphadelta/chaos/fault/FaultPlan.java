@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.MessageKind;
@@ -26,6 +27,7 @@ import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Labeled;
+import org.alphadelta.wire.TunnelMessage;
 
 /**
  * Runs the faults of one scenario. It follows the history to learn where the network is, records
@@ -279,11 +281,28 @@ public final class FaultPlan implements RuleSchedule.Listener {
     return until - now;
   }
 
+  /** Returns whether a fault may act on a message now. */
+  public boolean strikes(Transmission transmission) {
+    return current.stream().anyMatch(fault -> selects(fault, transmission));
+  }
+
+  /**
+   * Faults act on the messages inside a tunnel. Its bytes suffer on their way only from partitions,
+   * and from faults that name a sentry.
+   */
+  private boolean reachesTunnels(MessageFault fault) {
+    return fault.fault() == NetworkFault.PARTITION
+        || Stream.of("from", "to")
+            .flatMap(end -> fault.rule().arguments().list(end).stream())
+            .anyMatch(scenario.deployment().allSentries()::contains);
+  }
+
   private boolean selects(MessageFault fault, Transmission transmission) {
     Arguments arguments = fault.rule().arguments();
     List<String> kinds = arguments.list("kind");
     return allows(arguments.list("from"), transmission.from())
         && allows(arguments.list("to"), transmission.to())
+        && (!(transmission.message() instanceof TunnelMessage) || reachesTunnels(fault))
         && (kinds.isEmpty() || kinds.contains(transmission.kind().label()))
         && (!arguments.flag("ahead") || touchesNodeAhead(transmission))
         && (fault.fault() != NetworkFault.PARTITION || cuts(fault.rule(), transmission));

@@ -236,7 +236,12 @@ final class Homes {
         .toList();
   }
 
-  private ListenAddress address(String name) {
+  Relays relays() {
+    return relays;
+  }
+
+  /** Returns the address at which peers dial a node. */
+  ListenAddress address(String name) {
     return relays
         .addresses()
         .getOrDefault(name, ListenAddress.of(HomeSetup.loopback(p2pPort(name))));

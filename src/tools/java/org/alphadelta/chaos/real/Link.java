@@ -8,7 +8,9 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -17,6 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
 import org.alphadelta.core.Bytes;
@@ -29,6 +32,7 @@ import org.alphadelta.wire.FrameReader;
 import org.alphadelta.wire.Frames;
 import org.alphadelta.wire.Hello;
 import org.alphadelta.wire.Phase;
+import org.alphadelta.wire.TunnelMessage;
 import org.alphadelta.wire.Wanted;
 import org.alphadelta.wire.WireMessage;
 
@@ -92,6 +96,11 @@ final class Link {
   private final AtomicLong unwritten = new AtomicLong();
   private final ExecutorService writer =
       Executors.newSingleThreadExecutor(Thread.ofVirtual().factory());
+
+  /** The tapped tunnels on this link, by their id. Only the listener's thread uses them. */
+  private final Map<Long, TunnelEnd> tunnels = new TreeMap<>();
+
+  private Link back = this;
   private volatile boolean open = true;
 
   private Link(End from, End to, Listener listener, CompletableFuture<Wanted> wanted) {
@@ -107,6 +116,8 @@ final class Link {
     List<Link> both =
         List.of(
             new Link(dialer, dialed, listener, wanted), new Link(dialed, dialer, listener, wanted));
+    both.getFirst().back = both.getLast();
+    both.getLast().back = both.getFirst();
     CountDownLatch ended = new CountDownLatch(1);
     List<Thread> readers =
         both.stream().map(link -> Thread.startVirtualThread(() -> link.run(ended))).toList();
@@ -133,7 +144,45 @@ final class Link {
     return open;
   }
 
+  /** Cuts a tunnel in two, and gives {@code relay} the sender's and the receiver's side. */
+  void tap(long id, BiConsumer<Socket, Socket> relay) {
+    relay.accept(endTunnel(id), back.endTunnel(id));
+  }
+
+  private Socket endTunnel(long id) {
+    TunnelEnd end =
+        new TunnelEnd(id, message -> listener.executor().execute(() -> answer(message)));
+    Optional.ofNullable(tunnels.put(id, end)).ifPresent(TunnelEnd::close);
+    return end.socket();
+  }
+
+  private void answer(TunnelMessage message) {
+    if (message instanceof TunnelMessage.TunnelClose close) {
+      tunnels.remove(close.id());
+    }
+    back.transmit(new Frame(Frames.encode(message), Optional.empty()));
+  }
+
   void write(Frame frame) {
+    frame
+        .message()
+        .flatMap(Link::tunnelOf)
+        .map(tunnels::get)
+        .ifPresentOrElse(
+            end -> end.receive((TunnelMessage) frame.message().orElseThrow()),
+            () -> transmit(frame));
+  }
+
+  private static Optional<Long> tunnelOf(WireMessage message) {
+    return switch (message) {
+      case TunnelMessage.TunnelData data -> Optional.of(data.id());
+      case TunnelMessage.TunnelCredit credit -> Optional.of(credit.id());
+      case TunnelMessage.TunnelClose close -> Optional.of(close.id());
+      default -> Optional.empty();
+    };
+  }
+
+  private void transmit(Frame frame) {
     unwritten.addAndGet(frame.weight());
     enqueue(
         () -> {
@@ -185,6 +234,7 @@ final class Link {
   private void finish() {
     open = false;
     writer.shutdown();
+    tunnels.values().forEach(TunnelEnd::close);
   }
 
   private void pump() throws InterruptedException {

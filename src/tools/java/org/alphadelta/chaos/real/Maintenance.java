@@ -301,10 +301,7 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
       run.scenario().deployment().allSentries().stream()
           .filter(sentry -> !sentry.equals(node.name()))
           .forEach(
-              sentry ->
-                  options.addAll(
-                      List.of(
-                          "--peer", "127.0.0.1:" + run.homes().node(sentry).member().p2pPort())));
+              sentry -> options.addAll(List.of("--peer", run.homes().address(sentry).toString())));
     }
     run.homes().init(node.name(), crew.stage().network(crew.stage().place(node.name())), options);
   }

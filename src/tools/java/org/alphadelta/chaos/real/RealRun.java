@@ -101,12 +101,12 @@ public final class RealRun {
           "A cluster, a signer or another deployment needs operators. Add 'life = [{ does = wait }]'.");
     }
     scenario.byzantine().stream()
-        .filter(deployed)
+        .filter(first::isClustered)
         .forEach(
             node ->
                 refusals.add(
                     node
-                        + " lies with a key of its own, so it cannot have a cluster or a signer. Let another node lie."));
+                        + " is a cluster, and only a single machine can lie. Let another node lie."));
     scenario.rules().stream()
         .filter(
             rule ->

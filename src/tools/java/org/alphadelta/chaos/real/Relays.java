@@ -87,15 +87,27 @@ final class Relays implements AutoCloseable {
       try {
         Socket caller = door.listener().accept();
         Thread.startVirtualThread(
-            () -> relay(newest.getOrDefault(door.backend().name(), door), caller, frames));
+            () ->
+                relay(
+                    newest.getOrDefault(door.backend().name(), door),
+                    caller,
+                    new Socket(),
+                    frames));
       } catch (IOException e) {
         // Either the run is over, or the caller has already hung up.
       }
     }
   }
 
-  private void relay(Door door, Socket caller, Link.Listener frames) {
-    Socket callee = new Socket();
+  /** Relays the connection inside a tunnel that ends at the receiver of this link. */
+  void relayTunnel(Link lastHop, long id, Link.Listener frames) {
+    Door door = Objects.requireNonNull(newest.get(lastHop.to()));
+    lastHop.tap(
+        id,
+        (caller, callee) -> Thread.startVirtualThread(() -> relay(door, caller, callee, frames)));
+  }
+
+  private void relay(Door door, Socket caller, Socket callee, Link.Listener frames) {
     sockets.addAll(List.of(caller, callee));
     try (caller;
         callee) {
@@ -104,8 +116,10 @@ final class Relays implements AutoCloseable {
       if (dialer == null) {
         return;
       }
-      callee.bind(new InetSocketAddress(dialer.listener().getInetAddress(), 0));
-      callee.connect(HomeSetup.loopback(door.backend().port()), HANDSHAKE_MILLIS);
+      if (!callee.isConnected()) {
+        callee.bind(new InetSocketAddress(dialer.listener().getInetAddress(), 0));
+        callee.connect(HomeSetup.loopback(door.backend().port()), HANDSHAKE_MILLIS);
+      }
       SSLSocket back = handshake(callee, dialer.tls().clientSocket(callee));
       Link.connect(
           new Link.End(dialer.backend().name(), caller, front),

@@ -20,12 +20,6 @@ record Sentries(RunContext run) {
   /** Returns why a scenario's sentries cannot run, if they cannot. */
   static Optional<String> refusal(Scenario scenario) {
     Deployment given = scenario.deployment();
-    if (given.sentries().isEmpty()) {
-      return Optional.empty();
-    }
-    if (given.relays()) {
-      return Optional.of("Relays cannot read what sentries carry. Set 'network.relays = false'.");
-    }
     if (scenario.network().clustered().stream().anyMatch(given.sentries()::containsKey)) {
       return Optional.of("A run cannot put a cluster behind sentries. Choose another validator.");
     }
@@ -178,6 +172,6 @@ record Sentries(RunContext run) {
   }
 
   private String address(String node) {
-    return "127.0.0.1:" + run.homes().node(node).member().p2pPort();
+    return run.homes().address(node).toString();
   }
 }

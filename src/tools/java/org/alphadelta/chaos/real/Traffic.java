@@ -25,8 +25,8 @@ import org.alphadelta.wire.WireMessage;
  * Records the messages that the relays read, and applies the network faults to them. Handshakes and
  * bytes that are not a valid frame pass undisturbed and unrecorded.
  *
- * <p>Messages about tunnels are discarded. Votes in a tunnel would pass every fault and the {@link
- * Brake}, and the checker would not see them.
+ * <p>The connection inside a tunnel is relayed on its last hop, so that its messages are recorded
+ * and disturbed like those of a direct link. Only a run with sentries has tunnels.
  */
 final class Traffic implements Link.Listener {
   private static final Set<GoodbyeReason> COMPLAINTS =
@@ -72,24 +72,46 @@ final class Traffic implements Link.Listener {
   @Override
   public void read(Link link, Link.Frame frame) {
     WireMessage message = frame.message().orElse(null);
-    if (over || message instanceof TunnelMessage) {
+    if (over) {
       link.release(frame);
+    } else if (message instanceof TunnelMessage tunnel) {
+      carry(tunnel, link, frame);
     } else if (message instanceof PeerMessage.KeyProof
         || message instanceof PeerMessage.Recognition) {
       pass(link, frame); // they complete the handshake
     } else if (message instanceof PeerMessage && !flowing) {
       early.add(() -> read(link, frame));
     } else if (message instanceof PeerMessage content) {
-      PairName pair =
-          link.pair()
-              .flatMap(id -> run.homes().chain(id.alpha()))
-              .map(ChainName::pair)
-              .orElse(PairName.SOURCE);
-      send(new Transmission(link.from(), link.to(), pair, content), link, frame);
+      send(transmission(link, content), link, frame);
     } else if (message instanceof Hello hello) {
       nodes.get(link.from()).greets();
       headStart.pass(link, hello, () -> pass(link, frame));
     } else {
+      pass(link, frame);
+    }
+  }
+
+  private Transmission transmission(Link link, PeerMessage content) {
+    PairName pair =
+        link.pair()
+            .flatMap(id -> run.homes().chain(id.alpha()))
+            .map(ChainName::pair)
+            .orElse(PairName.SOURCE);
+    return new Transmission(link.from(), link.to(), pair, content);
+  }
+
+  private void carry(TunnelMessage message, Link link, Link.Frame frame) {
+    if (run.scenario().deployment().sentries().isEmpty()) {
+      link.release(frame);
+    } else if (message instanceof TunnelMessage.TunnelData
+        && plan.strikes(transmission(link, message))) {
+      send(transmission(link, message), link, frame);
+    } else {
+      if (message instanceof TunnelMessage.TunnelOpen open
+          && link.isOpen()
+          && run.homes().roster().find(link.to()).orElseThrow().keys().contains(open.target())) {
+        run.homes().relays().relayTunnel(link, open.id(), this);
+      }
       pass(link, frame);
     }
   }

@@ -14,11 +14,13 @@ import org.alphadelta.actor.peer.PeerInterceptor;
 import org.alphadelta.app.Main;
 import org.alphadelta.app.NodeWiring;
 import org.alphadelta.chaos.attack.Attacks;
+import org.alphadelta.chaos.attack.KeyFiles;
 import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.HistoryJson;
+import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
@@ -28,8 +30,8 @@ import org.alphadelta.cli.Shell;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Signer;
 import org.alphadelta.crypto.KeyFileException;
-import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 
@@ -87,11 +89,12 @@ public final class ChaosNode {
   private PeerInterceptor byzantine(HomeLayout home) throws ConfigException, KeyFileException {
     OwnVoteFilter.install();
     NodeConfig config = HomeFiles.config(home, context);
-    KeyPair nodeKey = HomeFiles.nodeKey(config);
-    KeyPair key =
+    // A liar whose key is at a signer has kept a copy, because no signer would sign its lies.
+    Signer key =
         Files.exists(home.validatorKey())
-            ? (KeyPair) HomeFiles.readKeys(config).all().getFirst()
-            : nodeKey;
+            ? HomeFiles.readKeys(config).all().getFirst()
+            : KeyFiles.find(home.root(), Roster.keysOf(setup.name()).publicKey())
+                .orElse(HomeFiles.nodeKey(config));
     Watermarks watermarks = new Watermarks(home);
     Behaviors behaviors =
         Behaviors.consensus()
