@@ -22,7 +22,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
@@ -60,12 +59,19 @@ public final class Terminal {
     }
   }
 
-  private final Path script;
-  private final Consumer<String> echo;
+  /** Follows the commands, on the threads that type them. */
+public interface Echo {
+void typed(String command);
+
+default void ended(Outcome outcome) {}
+}
+
+private final Path script;
+  private final Echo echo;
   private final Launch launch;
   private final List<String> variables;
 
-  private Terminal(Path script, Consumer<String> echo, Launch launch, List<String> variables) {
+  private Terminal(Path script, Echo echo, Launch launch, List<String> variables) {
     this.script = script;
     this.echo = echo;
     this.launch = launch;
@@ -73,7 +79,7 @@ public final class Terminal {
   }
 
   /** Creates the script, or continues it if it exists. {@code echo} receives each command. */
-  public static Terminal open(Path script, Consumer<String> echo) throws IOException {
+  public static Terminal open(Path script, Echo echo) throws IOException {
     Terminal terminal = new Terminal(script, echo, Launch.ofBuiltJar(), List.of());
     if (!Files.exists(script)) {
       Files.createFile(
@@ -114,10 +120,11 @@ public final class Terminal {
    */
   public Outcome type(List<String> words, StringWriter err) {
     String typed = typed("adn " + SystemCommand.quoted(words));
-    echo.accept(typed);
+    echo.typed(typed);
     Outcome outcome =
         variables.isEmpty() ? OperatorCommands.attempt(words, err) : execute(typed, command(words));
-    append((outcome.exitCode() == 0 ? "" : "! ") + typed);
+    echo.ended(outcome);
+append((outcome.exitCode() == 0 ? "" : "! ") + typed);
     return outcome;
   }
 
@@ -154,8 +161,11 @@ public final class Terminal {
                 Stream.of(values)
                     .map(value -> SystemCommand.quoted(words("%s", value)))
                     .toArray()));
-    note(typed);
-    execute(typed, List.of("sh", "-ec", typed)).orThrow();
+    echo.typed(typed);
+append(typed);
+Outcome outcome = execute(typed, List.of("sh", "-ec", typed));
+echo.ended(outcome);
+outcome.orThrow();
   }
 
   /** Appends settings to a node's configuration, where they override earlier lines. */
@@ -165,8 +175,9 @@ public final class Terminal {
 
   /** Notes a command whose effect the caller brings about itself. */
   public void note(String typed) {
-    echo.accept(typed);
+    echo.typed(typed);
     append(typed);
+echo.ended(new Outcome(typed, 0, "", ""));
   }
 
   public void comment(String sentence) {

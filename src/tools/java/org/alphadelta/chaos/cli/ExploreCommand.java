@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.alphadelta.chaos.history.HistoryJson;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.Interruption;
 import org.alphadelta.chaos.run.Outcome;
+import org.alphadelta.chaos.run.ResultText;
 import org.alphadelta.chaos.run.RunDirectory;
 import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.run.Simulators;
@@ -182,6 +184,7 @@ public final class ExploreCommand extends SearchCommand {
     if (run.verdict() != Verdict.VALID) {
       String property = run.failure().map(failure -> ", violates " + failure.property()).orElse("");
       say(line + property + ". " + run.result().summary());
+ResultText.diagnosis(HistoryJson.fields(run.result())).forEach(one -> say("  " + one));
       if (keepGoing || run.failure().isEmpty()) {
         save(scenario, directory, run.verdict().label() + "-" + explorer.runs());
       }
@@ -218,7 +221,7 @@ public final class ExploreCommand extends SearchCommand {
         .putNull("seed");
     List.of("culprits", "properties", "operations", "rules").forEach(json::putArray);
     json.put("directory", directory.path().toString()).putObject("fired");
-    List.of("report", "smallest", "replay", "smallest_text").forEach(json::putNull);
+    List.of("diagnosis", "report", "smallest", "replay", "smallest_text").forEach(json::putNull);
     String next =
         invalid + unknown == 0
             ? "search longer, or with another --seed."

@@ -12,13 +12,14 @@ import org.alphadelta.chaos.scenario.ChainName;
  * @param summary the verdict and its main reason, in one sentence
  * @param rules one element for each rule of the scenario, in its order
  * @param operations one element for each operation of the life
+ * @param diagnosis added by the runner, if a run of whole nodes is not valid
  */
 public record Result(
     Verdict verdict,
     String summary,
     List<PropertyResult> properties,
     List<RuleCount> rules,
-    List<OperationResult> operations) {
+    List<OperationResult> operations, Optional<Diagnosis> diagnosis) {
   /**
    * The outcome for one property.
    *
@@ -63,13 +64,22 @@ public record Result(
     this(verdict, summary, properties, rules, List.of());
   }
 
-  public Result {
+  public Result(Verdict verdict, String summary, List<PropertyResult> properties, List<RuleCount> rules, List<OperationResult> operations) {
+this(verdict, summary, properties, rules, operations, Optional.empty());
+}
+
+public Result {
     operations = List.copyOf(operations);
     properties = List.copyOf(properties);
     rules = List.copyOf(rules);
   }
 
-  /** Returns the violated properties, the most serious first. */
+  /** Returns this result with a diagnosis, unless it is valid. */
+public Result with(Optional<Diagnosis> found) {
+return new Result(verdict, summary, properties, rules, operations, found.filter(any -> verdict != Verdict.VALID));
+}
+
+/** Returns the violated properties, the most serious first. */
   public List<PropertyResult> violated() {
     return properties.stream().filter(property -> property.verdict() == Verdict.INVALID).toList();
   }

@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
+import org.alphadelta.chaos.history.Diagnosis;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.EndCause;
 import org.alphadelta.chaos.history.RunHistory;
@@ -154,16 +155,17 @@ public final class RealRun {
   /**
    * Runs the scenario on the calling thread, which also calls the history's readers.
    *
+   * @return the state of the network when the scenario ended, unless the thread was interrupted
    * @throws OperatorError if the scenario has {@link #refusals}, or a node does not start
    */
-  public static void run(Scenario scenario, RunHistory history, Options options) {
+  public static Optional<Diagnosis> run(Scenario scenario, RunHistory history, Options options) {
     List<String> reasons =
         Stream.concat(refusals(scenario).stream(), lacks(scenario).stream()).toList();
     if (!reasons.isEmpty()) {
       throw new OperatorError(ExitCode.USAGE, reasons);
     }
     try {
-      supervise(scenario, history, options);
+      return Optional.of(supervise(scenario, history, options));
     } catch (MissionFailed e) {
       throw new OperatorError(ExitCode.CANNOT_TELL, "Cannot set the network up: " + e.getMessage());
     } catch (IOException e) {
@@ -171,16 +173,18 @@ public final class RealRun {
     } catch (InterruptedException e) {
       history.record(new Event.RunEnded(EndCause.INTERRUPTED));
       Thread.currentThread().interrupt();
+return Optional.empty();
     }
   }
 
-  private static void supervise(Scenario scenario, RunHistory history, Options options)
+  private static Diagnosis supervise(Scenario scenario, RunHistory history, Options options)
       throws IOException, InterruptedException {
     Path directory = options.directory().toAbsolutePath();
     EventLoop loop = new EventLoop();
     history.timeBy(loop);
     Files.createDirectories(directory.resolve("logs"));
-    Terminal terminal = Terminal.open(directory.resolve("commands.sh"), options.narrator()::typed);
+    Logbook logbook = new Logbook(scenario, directory, loop, options.narrator());
+Terminal terminal = Terminal.open(directory.resolve("commands.sh"), logbook);
     if (networks(scenario).anyMatch(NetworkId.MAINNET::equals)) {
       terminal.on(NetworkId.MAINNET).type("version").orThrow(); // builds it now, if need be
     }
@@ -195,7 +199,8 @@ public final class RealRun {
           new Homes(
               scenario, Files.createDirectories(directory.resolve("homes")), relays, terminal);
       RunContext run =
-          new RunContext(scenario, homes, loop, history, options.progress(), processes);
+          new RunContext(scenario, homes, loop, history, options.progress(), processes, logbook);
+run.subscribe(logbook::follow);
       run.subscribe(homes::follow);
       new Sentries(run).configure();
       try (Services services = new Services(run)) {
@@ -205,7 +210,7 @@ public final class RealRun {
           relays.serve(
               relayed.parallelStream().map(name -> homes.node(name).backend()).toList(),
               supervisor.traffic());
-          supervisor.run(options.stop());
+          return supervisor.run(options.stop());
         }
       }
     }

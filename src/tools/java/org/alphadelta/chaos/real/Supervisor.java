@@ -9,8 +9,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.alphadelta.chaos.fault.FaultPlan;
+import org.alphadelta.chaos.history.Diagnosis;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.EndCause;
+import org.alphadelta.chaos.history.MergedLog;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.core.ExitCode;
@@ -75,8 +77,8 @@ final class Supervisor implements AutoCloseable {
     return traffic;
   }
 
-  /** Runs the scenario to its end, or until {@code stop} becomes true. */
-  void run(BooleanSupplier stop) throws InterruptedException {
+  /** Runs the scenario to its end, or until {@code stop} becomes true, and returns the state at that moment. */
+Diagnosis run(BooleanSupplier stop) throws InterruptedException {
     narrator.prepared(scene);
 
     run.record(
@@ -85,9 +87,7 @@ final class Supervisor implements AutoCloseable {
         .pairs()
         .forEach((pair, genesis) -> run.record(new Event.GenesisCreated(pair, genesis)));
     startNodes(stop);
-    if (!stop.getAsBoolean()) {
-      play(stop);
-    }
+    Diagnosis diagnosis = stop.getAsBoolean() ? run.logbook().diagnosis(0) : play(stop);
     EndCause cause = end.orElse(EndCause.VIOLATION);
     end = Optional.of(cause);
     traffic.end();
@@ -113,6 +113,7 @@ final class Supervisor implements AutoCloseable {
       narrate(narrator::finished);
     }
     run.record(new Event.RunEnded(cause));
+return diagnosis;
   }
 
   private void narrate(Consumer<Scene> part) throws InterruptedException {
@@ -126,22 +127,27 @@ final class Supervisor implements AutoCloseable {
     loop.runUntil(told::get);
   }
 
-  private void play(BooleanSupplier stop) throws InterruptedException {
+  private Diagnosis play(BooleanSupplier stop) throws InterruptedException {
     try (clients) {
       loop.startClock();
+run.logbook().log(MergedLog.CLOCK_STARTED);
       plan.begin(() -> waitedMillis);
 
       traffic.begin();
       overload.measure();
       clients.begin();
       tick();
-      Thread operators = loop.inBackground("operators", this::operate);
+      Thread operators = loop.inBackground(Logbook.OPERATORS, this::operate);
+Diagnosis diagnosis;
       try {
         loop.runUntil(() -> end.isPresent() || stop.getAsBoolean());
+diagnosis = run.logbook().diagnosis(loop.nowMillis());
+run.logbook().log(MergedLog.PHASE + "The shutdown and the audit");
       } finally {
         operators.interrupt();
       }
       loop.runUntil(STOP_PATIENCE, () -> !operators.isAlive());
+return diagnosis;
     }
   }
 

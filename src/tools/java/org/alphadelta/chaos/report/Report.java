@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.alphadelta.chaos.history.HistoryFile;
+import org.alphadelta.chaos.history.MergedLog;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -28,7 +29,9 @@ public final class Report {
     RunTimeline timeline = new RunTimeline();
     MessageLog messages = new MessageLog();
     HistoryFile.read(history, timeline.andThen(messages));
-    Files.writeString(directory.resolve(PAGE), new Page(subject, timeline, messages).html());
+    MergedLog log = MergedLog.of(directory);
+log.write(directory);
+Files.writeString(directory.resolve(PAGE), new Page(subject, timeline, messages).html());
     PerfettoTrace.write(directory.resolve(TRACE), timeline, messages);
   }
 }

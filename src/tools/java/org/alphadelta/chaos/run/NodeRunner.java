@@ -11,6 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Entry;
+import org.alphadelta.chaos.history.MergedLog;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.real.RealRun;
@@ -94,6 +95,7 @@ record NodeRunner(
   private static void keepLogs(Path run, Path target) throws IOException {
     Directories.delete(target);
     Files.createDirectories(target);
+MergedLog.of(run).write(target);
     try (Stream<Path> files =
         Files.find(
             run, 2, (file, attributes) -> file.toString().matches(".*(\\.log|commands\\.sh)"))) {

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.history.Diagnosis;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.cli.Table;
@@ -20,6 +21,7 @@ import org.alphadelta.core.Labeled;
  */
 public final class ResultText {
   private static final int MAX_FINDINGS = 3;
+private static final int MAX_OUTPUT_LINES = 8;
 
   private ResultText() {}
 
@@ -35,7 +37,11 @@ public final class ResultText {
 
   public static List<String> lines(JsonNode run) {
     Table table = new Table().row(headline(run)).row(run.path("summary").asText());
-    if (!run.path("operations").isEmpty()) {
+    if (run.hasNonNull("diagnosis")) {
+table.row("");
+diagnosis(run).forEach(table::row);
+}
+if (!run.path("operations").isEmpty()) {
       table.row("").row("Operations");
       run.path("operations").forEach(one -> operation(one, table));
     }
@@ -69,7 +75,36 @@ public final class ResultText {
     return Stream.concat(table.lines().stream(), files.lines().stream()).toList();
   }
 
-  private static void operation(JsonNode one, Table table) {
+  /** Returns the lines for the {@link Diagnosis} of a result, or none if it has none. */
+public static List<String> diagnosis(JsonNode result) {
+JsonNode found = result.path("diagnosis");
+if (!found.isObject()) {
+return List.of();
+}
+JsonNode operation = result.path("operations").path(found.path("operation").asInt() - 1);
+String during = ", operation %s (%s): %s".formatted(operation.path("number").asText(), name(operation), operation.path("outcome").asText());
+Table table = new Table().row("At " + moment(found) + (operation.isObject() ? during : ""));
+JsonNode command = found.path("command");
+if (command.isObject()) {
+table.row("  Last command (" + moment(command) + ", " + command.path("ending").asText() + "): " + command.path("line").asText());
+List<String> output = Streams.stream(command.path("output")).map(JsonNode::asText).toList();
+Diagnosis.excerpt(output, MAX_OUTPUT_LINES).forEach(line -> table.row("  | " + line));
+}
+for (JsonNode node : found.path("nodes")) {
+JsonNode conditions = node.path("conditions");
+table.row("", name(node), node.path("state").asText() + (conditions.isEmpty() ? "; no conditions" : ""));
+for (JsonNode one : conditions) {
+table.row("", "", "%s %s: %s".formatted(one.path("severity").asText(), one.path("code").asText(), one.path("sentence").asText()));
+}
+}
+return table.lines();
+}
+
+private static String moment(JsonNode timed) {
+return Diagnosis.moment(timed.path("millis").asLong());
+}
+
+private static void operation(JsonNode one, Table table) {
     String time = String.format(Locale.ROOT, "%.1f s, ", one.path("millis").asLong() / 1_000.0);
     table.row("", one.path("number").asText(), name(one), time + one.path("outcome").asText());
   }
@@ -120,12 +155,12 @@ public final class ResultText {
                   + (simulated ? ", or try other seeds with --runs 20." : ".");
           case "invalid" ->
               "open the report in a browser. It shows the messages around the failure."
-                  + (mode(run) == Mode.ENGINE ? "" : " The nodes' logs are beside it, in logs/.");
+                  + (mode(run) == Mode.ENGINE ? "" : " All logs are beside it, in merged.log.");
           default ->
               "see the lines marked UNKNOWN. "
                   + (run.path("operations").isEmpty()
                       ? "More heights, a higher chance or a longer end.at-most usually let a run test all that it should."
-                      : "What the operators typed, and why it was refused, is in commands.sh beside the report.");
+                      : "What the operators typed, and why it was refused, is in merged.log beside the report.");
         };
   }
 }

@@ -10,6 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.alphadelta.chaos.check.Checker;
+import org.alphadelta.chaos.history.Diagnosis;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.HistoryFile;
@@ -74,7 +75,7 @@ public record ScenarioRunner(
         };
     // The simulated machine knows only the properties that it can find in a jar.
     if (interrupted.getAsBoolean() || (mode == Mode.SIM && !catalog.properties().isEmpty())) {
-      result = check(scenario, directory.history());
+      result = check(scenario, directory.history()).with(result.diagnosis());
     }
     return new Outcome(
         scenario, mode, result, Optional.of(directory), directory.replay(catalog.jars()));
@@ -122,11 +123,11 @@ public record ScenarioRunner(
         () -> (checker.violated() && !narrator.persists()) || interrupted.getAsBoolean();
     RunHistory history = new RunHistory();
     history.subscribe(reader.andThen(checker));
-    RealRun.run(
+    Optional<Diagnosis> diagnosis = RealRun.run(
         scenario,
         history,
         new RealRun.Options(directory.path(), catalog.jars(), stop, notes, narrator));
-    return checker.result();
+    return checker.result().with(diagnosis);
   }
 
   /** An engine takes every request to stop for a violation. Only this class knows the cause. */

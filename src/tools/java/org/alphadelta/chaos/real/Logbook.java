@@ -1,0 +1,174 @@
+package org.alphadelta.chaos.real;
+
+import com.google.common.base.Ascii;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.chaos.history.Diagnosis;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.MergedLog;
+import org.alphadelta.chaos.history.Scheduler;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.harness.Terminal;
+
+/**
+ * Writes the runner's own log, and keeps the newest command and statuses for a {@link Diagnosis}.
+ * They stay out of the history, because paths and free disk space differ in a replay. Thread-safe.
+ */
+final class Logbook implements Terminal.Echo {
+  /** The thread that carries out the operations. Payers type their commands on other threads. */
+  static final String OPERATORS = "operators";
+
+  private static final int MAX_OUTPUT_LINES = 30;
+  private static final int MAX_LINE_LENGTH = 1_000;
+
+  /** A running node is asked for its status about once a second. */
+  private static final long SILENT_MILLIS = 3_000;
+
+  private record Answer(long millis, StatusJson status) {}
+
+  private final Scenario scenario;
+  private final Path directory;
+  private final Scheduler clock;
+  private final Narrator narrator;
+  private final Map<String, Answer> answers = new HashMap<>();
+
+  /** Every machine that has run, with a phrase if it is down. */
+  private final Map<String, Optional<String>> outages = new TreeMap<>();
+
+  private int operation;
+  private Optional<Diagnosis.Command> command = Optional.empty();
+  private boolean haveOperatorsTyped;
+
+  Logbook(Scenario scenario, Path directory, Scheduler clock, Narrator narrator) {
+    this.scenario = scenario;
+    this.directory = directory;
+    this.clock = clock;
+    this.narrator = narrator;
+  }
+
+  synchronized void follow(Event event) {
+    if (event instanceof Event.OperationStarted e) {
+      begin(e.number(), "Operation " + e.number() + ": " + scenario.life().get(e.number() - 1).describe());
+    } else if (event instanceof Event.CalmStarted) {
+      begin(0, "The calm period");
+    } else if (event instanceof Event.RuleStarted e) {
+      log("rule.started " + e.rule());
+    } else if (event instanceof Event.RuleEnded e) {
+      log("rule.ended " + e.rule());
+    } else if (event instanceof Event.NodeStarted e) {
+      outages.put(e.node(), Optional.empty());
+      answers.remove(e.node());
+    } else if (event instanceof Event.NodeStopped e) {
+      String why = " (" + e.cause().label() + (e.detail().isEmpty() ? "" : ": " + e.detail()) + ")";
+      outages.put(e.node(), Optional.of("down since " + Diagnosis.moment(clock.nowMillis()) + why));
+      log("process.ended " + e.node() + why);
+    }
+  }
+
+  private void begin(int number, String title) {
+    operation = number;
+    command = Optional.empty();
+    haveOperatorsTyped = false;
+    log(MergedLog.PHASE + title);
+  }
+
+  synchronized void answered(String node, StatusJson status) {
+    answers.put(node, new Answer(clock.nowMillis(), status));
+  }
+
+  @Override
+  public void typed(String line) {
+    narrator.typed(line);
+    log("command.typed " + line);
+    remember(line, "still running", List.of());
+  }
+
+  @Override
+  public void ended(Terminal.Outcome outcome) {
+    List<String> output = Stream.of(outcome.out(), outcome.err()).flatMap(this::excerpt).toList();
+    String ending = "exit code " + outcome.exitCode();
+    boolean isDone = outcome.exitCode() == ExitCode.DONE;
+    List<String> lines = new ArrayList<>(output.stream().map(line -> "command.output | " + line).toList());
+    if (!isDone) {
+      lines.add("command.failed " + ending + ": " + outcome.line());
+    }
+    write(isDone ? "INFO" : "WARN", lines);
+    remember(outcome.line(), outcome.line().endsWith("&") ? "in the background" : ending, output);
+  }
+
+  private Stream<String> excerpt(String output) {
+    List<String> lines = relative(output).lines().filter(line -> !line.isBlank())
+        .map(line -> Ascii.truncate(line, MAX_LINE_LENGTH, "...")).toList();
+    return Diagnosis.excerpt(lines, MAX_OUTPUT_LINES).stream();
+  }
+
+  /** A command of another thread does not displace one of the operators. */
+  private synchronized void remember(String line, String ending, List<String> output) {
+    boolean isOperator = Thread.currentThread().getName().equals(OPERATORS);
+    haveOperatorsTyped |= isOperator;
+    if (operation > 0 && (isOperator || !haveOperatorsTyped)) {
+      command = Optional.of(new Diagnosis.Command(clock.nowMillis(), relative(line), ending, output));
+    }
+  }
+
+  /** Logs a line, which begins with a code as the lines of a node do. */
+  void log(String line) {
+    write("INFO", List.of(line));
+  }
+
+  private void write(String level, List<String> lines) {
+    String head = Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + level + "  ";
+    String text = lines.stream().map(line -> head + relative(line) + "\n").collect(Collectors.joining());
+    try {
+      Files.write(directory.resolve("logs").resolve(MergedLog.RUNNER + ".log"), text.getBytes(StandardCharsets.UTF_8),
+          StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private String relative(String text) {
+    return text.replace(directory + "/", "");
+  }
+
+  synchronized Diagnosis diagnosis(long millis) {
+    List<Diagnosis.Node> nodes = new ArrayList<>();
+    outages.forEach((name, outage) -> nodes.add(node(name, outage, millis)));
+    return new Diagnosis(millis, operation, command, nodes);
+  }
+
+  private Diagnosis.Node node(String name, Optional<String> outage, long millis) {
+    Answer answer = answers.get(name);
+    if (answer == null) {
+      return new Diagnosis.Node(name, outage.orElse("has sent no status since its start"), List.of());
+    }
+    StatusJson status = answer.status();
+    Optional<String> silence = Optional.of("silent since " + Diagnosis.moment(answer.millis()))
+        .filter(any -> millis - answer.millis() > SILENT_MILLIS);
+    String chains = status.chains().stream()
+        .map(one -> "%s/%s/%s at %s (%s)".formatted(one.network(), one.generation(), one.chain().label(), one.height(), one.activity()))
+        .collect(Collectors.joining(", "));
+    return new Diagnosis.Node(
+        name,
+        outage.or(() -> silence).map(why -> why + "; before that ").orElse("") + (chains.isEmpty() ? status.phase() : chains),
+        status.conditions().stream()
+            .map(one -> new Diagnosis.Condition(one.severity(), one.code(), relative(one.sentence()), relative(one.nextStep())))
+            .toList());
+  }
+}
