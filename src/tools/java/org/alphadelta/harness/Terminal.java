@@ -60,13 +60,13 @@ public final class Terminal {
   }
 
   /** Follows the commands, on the threads that type them. */
-public interface Echo {
-void typed(String command);
+  public interface Echo {
+    void typed(String command);
 
-default void ended(Outcome outcome) {}
-}
+    default void ended(Outcome outcome) {}
+  }
 
-private final Path script;
+  private final Path script;
   private final Echo echo;
   private final Launch launch;
   private final List<String> variables;
@@ -124,7 +124,7 @@ private final Path script;
     Outcome outcome =
         variables.isEmpty() ? OperatorCommands.attempt(words, err) : execute(typed, command(words));
     echo.ended(outcome);
-append((outcome.exitCode() == 0 ? "" : "! ") + typed);
+    append((outcome.exitCode() == 0 ? "" : "! ") + typed);
     return outcome;
   }
 
@@ -162,10 +162,10 @@ append((outcome.exitCode() == 0 ? "" : "! ") + typed);
                     .map(value -> SystemCommand.quoted(words("%s", value)))
                     .toArray()));
     echo.typed(typed);
-append(typed);
-Outcome outcome = execute(typed, List.of("sh", "-ec", typed));
-echo.ended(outcome);
-outcome.orThrow();
+    append(typed);
+    Outcome outcome = execute(typed, List.of("sh", "-ec", typed));
+    echo.ended(outcome);
+    outcome.orThrow();
   }
 
   /** Appends settings to a node's configuration, where they override earlier lines. */
@@ -177,7 +177,7 @@ outcome.orThrow();
   public void note(String typed) {
     echo.typed(typed);
     append(typed);
-echo.ended(new Outcome(typed, 0, "", ""));
+    echo.ended(new Outcome(typed, 0, "", ""));
   }
 
   public void comment(String sentence) {

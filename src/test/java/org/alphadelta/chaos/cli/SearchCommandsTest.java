@@ -46,15 +46,7 @@ class SearchCommandsTest {
 
     JsonNode shrunk =
         terminal.json(
-            ExitCode.DONE,
-            "shrink",
-            noisy,
-            "--on",
-            "engine",
-            "--for",
-            "4m",
-            "--out",
-            directory.resolve("a"));
+            ExitCode.DONE, "shrink", noisy, "--on", "engine", "--out", directory.resolve("a"));
 
     assertThat(shrunk.path("rules").findValuesAsText("does"))
         .hasSizeBetween(2, 3)
@@ -88,7 +80,7 @@ class SearchCommandsTest {
             "engine",
             "--runs",
             "1",
-            "--shrink-for",
+            "--shrink-runs",
             "0",
             "--out",
             directory.resolve("a"));
@@ -122,7 +114,8 @@ class SearchCommandsTest {
         "--on engine --storms twins",
         "--runs 0",
         "--runs 2 --for 1m",
-        "--shrink-for 5"
+        "--shrink-runs 5m",
+        "--shrink-runs -1"
       })
   void exploreRefusesOptionsThatDoNotFit(String options) {
     terminal.type((Object[]) ("explore " + options).split(" ", -1)).exitsWith(ExitCode.USAGE);

@@ -121,7 +121,7 @@ class LifeSearchTest {
   void shrinksALifeToWhatItsFailureNeeds() {
     Scenario smallest =
         Failure.of(NOISY, buggy(), entry -> {}, property -> true, () -> false)
-            .map(failure -> Shrinker.shrink(failure, buggy(), () -> false))
+            .map(failure -> Shrinker.shrink(failure, buggy(), Shrinker.ENGINE_RUNS, () -> false))
             .orElseThrow()
             .smallest()
             .scenario();

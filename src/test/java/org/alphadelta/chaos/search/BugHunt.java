@@ -22,20 +22,19 @@ public enum BugHunt implements Function<long[], List<Object>> {
    * A failure that a hunt has found.
    *
    * @param heights the heights that were simulated until then
-   * @param rules the size of the scenario, after shrinking if there was time for it
+   * @param rules the size of the scenario, after shrinking if there was a budget for it
    */
   public record Catch(
       long heights, String violation, int rules, Duration shrinking, String scenario) {}
 
   /** Hunts in the edited code. Returns empty if nothing fails within {@code mostHeights}. */
-  public Optional<Catch> in(
-      EditedProduct product, long seed, long mostHeights, Duration shrinking) {
+  public Optional<Catch> in(EditedProduct product, long seed, long mostHeights, int shrinkRuns) {
     try {
       @SuppressWarnings("unchecked") // The same enum, loaded again. Only JDK types can pass.
       var there =
           (Function<long[], List<Object>>)
               product.loadClass(BugHunt.class.getName()).getEnumConstants()[ordinal()];
-      return Optional.of(there.apply(new long[] {seed, mostHeights, shrinking.toMillis()}))
+      return Optional.of(there.apply(new long[] {seed, mostHeights, shrinkRuns}))
           .filter(parts -> !parts.isEmpty())
           .map(
               p ->
@@ -76,8 +75,7 @@ public enum BugHunt implements Function<long[], List<Object>> {
     }
     long start = System.nanoTime();
     Failure smallest =
-        Shrinker.shrink(found.get(), runner, Shrinker.after(Duration.ofMillis(arguments[2])))
-            .smallest();
+        Shrinker.shrink(found.get(), runner, (int) arguments[2], () -> false).smallest();
     return List.of(
         heights,
         found.get().result().summary(),

@@ -4,13 +4,21 @@ import static org.alphadelta.chaos.search.FakeRunner.failingIf;
 import static org.alphadelta.chaos.search.FakeRunner.has;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.alphadelta.chaos.history.Entry;
+import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Span;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ShrinkerTest {
   private static final Scenario NOISY =
@@ -32,13 +40,12 @@ class ShrinkerTest {
           """);
 
   private static Scenario shrunk(Runner runner) {
-    return shrink(NOISY, runner, Duration.ofDays(1)).orElseThrow().smallest().scenario();
+    return shrink(NOISY, runner, Integer.MAX_VALUE).orElseThrow().smallest().scenario();
   }
 
-  private static Optional<Shrinker.Shrunk> shrink(
-      Scenario scenario, Runner runner, Duration limit) {
+  private static Optional<Shrinker.Shrunk> shrink(Scenario scenario, Runner runner, int budget) {
     return Failure.of(scenario, runner, entry -> {}, property -> true, () -> false)
-        .map(failure -> Shrinker.shrink(failure, runner, Shrinker.after(limit)));
+        .map(failure -> Shrinker.shrink(failure, runner, budget, () -> false));
   }
 
   @Test
@@ -101,15 +108,64 @@ class ShrinkerTest {
     assertThat(small.calm()).isEqualTo(NOISY.calm());
   }
 
+  /** Fails while there is a kill and a partition. Only the rule "duplicate" never fires. */
+  private record Counting(int atOnce, Queue<Scenario> ran) implements Runner {
+    Counting(int atOnce) {
+      this(atOnce, new ConcurrentLinkedQueue<>());
+    }
+
+    @Override
+    public Result run(Scenario scenario, Consumer<Entry> reader, BooleanSupplier cancelled) {
+      ran.add(scenario);
+      Result result =
+          failingIf(s -> has(s, "kill") && has(s, "partition")).run(scenario, reader, cancelled);
+      return new Result(
+          result.verdict(),
+          "",
+          result.properties(),
+          List.of(new Result.RuleCount("duplicate", "duplicate", 0)));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "life = [{ does = wait }, { does = wait }]"})
+  void theFirstRunDropsTheRulesThatNeverFired(String life) {
+    Scenario scenario =
+        FakeRunner.read(
+            """
+            faults = [
+              { does = duplicate }
+              { does = drop, chance = 0.1, heights = 2 }
+              { does = partition, sides = [[v1], [v2]], for = 1s }
+              { does = kill, node = v3, at.height = 5, for = 2s }
+            ]
+            """
+                + life);
+
+    assertThat(shrink(scenario, new Counting(1), 1).orElseThrow().smallest().scenario().rules())
+        .extracting(Rule::does)
+        .containsExactly("drop", "partition", "kill");
+  }
+
   @Test
-  void returnsTheBestSoFarWhenTheTimeIsUp() {
-    Shrinker.Shrunk shrunk = shrink(NOISY, failingIf(s -> true), Duration.ZERO).orElseThrow();
+  void theBudgetCountsRunsAndGivesTheSameResultOnAnyNumberOfCores() {
+    Counting oneCore = new Counting(1);
+    Shrinker.Shrunk shrunk = shrink(NOISY, oneCore, 11).orElseThrow();
+
+    assertThat(oneCore.ran()).hasSize(1 + 11);
+    assertThat(shrunk.runs()).isEqualTo(11);
+    assertThat(shrink(NOISY, new Counting(4), 11)).contains(shrunk);
+  }
+
+  @Test
+  void returnsTheBestSoFarWhenTheBudgetIsSpent() {
+    Shrinker.Shrunk shrunk = shrink(NOISY, failingIf(s -> true), 0).orElseThrow();
     assertThat(shrunk.smallest().scenario().rules()).isEqualTo(NOISY.rules());
     assertThat(shrunk.complete()).isFalse();
   }
 
   @Test
   void aScenarioThatDoesNotFailIsNotShrunk() {
-    assertThat(shrink(NOISY, failingIf(s -> false), Duration.ofDays(1))).isEmpty();
+    assertThat(shrink(NOISY, failingIf(s -> false), Integer.MAX_VALUE)).isEmpty();
   }
 }

@@ -2,7 +2,6 @@ package org.alphadelta.consensus.round;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -58,7 +57,7 @@ class SeededBugsTest {
     EditedProduct product = bug.product();
     assertThat(Net.STORYBOARDS.notices(product)).isNotEmpty();
     if (!ONLY_IN_STORIES.contains(bug)) {
-      assertThat(BugHunt.EXPLORE.in(product, 1, HEIGHTS, Shrinker.TIME_LIMIT))
+      assertThat(BugHunt.EXPLORE.in(product, 1, HEIGHTS, Shrinker.ENGINE_RUNS))
           .hasValueSatisfying(found -> assertThat(found.rules()).isLessThanOrEqualTo(MAX_RULES));
     }
   }
@@ -82,13 +81,13 @@ class SeededBugsTest {
         "SIGN_STATE_IGNORED"
       })
   void theSimulationNotices(SeededBugs bug) {
-    assertThat(BugHunt.SIMULATE.in(bug.product(), 1, FEW_HEIGHTS, Duration.ZERO)).isPresent();
+    assertThat(BugHunt.SIMULATE.in(bug.product(), 1, FEW_HEIGHTS, 0)).isPresent();
   }
 
   @ParameterizedTest
   @EnumSource(names = {"NO_POLKA_SHOWN", "NO_REPLAY"})
   void exploringNotices(SeededBugs bug) {
-    assertThat(BugHunt.EXPLORE.in(bug.product(), 1, FEW_HEIGHTS, Duration.ZERO)).isPresent();
+    assertThat(BugHunt.EXPLORE.in(bug.product(), 1, FEW_HEIGHTS, 0)).isPresent();
   }
 
   /**
@@ -102,7 +101,7 @@ class SeededBugsTest {
     EditedProduct product = bug.product();
     assertThat(
             LongStream.rangeClosed(1, 5)
-                .mapToObj(seed -> BugHunt.EXPLORE.in(product, seed, heights, Duration.ZERO)))
+                .mapToObj(seed -> BugHunt.EXPLORE.in(product, seed, heights, 0)))
         .filteredOn(found -> found.isPresent() && found.get().heights() < heights)
         .hasSizeGreaterThanOrEqualTo(3);
   }
@@ -115,7 +114,7 @@ class SeededBugsTest {
       assertThat(net.notices(product)).as("%s", net).isEmpty();
     }
     for (BugHunt hunt : BugHunt.values()) {
-      assertThat(hunt.in(product, 1, FEW_HEIGHTS, Duration.ZERO)).as("%s", hunt).isEmpty();
+      assertThat(hunt.in(product, 1, FEW_HEIGHTS, 0)).as("%s", hunt).isEmpty();
     }
   }
 }

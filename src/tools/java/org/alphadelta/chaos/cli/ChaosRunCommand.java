@@ -3,7 +3,6 @@ package org.alphadelta.chaos.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +41,9 @@ import picocli.CommandLine.Parameters;
     })
 public final class ChaosRunCommand extends ChaosCommand {
   private static final int MAX_RUNS = 10_000;
-  private static final Duration SHRINK_TIME = Duration.ofSeconds(30);
+
+  /** Nobody has asked this command to shrink, so it takes only a tenth of the usual budget. */
+  private static final int SHRINK_DIVISOR = 10;
 
   /** The values of {@code --on}. */
   enum Where implements Labeled {
@@ -179,13 +180,18 @@ public final class ChaosRunCommand extends ChaosCommand {
     say("The run is invalid. Searching for the smallest scenario that fails in the same way.");
     progress.busy("Shrinking");
     boolean isCutShort =
-        runner.shrink(run, SHRINK_TIME).filter(found -> !found.complete()).isPresent();
+        runner
+            .shrink(run, SearchCommand.shrinkingRuns(run.mode()) / SHRINK_DIVISOR)
+            .filter(found -> !found.complete())
+            .isPresent();
     progress.erase();
     if (isCutShort) {
       String smallest = run.directory().orElseThrow().smallest().toString();
       say(
           "The search has stopped early. To go on: "
-              + ShellLine.chaos(List.of("shrink", smallest), runner.catalog().jars()));
+              + ShellLine.chaos(
+                  List.of("shrink", smallest, "--on", run.mode().label()),
+                  runner.catalog().jars()));
     }
   }
 }

@@ -81,11 +81,11 @@ public final class ExploreCommand extends SearchCommand {
   private boolean keepGoing;
 
   @Option(
-      names = "--shrink-for",
-      paramLabel = "TIME",
-      converter = Budget.class,
-      description = "How long to shrink a failure, or 0 (default: 10m, and 1m with --on engine).")
-  private Optional<Duration> shrinkFor = Optional.empty();
+      names = "--shrink-runs",
+      paramLabel = "N",
+      description =
+          "The most runs for shrinking a failure, or 0 (default: 40, and 2000 with --on engine).")
+  private Optional<Integer> shrinkRuns = Optional.empty();
 
   @Option(
       names = "--seed",
@@ -106,6 +106,7 @@ public final class ExploreCommand extends SearchCommand {
   public Integer call() throws IOException {
     require(runs.isEmpty() || time.isEmpty(), "Give either --runs or --for.");
     require(runs.orElse(1) > 0, "--runs must be at least 1.");
+    require(shrinkRuns.orElse(0) >= 0, "--shrink-runs must be at least 0.");
     require(jobs.orElse(1) > 0, "--jobs must be at least 1.");
     ChaosCatalog catalog = catalog();
     Optional<ScenarioSource> source = name.map(ScenarioSource::find);
@@ -138,7 +139,8 @@ public final class ExploreCommand extends SearchCommand {
               mode,
               runner,
               directory,
-              Shrinker.after(shrinkFor.orElse(shrinkingTime(mode)), interruption));
+              shrinkRuns.orElse(shrinkingRuns(mode)),
+              interruption);
       print(lines(json), withProgress(json, explorer, 1));
       return ExitCode.NO;
     }
@@ -184,7 +186,7 @@ public final class ExploreCommand extends SearchCommand {
     if (run.verdict() != Verdict.VALID) {
       String property = run.failure().map(failure -> ", violates " + failure.property()).orElse("");
       say(line + property + ". " + run.result().summary());
-ResultText.diagnosis(HistoryJson.fields(run.result())).forEach(one -> say("  " + one));
+      ResultText.diagnosis(HistoryJson.fields(run.result())).forEach(one -> say("  " + one));
       if (keepGoing || run.failure().isEmpty()) {
         save(scenario, directory, run.verdict().label() + "-" + explorer.runs());
       }

@@ -41,14 +41,6 @@ abstract class SearchCommand extends ChaosCommand {
     }
   }
 
-  /** Reads a time that may also be 0. */
-  static final class Budget implements CommandLine.ITypeConverter<Duration> {
-    @Override
-    public Duration convert(String text) {
-      return text.matches("0[smh]?") ? Duration.ZERO : new TimeLimit().convert(text);
-    }
-  }
-
   @Option(
       names = "--out",
       paramLabel = "DIR",
@@ -72,8 +64,8 @@ abstract class SearchCommand extends ChaosCommand {
     return RunDirectory.create(out, name);
   }
 
-  static Duration shrinkingTime(Mode mode) {
-    return mode == Mode.ENGINE ? Shrinker.TIME_LIMIT : Shrinker.LIFE_TIME_LIMIT;
+  static int shrinkingRuns(Mode mode) {
+    return mode == Mode.ENGINE ? Shrinker.ENGINE_RUNS : Shrinker.NODE_RUNS;
   }
 
   /**
@@ -86,11 +78,13 @@ abstract class SearchCommand extends ChaosCommand {
       Mode mode,
       Runner runner,
       RunDirectory directory,
-      BooleanSupplier timeUp)
+      int budget,
+      BooleanSupplier cancelled)
       throws IOException {
     Files.writeString(
         directory.path().resolve("unshrunk.conf"), ScenarioWriter.write(found.scenario()));
-    Failure smallest = timeUp.getAsBoolean() ? found : shrink(found, runner, timeUp);
+    Failure smallest =
+        budget == 0 || cancelled.getAsBoolean() ? found : shrink(found, runner, budget, cancelled);
     String text = ScenarioWriter.write(smallest.scenario());
     Path file = Files.writeString(directory.smallest(), text);
     Outcome outcome =
@@ -105,12 +99,12 @@ abstract class SearchCommand extends ChaosCommand {
     return outcome.json().put("smallest_text", text);
   }
 
-  private Failure shrink(Failure found, Runner runner, BooleanSupplier timeUp) {
+  private Failure shrink(Failure found, Runner runner, int budget, BooleanSupplier cancelled) {
     say("Shrinking " + size(found.scenario()) + ". Ctrl-C keeps the smallest scenario so far.");
     Shrinker.Shrunk shrunk;
     try (ProgressLine progress = progressLine()) {
       progress.busy("Shrinking");
-      shrunk = Shrinker.shrink(found, runner, timeUp);
+      shrunk = Shrinker.shrink(found, runner, budget, cancelled);
     }
     String cut = " The search was cut short, so 'adn chaos shrink' may get further.";
     say(

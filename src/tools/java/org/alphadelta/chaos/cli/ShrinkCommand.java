@@ -5,7 +5,6 @@ import com.google.common.collect.Streams;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,7 +19,6 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.search.Failure;
 import org.alphadelta.chaos.search.Runner;
-import org.alphadelta.chaos.search.Shrinker;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import picocli.CommandLine.Command;
@@ -37,7 +35,7 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "  adn chaos shrink adn-chaos/two-equivocators-1",
-      "  adn chaos shrink my-scenario.conf --for 5m --out smallest"
+      "  adn chaos shrink my-scenario.conf --runs 100 --out smallest"
     })
 public final class ShrinkCommand extends SearchCommand {
   /** How many seeds are tried for a scenario that does not fail with its own. */
@@ -49,14 +47,14 @@ public final class ShrinkCommand extends SearchCommand {
   private String name = "";
 
   @Option(
-      names = "--for",
-      paramLabel = "TIME",
-      converter = TimeLimit.class,
-      description = "The longest time to search (default: 10m, and 1m with --on engine).")
-  private Optional<Duration> limit = Optional.empty();
+      names = "--runs",
+      paramLabel = "N",
+      description = "The most runs for smaller scenarios (default: 40, and 2000 with --on engine).")
+  private Optional<Integer> runs = Optional.empty();
 
   @Override
   public Integer call() throws IOException {
+    require(runs.orElse(1) > 0, "--runs must be at least 1.");
     ChaosCatalog catalog = catalog();
     Optional<StoredRun> stored =
         Files.isDirectory(Path.of(name))
@@ -74,10 +72,11 @@ public final class ShrinkCommand extends SearchCommand {
     List<String> violated = stored.map(ShrinkCommand::violated).orElse(List.of());
     RunDirectory directory = out(scenario.name());
     try (Interruption interruption = new Interruption()) {
-      BooleanSupplier cancelled = Shrinker.after(limit.orElse(shrinkingTime(mode)), interruption);
+      int budget = runs.orElse(shrinkingRuns(mode));
       Runner runner = catalog.runner(mode, directory.path(), this::say);
-      Failure found = reproduce(scenario, runner, violated, cancelled);
-      ObjectNode json = shrinkAndRecord(found, catalog, mode, runner, directory, cancelled);
+      Failure found = reproduce(scenario, runner, violated, interruption);
+      ObjectNode json =
+          shrinkAndRecord(found, catalog, mode, runner, directory, budget, interruption);
       print(lines(json), json);
       return ExitCode.DONE;
     }
@@ -97,7 +96,7 @@ public final class ShrinkCommand extends SearchCommand {
       Scenario scenario, Runner runner, List<String> wanted, BooleanSupplier cancelled) {
     Predicate<String> counts = property -> wanted.isEmpty() || wanted.contains(property);
     int tried = 0;
-    for (; tried < SEEDS && !cancelled.getAsBoolean(); tried++) {
+    for (; tried < Math.min(SEEDS, runs.orElse(SEEDS)) && !cancelled.getAsBoolean(); tried++) {
       Optional<Failure> found =
           Failure.of(
               scenario.withSeed(scenario.seed() + tried), runner, entry -> {}, counts, cancelled);
@@ -111,7 +110,7 @@ public final class ShrinkCommand extends SearchCommand {
     String property = wanted.isEmpty() ? "a property" : String.join(" or ", wanted);
     String advice =
         tried < SEEDS
-            ? "Allow more time with --for."
+            ? "Allow more with --runs."
             : "'adn chaos explore FILE' searches for a failure.";
     throw new OperatorError(
         ExitCode.CANNOT_TELL,

@@ -24,11 +24,18 @@ public record Diagnosis(long millis, int operation, Optional<Command> command, L
   public record Condition(String severity, String code, String sentence, String nextStep) {}
 
   /** Leaves out the middle of an output that has more than {@code most} lines. */
-public static List<String> excerpt(List<String> lines, int most) {
-return lines.size() <= most ? lines : Stream.of(lines.subList(0, most / 2), List.of("..."), lines.subList(lines.size() - most / 2, lines.size())).flatMap(List::stream).toList();
-}
+  public static List<String> excerpt(List<String> lines, int most) {
+    return lines.size() <= most
+        ? lines
+        : Stream.of(
+                lines.subList(0, most / 2),
+                List.of("..."),
+                lines.subList(lines.size() - most / 2, lines.size()))
+            .flatMap(List::stream)
+            .toList();
+  }
 
-/** Writes a time of the run as {@code adn chaos replay --until} reads it, such as "12.345s". */
+  /** Writes a time of the run as {@code adn chaos replay --until} reads it, such as "12.345s". */
   public static String moment(long millis) {
     return BigDecimal.valueOf(millis, 3) + "s";
   }

@@ -60,9 +60,12 @@ public record MergedLog(List<Line> lines) {
     }
     long zero;
     try (BufferedReader in = open(runner)) {
-      zero = in.lines().flatMap(text -> stamped(RUNNER, text, 0).stream())
-          .reduce((one, later) -> one.text().equals(CLOCK_STARTED) ? one : later)
-          .map(Line::millis).orElse(0L);
+      zero =
+          in.lines()
+              .flatMap(text -> stamped(RUNNER, text, 0).stream())
+              .reduce((one, later) -> one.text().equals(CLOCK_STARTED) ? one : later)
+              .map(Line::millis)
+              .orElse(0L);
     }
     List<Line> lines = new ArrayList<>();
     try (Stream<Path> files = Files.list(logs)) {
@@ -79,7 +82,12 @@ public record MergedLog(List<Line> lines) {
     Queue<Line> lines = EvictingQueue.create(MAX_LINES_PER_LOG);
     long millis;
     try (BufferedReader in = open(file)) {
-      millis = in.lines().flatMap(text -> stamped(source, text, zero).stream()).findFirst().map(Line::millis).orElse(0L);
+      millis =
+          in.lines()
+              .flatMap(text -> stamped(source, text, zero).stream())
+              .findFirst()
+              .map(Line::millis)
+              .orElse(0L);
     }
     try (BufferedReader in = open(file)) {
       for (String text = in.readLine(); text != null; text = in.readLine()) {
@@ -93,7 +101,8 @@ public record MergedLog(List<Line> lines) {
 
   /** A kill may cut a character in two, on which Files.newBufferedReader would fail. */
   private static BufferedReader open(Path file) throws IOException {
-    return new BufferedReader(new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8));
+    return new BufferedReader(
+        new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8));
   }
 
   private static Optional<Line> stamped(String source, String text, long zero) {

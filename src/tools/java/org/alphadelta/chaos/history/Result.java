@@ -19,7 +19,8 @@ public record Result(
     String summary,
     List<PropertyResult> properties,
     List<RuleCount> rules,
-    List<OperationResult> operations, Optional<Diagnosis> diagnosis) {
+    List<OperationResult> operations,
+    Optional<Diagnosis> diagnosis) {
   /**
    * The outcome for one property.
    *
@@ -64,22 +65,33 @@ public record Result(
     this(verdict, summary, properties, rules, List.of());
   }
 
-  public Result(Verdict verdict, String summary, List<PropertyResult> properties, List<RuleCount> rules, List<OperationResult> operations) {
-this(verdict, summary, properties, rules, operations, Optional.empty());
-}
+  public Result(
+      Verdict verdict,
+      String summary,
+      List<PropertyResult> properties,
+      List<RuleCount> rules,
+      List<OperationResult> operations) {
+    this(verdict, summary, properties, rules, operations, Optional.empty());
+  }
 
-public Result {
+  public Result {
     operations = List.copyOf(operations);
     properties = List.copyOf(properties);
     rules = List.copyOf(rules);
   }
 
   /** Returns this result with a diagnosis, unless it is valid. */
-public Result with(Optional<Diagnosis> found) {
-return new Result(verdict, summary, properties, rules, operations, found.filter(any -> verdict != Verdict.VALID));
-}
+  public Result with(Optional<Diagnosis> found) {
+    return new Result(
+        verdict,
+        summary,
+        properties,
+        rules,
+        operations,
+        found.filter(any -> verdict != Verdict.VALID));
+  }
 
-/** Returns the violated properties, the most serious first. */
+  /** Returns the violated properties, the most serious first. */
   public List<PropertyResult> violated() {
     return properties.stream().filter(property -> property.verdict() == Verdict.INVALID).toList();
   }

@@ -64,7 +64,9 @@ final class Logbook implements Terminal.Echo {
 
   synchronized void follow(Event event) {
     if (event instanceof Event.OperationStarted e) {
-      begin(e.number(), "Operation " + e.number() + ": " + scenario.life().get(e.number() - 1).describe());
+      begin(
+          e.number(),
+          "Operation " + e.number() + ": " + scenario.life().get(e.number() - 1).describe());
     } else if (event instanceof Event.CalmStarted) {
       begin(0, "The calm period");
     } else if (event instanceof Event.RuleStarted e) {
@@ -104,7 +106,8 @@ final class Logbook implements Terminal.Echo {
     List<String> output = Stream.of(outcome.out(), outcome.err()).flatMap(this::excerpt).toList();
     String ending = "exit code " + outcome.exitCode();
     boolean isDone = outcome.exitCode() == ExitCode.DONE;
-    List<String> lines = new ArrayList<>(output.stream().map(line -> "command.output | " + line).toList());
+    List<String> lines =
+        new ArrayList<>(output.stream().map(line -> "command.output | " + line).toList());
     if (!isDone) {
       lines.add("command.failed " + ending + ": " + outcome.line());
     }
@@ -113,8 +116,12 @@ final class Logbook implements Terminal.Echo {
   }
 
   private Stream<String> excerpt(String output) {
-    List<String> lines = relative(output).lines().filter(line -> !line.isBlank())
-        .map(line -> Ascii.truncate(line, MAX_LINE_LENGTH, "...")).toList();
+    List<String> lines =
+        relative(output)
+            .lines()
+            .filter(line -> !line.isBlank())
+            .map(line -> Ascii.truncate(line, MAX_LINE_LENGTH, "..."))
+            .toList();
     return Diagnosis.excerpt(lines, MAX_OUTPUT_LINES).stream();
   }
 
@@ -123,7 +130,8 @@ final class Logbook implements Terminal.Echo {
     boolean isOperator = Thread.currentThread().getName().equals(OPERATORS);
     haveOperatorsTyped |= isOperator;
     if (operation > 0 && (isOperator || !haveOperatorsTyped)) {
-      command = Optional.of(new Diagnosis.Command(clock.nowMillis(), relative(line), ending, output));
+      command =
+          Optional.of(new Diagnosis.Command(clock.nowMillis(), relative(line), ending, output));
     }
   }
 
@@ -134,10 +142,14 @@ final class Logbook implements Terminal.Echo {
 
   private void write(String level, List<String> lines) {
     String head = Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + level + "  ";
-    String text = lines.stream().map(line -> head + relative(line) + "\n").collect(Collectors.joining());
+    String text =
+        lines.stream().map(line -> head + relative(line) + "\n").collect(Collectors.joining());
     try {
-      Files.write(directory.resolve("logs").resolve(MergedLog.RUNNER + ".log"), text.getBytes(StandardCharsets.UTF_8),
-          StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+      Files.write(
+          directory.resolve("logs").resolve(MergedLog.RUNNER + ".log"),
+          text.getBytes(StandardCharsets.UTF_8),
+          StandardOpenOption.CREATE,
+          StandardOpenOption.APPEND);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -156,19 +168,37 @@ final class Logbook implements Terminal.Echo {
   private Diagnosis.Node node(String name, Optional<String> outage, long millis) {
     Answer answer = answers.get(name);
     if (answer == null) {
-      return new Diagnosis.Node(name, outage.orElse("has sent no status since its start"), List.of());
+      return new Diagnosis.Node(
+          name, outage.orElse("has sent no status since its start"), List.of());
     }
     StatusJson status = answer.status();
-    Optional<String> silence = Optional.of("silent since " + Diagnosis.moment(answer.millis()))
-        .filter(any -> millis - answer.millis() > SILENT_MILLIS);
-    String chains = status.chains().stream()
-        .map(one -> "%s/%s/%s at %s (%s)".formatted(one.network(), one.generation(), one.chain().label(), one.height(), one.activity()))
-        .collect(Collectors.joining(", "));
+    Optional<String> silence =
+        Optional.of("silent since " + Diagnosis.moment(answer.millis()))
+            .filter(any -> millis - answer.millis() > SILENT_MILLIS);
+    String chains =
+        status.chains().stream()
+            .map(
+                one ->
+                    "%s/%s/%s at %s (%s)"
+                        .formatted(
+                            one.network(),
+                            one.generation(),
+                            one.chain().label(),
+                            one.height(),
+                            one.activity()))
+            .collect(Collectors.joining(", "));
     return new Diagnosis.Node(
         name,
-        outage.or(() -> silence).map(why -> why + "; before that ").orElse("") + (chains.isEmpty() ? status.phase() : chains),
+        outage.or(() -> silence).map(why -> why + "; before that ").orElse("")
+            + (chains.isEmpty() ? status.phase() : chains),
         status.conditions().stream()
-            .map(one -> new Diagnosis.Condition(one.severity(), one.code(), relative(one.sentence()), relative(one.nextStep())))
+            .map(
+                one ->
+                    new Diagnosis.Condition(
+                        one.severity(),
+                        one.code(),
+                        relative(one.sentence()),
+                        relative(one.nextStep())))
             .toList());
   }
 }

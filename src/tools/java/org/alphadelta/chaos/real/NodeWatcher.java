@@ -105,7 +105,7 @@ final class NodeWatcher implements AutoCloseable {
   }
 
   private void read(StatusJson status, boolean reportsHealth) {
-run.logbook().answered(node.name(), status);
+    run.logbook().answered(node.name(), status);
     if (!status.chains().isEmpty()
         || node.node().part() == Roster.Part.JOINER
         || (run.scenario().isLife() && fetched.isEmpty())) {

@@ -173,7 +173,7 @@ public final class RealRun {
     } catch (InterruptedException e) {
       history.record(new Event.RunEnded(EndCause.INTERRUPTED));
       Thread.currentThread().interrupt();
-return Optional.empty();
+      return Optional.empty();
     }
   }
 
@@ -184,7 +184,7 @@ return Optional.empty();
     history.timeBy(loop);
     Files.createDirectories(directory.resolve("logs"));
     Logbook logbook = new Logbook(scenario, directory, loop, options.narrator());
-Terminal terminal = Terminal.open(directory.resolve("commands.sh"), logbook);
+    Terminal terminal = Terminal.open(directory.resolve("commands.sh"), logbook);
     if (networks(scenario).anyMatch(NetworkId.MAINNET::equals)) {
       terminal.on(NetworkId.MAINNET).type("version").orThrow(); // builds it now, if need be
     }
@@ -200,7 +200,7 @@ Terminal terminal = Terminal.open(directory.resolve("commands.sh"), logbook);
               scenario, Files.createDirectories(directory.resolve("homes")), relays, terminal);
       RunContext run =
           new RunContext(scenario, homes, loop, history, options.progress(), processes, logbook);
-run.subscribe(logbook::follow);
+      run.subscribe(logbook::follow);
       run.subscribe(homes::follow);
       new Sentries(run).configure();
       try (Services services = new Services(run)) {

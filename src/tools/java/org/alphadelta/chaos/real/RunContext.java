@@ -20,7 +20,8 @@ record RunContext(
     EventLoop loop,
     RunHistory history,
     Consumer<String> progress,
-    Processes processes, Logbook logbook) {
+    Processes processes,
+    Logbook logbook) {
 
   Terminal terminal() {
     return homes.terminal();
@@ -58,7 +59,7 @@ record RunContext(
 
   /** Shows the user a line that begins with the time of the run. */
   void say(String line) {
-logbook.log("run.note " + line);
+    logbook.log("run.note " + line);
     progress.accept(loop.nowMillis() / 1_000 + " s: " + line);
   }
 }

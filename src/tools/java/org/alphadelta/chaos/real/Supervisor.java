@@ -77,8 +77,11 @@ final class Supervisor implements AutoCloseable {
     return traffic;
   }
 
-  /** Runs the scenario to its end, or until {@code stop} becomes true, and returns the state at that moment. */
-Diagnosis run(BooleanSupplier stop) throws InterruptedException {
+  /**
+   * Runs the scenario to its end, or until {@code stop} becomes true, and returns the state at that
+   * moment.
+   */
+  Diagnosis run(BooleanSupplier stop) throws InterruptedException {
     narrator.prepared(scene);
 
     run.record(
@@ -113,7 +116,7 @@ Diagnosis run(BooleanSupplier stop) throws InterruptedException {
       narrate(narrator::finished);
     }
     run.record(new Event.RunEnded(cause));
-return diagnosis;
+    return diagnosis;
   }
 
   private void narrate(Consumer<Scene> part) throws InterruptedException {
@@ -130,7 +133,7 @@ return diagnosis;
   private Diagnosis play(BooleanSupplier stop) throws InterruptedException {
     try (clients) {
       loop.startClock();
-run.logbook().log(MergedLog.CLOCK_STARTED);
+      run.logbook().log(MergedLog.CLOCK_STARTED);
       plan.begin(() -> waitedMillis);
 
       traffic.begin();
@@ -138,16 +141,16 @@ run.logbook().log(MergedLog.CLOCK_STARTED);
       clients.begin();
       tick();
       Thread operators = loop.inBackground(Logbook.OPERATORS, this::operate);
-Diagnosis diagnosis;
+      Diagnosis diagnosis;
       try {
         loop.runUntil(() -> end.isPresent() || stop.getAsBoolean());
-diagnosis = run.logbook().diagnosis(loop.nowMillis());
-run.logbook().log(MergedLog.PHASE + "The shutdown and the audit");
+        diagnosis = run.logbook().diagnosis(loop.nowMillis());
+        run.logbook().log(MergedLog.PHASE + "The shutdown and the audit");
       } finally {
         operators.interrupt();
       }
       loop.runUntil(STOP_PATIENCE, () -> !operators.isAlive());
-return diagnosis;
+      return diagnosis;
     }
   }
 

@@ -30,8 +30,8 @@ public final class Report {
     MessageLog messages = new MessageLog();
     HistoryFile.read(history, timeline.andThen(messages));
     MergedLog log = MergedLog.of(directory);
-log.write(directory);
-Files.writeString(directory.resolve(PAGE), new Page(subject, timeline, messages).html());
+    log.write(directory);
+    Files.writeString(directory.resolve(PAGE), new Page(subject, timeline, messages).html());
     PerfettoTrace.write(directory.resolve(TRACE), timeline, messages);
   }
 }

@@ -95,7 +95,7 @@ record NodeRunner(
   private static void keepLogs(Path run, Path target) throws IOException {
     Directories.delete(target);
     Files.createDirectories(target);
-MergedLog.of(run).write(target);
+    MergedLog.of(run).write(target);
     try (Stream<Path> files =
         Files.find(
             run, 2, (file, attributes) -> file.toString().matches(".*(\\.log|commands\\.sh)"))) {

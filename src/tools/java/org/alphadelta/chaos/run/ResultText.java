@@ -21,7 +21,7 @@ import org.alphadelta.core.Labeled;
  */
 public final class ResultText {
   private static final int MAX_FINDINGS = 3;
-private static final int MAX_OUTPUT_LINES = 8;
+  private static final int MAX_OUTPUT_LINES = 8;
 
   private ResultText() {}
 
@@ -38,10 +38,10 @@ private static final int MAX_OUTPUT_LINES = 8;
   public static List<String> lines(JsonNode run) {
     Table table = new Table().row(headline(run)).row(run.path("summary").asText());
     if (run.hasNonNull("diagnosis")) {
-table.row("");
-diagnosis(run).forEach(table::row);
-}
-if (!run.path("operations").isEmpty()) {
+      table.row("");
+      diagnosis(run).forEach(table::row);
+    }
+    if (!run.path("operations").isEmpty()) {
       table.row("").row("Operations");
       run.path("operations").forEach(one -> operation(one, table));
     }
@@ -76,35 +76,56 @@ if (!run.path("operations").isEmpty()) {
   }
 
   /** Returns the lines for the {@link Diagnosis} of a result, or none if it has none. */
-public static List<String> diagnosis(JsonNode result) {
-JsonNode found = result.path("diagnosis");
-if (!found.isObject()) {
-return List.of();
-}
-JsonNode operation = result.path("operations").path(found.path("operation").asInt() - 1);
-String during = ", operation %s (%s): %s".formatted(operation.path("number").asText(), name(operation), operation.path("outcome").asText());
-Table table = new Table().row("At " + moment(found) + (operation.isObject() ? during : ""));
-JsonNode command = found.path("command");
-if (command.isObject()) {
-table.row("  Last command (" + moment(command) + ", " + command.path("ending").asText() + "): " + command.path("line").asText());
-List<String> output = Streams.stream(command.path("output")).map(JsonNode::asText).toList();
-Diagnosis.excerpt(output, MAX_OUTPUT_LINES).forEach(line -> table.row("  | " + line));
-}
-for (JsonNode node : found.path("nodes")) {
-JsonNode conditions = node.path("conditions");
-table.row("", name(node), node.path("state").asText() + (conditions.isEmpty() ? "; no conditions" : ""));
-for (JsonNode one : conditions) {
-table.row("", "", "%s %s: %s".formatted(one.path("severity").asText(), one.path("code").asText(), one.path("sentence").asText()));
-}
-}
-return table.lines();
-}
+  public static List<String> diagnosis(JsonNode result) {
+    JsonNode found = result.path("diagnosis");
+    if (!found.isObject()) {
+      return List.of();
+    }
+    JsonNode operation = result.path("operations").path(found.path("operation").asInt() - 1);
+    String during =
+        ", operation %s (%s): %s"
+            .formatted(
+                operation.path("number").asText(),
+                name(operation),
+                operation.path("outcome").asText());
+    Table table = new Table().row("At " + moment(found) + (operation.isObject() ? during : ""));
+    JsonNode command = found.path("command");
+    if (command.isObject()) {
+      table.row(
+          "  Last command ("
+              + moment(command)
+              + ", "
+              + command.path("ending").asText()
+              + "): "
+              + command.path("line").asText());
+      List<String> output = Streams.stream(command.path("output")).map(JsonNode::asText).toList();
+      Diagnosis.excerpt(output, MAX_OUTPUT_LINES).forEach(line -> table.row("  | " + line));
+    }
+    for (JsonNode node : found.path("nodes")) {
+      JsonNode conditions = node.path("conditions");
+      table.row(
+          "",
+          name(node),
+          node.path("state").asText() + (conditions.isEmpty() ? "; no conditions" : ""));
+      for (JsonNode one : conditions) {
+        table.row(
+            "",
+            "",
+            "%s %s: %s"
+                .formatted(
+                    one.path("severity").asText(),
+                    one.path("code").asText(),
+                    one.path("sentence").asText()));
+      }
+    }
+    return table.lines();
+  }
 
-private static String moment(JsonNode timed) {
-return Diagnosis.moment(timed.path("millis").asLong());
-}
+  private static String moment(JsonNode timed) {
+    return Diagnosis.moment(timed.path("millis").asLong());
+  }
 
-private static void operation(JsonNode one, Table table) {
+  private static void operation(JsonNode one, Table table) {
     String time = String.format(Locale.ROOT, "%.1f s, ", one.path("millis").asLong() / 1_000.0);
     table.row("", one.path("number").asText(), name(one), time + one.path("outcome").asText());
   }

@@ -123,10 +123,11 @@ public record ScenarioRunner(
         () -> (checker.violated() && !narrator.persists()) || interrupted.getAsBoolean();
     RunHistory history = new RunHistory();
     history.subscribe(reader.andThen(checker));
-    Optional<Diagnosis> diagnosis = RealRun.run(
-        scenario,
-        history,
-        new RealRun.Options(directory.path(), catalog.jars(), stop, notes, narrator));
+    Optional<Diagnosis> diagnosis =
+        RealRun.run(
+            scenario,
+            history,
+            new RealRun.Options(directory.path(), catalog.jars(), stop, notes, narrator));
     return checker.result().with(diagnosis);
   }
 
@@ -143,16 +144,19 @@ public record ScenarioRunner(
    * Searches for the smallest scenario that fails like a simulated run, and writes it into the
    * run's directory.
    *
+   * @param budget the most runs to make
    * @return empty if the run was not invalid
    */
-  public Optional<Shrinker.Shrunk> shrink(Outcome run, Duration limit) throws IOException {
-    Runner simulator = catalog.runner(run.mode(), run.directory().orElseThrow().path(), notes);
-    BooleanSupplier timeUp = Shrinker.after(limit, interrupted);
+  public Optional<Shrinker.Shrunk> shrink(Outcome run, int budget) throws IOException {
+    RunDirectory directory = run.directory().orElseThrow();
+    Runner simulator = catalog.runner(run.mode(), directory.path(), notes);
+    Failure.Watch watch = new Failure.Watch();
+    HistoryFile.read(directory.history(), watch);
     Optional<Shrinker.Shrunk> shrunk =
-        Failure.of(run.scenario(), simulator, entry -> {}, property -> true, interrupted)
-            .map(failure -> Shrinker.shrink(failure, simulator, timeUp));
+        watch
+            .failure(run.scenario(), run.result(), property -> true)
+            .map(failure -> Shrinker.shrink(failure, simulator, budget, interrupted));
     if (shrunk.isPresent()) {
-      RunDirectory directory = run.directory().orElseThrow();
       Files.writeString(
           directory.smallest(), ScenarioWriter.write(shrunk.get().smallest().scenario()));
       Files.writeString(directory.result(), run.json().toPrettyString() + "\n");

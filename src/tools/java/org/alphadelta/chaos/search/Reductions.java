@@ -57,17 +57,20 @@ final class Reductions {
         .toList();
   }
 
-  /** Removes all rules that have not acted, and all that were over long before the failure. */
+  /** Removes all rules that never fired. */
   static List<Scenario> withoutIdleRules(Failure failure) {
     Set<String> idle =
         failure.result().rules().stream()
             .filter(count -> count.fired() == 0)
             .map(Result.RuleCount::id)
             .collect(Collectors.toUnmodifiableSet());
-    Predicate<Rule> isIdle = rule -> idle.contains(rule.id());
+    return List.of(without(failure.scenario(), rule -> idle.contains(rule.id())));
+  }
+
+  /** Removes all rules that were over long before the failure. */
+  static List<Scenario> withoutPastRules(Failure failure) {
     Predicate<Rule> isOver = rule -> rule.window().heights().last() < failure.height() - 1;
-    return List.of(
-        without(failure.scenario(), isIdle.or(isOver)), without(failure.scenario(), isIdle));
+    return List.of(without(failure.scenario(), isOver));
   }
 
   /** Removes each half of the rules, then each quarter, and so on down to each pair. */

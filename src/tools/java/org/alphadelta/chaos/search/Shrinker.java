@@ -1,8 +1,10 @@
 package org.alphadelta.chaos.search;
 
-import com.google.common.collect.Lists;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterators;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,16 +25,16 @@ import org.alphadelta.chaos.sim.Parallel;
  * more chances.
  *
  * <p>Candidates run on all cores, and the first in their order wins. The result therefore depends
- * only on the scenario, unless the time runs out.
+ * only on the scenario and the budget, which counts the runs that a single core would make.
  *
  * <p>A life takes seconds or minutes, so its candidates run one at a time, with one seed.
  */
 public final class Shrinker {
-  /** The time that commands allow for shrinking, unless the user says otherwise. */
-  public static final Duration TIME_LIMIT = Duration.ofMinutes(1);
+  /** The budget of runs in the engine simulator, unless the user gives another. */
+  public static final int ENGINE_RUNS = 2_000;
 
-  /** The same for a life. */
-  public static final Duration LIFE_TIME_LIMIT = Duration.ofMinutes(10);
+  /** The same for whole nodes. */
+  public static final int NODE_RUNS = 40;
 
   /** A scenario with so few rules is easy to read, and is not worth a long search. */
   private static final int FEW_RULES = 5;
@@ -43,6 +45,7 @@ public final class Shrinker {
   private static final List<Reduction> REMOVALS =
       List.of(
           Reductions::withoutIdleRules,
+          Reductions::withoutPastRules,
           Reductions::fewerExpectations,
           Reductions::endingAtFailure,
           Reductions::withoutParts,
@@ -57,27 +60,33 @@ public final class Shrinker {
    * The end of a search.
    *
    * @param runs how many scenarios were run
-   * @param complete false if the time ran out, so that a smaller scenario may have been missed
+   * @param complete false if the budget ran out or the search was cancelled, so that a smaller
+   *     scenario may have been missed
    */
   public record Shrunk(Failure smallest, int runs, boolean complete) {}
 
   private final Runner runner;
-  private final BooleanSupplier timeUp;
+  private final BooleanSupplier cancelled;
   private final boolean tolerated;
   private final Set<Scenario> tried = new HashSet<>();
+  private final int budget;
   private Failure best;
+  private int runs;
+  private boolean isCutShort;
 
-  private Shrinker(Failure failure, Runner runner, BooleanSupplier timeUp) {
+  private Shrinker(Failure failure, Runner runner, int budget, BooleanSupplier cancelled) {
+    this.budget = budget;
     this.best = failure;
     this.runner = runner;
-    this.timeUp = timeUp;
+    this.cancelled = cancelled;
     this.tolerated = Tolerance.holds(failure.scenario());
     tried.add(failure.scenario());
   }
 
-  /** Shrinks a known failure, until {@code timeUp} says to stop. */
-  public static Shrunk shrink(Failure failure, Runner runner, BooleanSupplier timeUp) {
-    return new Shrinker(failure, runner, timeUp).shrink();
+  /** Shrinks a known failure in at most {@code budget} runs. */
+  public static Shrunk shrink(
+      Failure failure, Runner runner, int budget, BooleanSupplier cancelled) {
+    return new Shrinker(failure, runner, budget, cancelled).shrink();
   }
 
   /** Returns a condition that holds once this much real time has passed. */
@@ -100,13 +109,14 @@ public final class Shrinker {
     }
     String about = "A small scenario that violates " + best.property() + ".";
     Scenario smallest = ScenarioDraft.of(best.scenario(), d -> d.about = about);
-    return new Shrunk(best.in(smallest), tried.size(), !timeUp.getAsBoolean());
+    return new Shrunk(best.in(smallest), runs, !isCutShort && !cancelled.getAsBoolean());
   }
 
   private void shrinkLife() {
 
     exhaust(
         List.of(
+            Reductions::withoutIdleRules,
             failure -> List.of(LifeReductions.cut(failure)),
             Reductions::withoutRules,
             Reductions::withoutRuleGroups,
@@ -151,7 +161,7 @@ public final class Shrinker {
 
   private boolean removeWithOtherSeeds() {
     int most = best.scenario().rules().size() <= FEW_RULES ? FEW_SEEDS : MAX_SEEDS;
-    for (int seeds = FEW_SEEDS; seeds <= most && !timeUp.getAsBoolean(); seeds *= 2) {
+    for (int seeds = FEW_SEEDS; seeds <= most && !isCutShort; seeds *= 2) {
       if (withOtherSeeds(Reductions::startingSooner, seeds / 2)
           || withOtherSeeds(Reductions::withoutOneRule, seeds)
           || withOtherSeeds(Reductions::withoutValidator, seeds / 4)) {
@@ -176,15 +186,20 @@ public final class Shrinker {
   }
 
   private boolean adoptFirstFailing(Stream<Scenario> candidates) {
-    List<Scenario> untried = candidates.distinct().filter(c -> !tried.contains(c)).toList();
-
-    for (List<Scenario> batch : Lists.partition(untried, runner.atOnce())) {
-      if (timeUp.getAsBoolean()) {
+    Iterator<Scenario> untried =
+        Iterators.filter(
+            candidates.distinct().iterator(), c -> !tried.contains(c) && isSensible(c));
+    while (!isCutShort && untried.hasNext()) {
+      if (runs == budget || cancelled.getAsBoolean()) {
+        isCutShort = true;
         return false;
       }
+      List<Scenario> batch =
+          ImmutableList.copyOf(Iterators.limit(untried, Math.min(runner.atOnce(), budget - runs)));
       List<Optional<Failure>> failures = Parallel.map(batch.size(), i -> attempt(batch.get(i)));
       for (int i = 0; i < batch.size(); i++) {
         tried.add(batch.get(i));
+        runs++;
         if (failures.get(i).isPresent()) {
           best = failures.get(i).get();
           return true;
@@ -195,8 +210,6 @@ public final class Shrinker {
   }
 
   private Optional<Failure> attempt(Scenario candidate) {
-    return isSensible(candidate)
-        ? Failure.of(candidate, runner, entry -> {}, best.property()::equals, timeUp)
-        : Optional.empty();
+    return Failure.of(candidate, runner, entry -> {}, best.property()::equals, cancelled);
   }
 }
