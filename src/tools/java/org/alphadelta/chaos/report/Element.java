@@ -86,6 +86,7 @@ final class Element {
 
   @Override
   public String toString() {
-    return "<" + name + attributes + ">" + Joiner.on("").join(children) + "</" + name + ">";
+    String start = "<" + name + attributes + ">";
+return name.equals("input") ? start : start + Joiner.on("").join(children) + "</" + name + ">";
   }
 }
