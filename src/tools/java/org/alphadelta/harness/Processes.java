@@ -91,7 +91,7 @@ public final class Processes implements AutoCloseable {
     return Optional.ofNullable(newest.get(name));
   }
 
-  synchronized List<String> names() {
+  public synchronized List<String> names() {
     return List.copyOf(newest.keySet());
   }
 

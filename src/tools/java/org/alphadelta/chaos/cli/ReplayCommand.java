@@ -1,15 +1,26 @@
 package org.alphadelta.chaos.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.alphadelta.chaos.history.Diagnosis;
+import org.alphadelta.chaos.history.HistoryFile;
+import org.alphadelta.chaos.history.HistoryJson;
+import org.alphadelta.chaos.history.MergedLog;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.real.Breakpoint;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.Interruption;
 import org.alphadelta.chaos.run.JoinPlan;
@@ -17,8 +28,11 @@ import org.alphadelta.chaos.run.Outcome;
 import org.alphadelta.chaos.run.ResultText;
 import org.alphadelta.chaos.run.RunDirectory;
 import org.alphadelta.chaos.run.ScenarioRunner;
+import org.alphadelta.chaos.run.ShellLine;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.cli.Table;
+import org.alphadelta.cli.TimeInput;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import picocli.CommandLine.Command;
@@ -31,14 +45,16 @@ import picocli.CommandLine.Parameters;
     description = {
       "Repeat a run with the same scenario, seed and mode, or check its history again.",
       "The earlier run is never changed. Exits like 'adn chaos run', and with 4 if a simulated "
-          + "replay is valid but has another history."
+          + "replay is valid but has another history. With --until, it exits with 0, or with 4 if the history is another."
     },
     footer = {
       "  adn chaos replay adn-chaos/one-equivocator-1",
+      "  adn chaos replay adn-chaos/one-equivocator-1 --until 12.5s",
       "  adn chaos replay adn-chaos/one-equivocator-1 --check-only"
     })
 public final class ReplayCommand extends ChaosCommand {
   private static final String IDENTICAL = "identical";
+  private static final Pattern SECONDS = Pattern.compile("([0-9]{1,9}\\.[0-9]{1,3}) ?s");
 
   @Parameters(paramLabel = "RUN", description = "The directory of a run, or its history file.")
   private Path path = Path.of("");
@@ -49,6 +65,13 @@ public final class ReplayCommand extends ChaosCommand {
   private boolean checkOnly;
 
   @Option(
+      names = "--until",
+      paramLabel = "MOMENT",
+      description =
+          "Stop a simulated run at a time of its report, such as 12.5s, or at 'failure'. Leaves the homes, statuses and thread stacks of that moment.")
+  private Optional<String> until = Optional.empty();
+
+  @Option(
       names = "--out",
       paramLabel = "DIR",
       description = "New or empty directory for the replay (default: adn-chaos/NAME-NUMBER).")
@@ -57,6 +80,7 @@ public final class ReplayCommand extends ChaosCommand {
   @Override
   public Integer call() throws IOException {
     require(!checkOnly || out.isEmpty(), "--check-only writes nothing. Leave out --out.");
+    require(!checkOnly || until.isEmpty(), "--check-only runs nothing. Leave out --until.");
     StoredRun stored = StoredRun.at(path).complete();
     if (stored.hasJoined() && !checkOnly) {
       throw OperatorError.usage(
@@ -65,9 +89,21 @@ public final class ReplayCommand extends ChaosCommand {
     }
     ChaosCatalog catalog = catalog();
     Mode mode = stored.mode();
+    require(
+        until.isEmpty() || mode == Mode.SIM,
+        (mode == Mode.REAL
+                ? "Real processes do not repeat their timing"
+                : "Engines have no homes, statuses or threads")
+            + ", so --until needs a simulated run of whole nodes. Try: "
+            + ShellLine.chaos(
+                List.of("run", stored.directory().scenario().toString(), "--on", "sim"),
+                catalog.jars()));
     Scenario scenario = stored.scenario(catalog, checkOnly ? Set.of() : Set.of(mode));
     if (stored.needsJars(catalog)) {
       say("warning: " + stored.jarHint());
+    }
+    if (until.isPresent()) {
+      return stopAt(moment(until.get(), stored), stored, scenario, catalog);
     }
     return checkOnly
         ? check(stored, scenario, mode, catalog)
@@ -129,6 +165,71 @@ public final class ReplayCommand extends ChaosCommand {
           ? ExitCode.CANNOT_TELL
           : Outcome.exitCode(run.verdict());
     }
+  }
+
+  /** Returns the milliseconds of a moment that lies within the run. */
+  private long moment(String text, StoredRun stored) {
+    if (text.equals("failure")) {
+      JsonNode millis = stored.result().at("/diagnosis/millis");
+      require(
+          millis.isNumber(),
+          "This run has recorded no failure. Give --until a time, such as 12.5s.");
+      return millis.asLong();
+    }
+    Matcher seconds = SECONDS.matcher(text);
+    Optional<Long> millis =
+        seconds.matches()
+            ? Optional.of(new BigDecimal(seconds.group(1)).movePointRight(3).longValue())
+            : TimeInput.parse(text).map(Duration::toMillis);
+    require(
+        millis.isPresent(),
+        "'"
+            + text
+            + "' is not a moment. Give --until a time from 0s on, such as 12.5s or 2m, or 'failure'.");
+    AtomicLong end = new AtomicLong();
+    HistoryFile.read(stored.history(), entry -> end.set(entry.millis()));
+    require(
+        millis.orElseThrow() <= end.get(),
+        "The run ended at " + Diagnosis.moment(end.get()) + ". Give --until a moment up to then.");
+    return millis.orElseThrow();
+  }
+
+  private int stopAt(long millis, StoredRun stored, Scenario scenario, ChaosCatalog catalog)
+      throws IOException {
+    RunDirectory directory = RunDirectory.create(out, scenario.name());
+    Result result;
+    try (Interruption interruption = new Interruption();
+        RunProgress progress = new RunProgress(progressLine())) {
+      progress.begin(scenario);
+      result =
+          new ScenarioRunner(catalog, progress, interruption, progress.before(this::say))
+              .runUntil(millis, scenario, directory);
+    }
+    if (result.diagnosis().isEmpty()) {
+      throw new OperatorError(
+          ExitCode.CANNOT_TELL,
+          "The replay ended before "
+              + Diagnosis.moment(millis)
+              + ". It was interrupted, or the files, your jars or adn have changed. Replay without --until, and inspect that new run.");
+    }
+    long mismatch = Files.mismatch(stored.history(), directory.history());
+    boolean differs = mismatch >= 0 && mismatch < Files.size(directory.history());
+    ObjectNode json = HistoryJson.fields(result).retain("diagnosis", "operations");
+    json.put("directory", directory.path().toString()).put(IDENTICAL, !differs);
+    Table text = new Table();
+    ResultText.diagnosis(json).forEach(text::row);
+    text.row("")
+        .row("Homes", directory.path().resolve("homes"))
+        .row("Statuses", directory.path().resolve(Breakpoint.STATUSES))
+        .row("Stacks", directory.path().resolve(Breakpoint.STACKS))
+        .row("Logs", directory.path().resolve(MergedLog.FILE))
+        .row("")
+        .row(
+            differs
+                ? comparison(Mode.SIM, true)
+                : "Up to this moment, the history is identical to the earlier one.");
+    print(text.lines(), json);
+    return differs ? ExitCode.CANNOT_TELL : ExitCode.DONE;
   }
 
   private static String comparison(Mode mode, boolean differs) {

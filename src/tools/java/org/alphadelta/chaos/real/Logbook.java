@@ -1,6 +1,7 @@
 package org.alphadelta.chaos.real;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -17,13 +18,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.alphadelta.api.json.NodeApi.ConditionJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.chaos.history.Diagnosis;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.MergedLog;
+import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.history.Scheduler;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.harness.Terminal;
 
 /**
@@ -51,6 +55,7 @@ final class Logbook implements Terminal.Echo {
   /** Every machine that has run, with a phrase if it is down. */
   private final Map<String, Optional<String>> outages = new TreeMap<>();
 
+  private Roster roster = new Roster(List.of());
   private int operation;
   private Optional<Diagnosis.Command> command = Optional.empty();
   private boolean haveOperatorsTyped;
@@ -63,7 +68,11 @@ final class Logbook implements Terminal.Echo {
   }
 
   synchronized void follow(Event event) {
-    if (event instanceof Event.OperationStarted e) {
+    if (event instanceof Event.RunStarted e) {
+      roster = e.roster();
+    } else if (event instanceof Event.KeyAdded e) {
+      roster = roster.after(e);
+    } else if (event instanceof Event.OperationStarted e) {
       begin(
           e.number(),
           "Operation " + e.number() + ": " + scenario.life().get(e.number() - 1).describe());
@@ -92,6 +101,11 @@ final class Logbook implements Terminal.Echo {
 
   synchronized void answered(String node, StatusJson status) {
     answers.put(node, new Answer(clock.nowMillis(), status));
+  }
+
+  /** Returns the last status that each machine has sent since its last start. */
+  synchronized Map<String, StatusJson> statuses() {
+    return new TreeMap<>(Maps.transformValues(answers, Answer::status));
   }
 
   @Override
@@ -165,6 +179,15 @@ final class Logbook implements Terminal.Echo {
     return new Diagnosis(millis, operation, command, nodes);
   }
 
+  /** Calls the validators in a condition by their names in the scenario. */
+  private String sentence(ConditionJson condition) {
+    String text = relative(condition.sentence());
+    for (Address validator : condition.validators()) {
+      text = text.replace(validator.toString(), roster.nameOf(validator.key()));
+    }
+    return text;
+  }
+
   private Diagnosis.Node node(String name, Optional<String> outage, long millis) {
     Answer answer = answers.get(name);
     if (answer == null) {
@@ -195,10 +218,7 @@ final class Logbook implements Terminal.Echo {
             .map(
                 one ->
                     new Diagnosis.Condition(
-                        one.severity(),
-                        one.code(),
-                        relative(one.sentence()),
-                        relative(one.nextStep())))
+                        one.severity(), one.code(), sentence(one), relative(one.nextStep())))
             .toList());
   }
 }

@@ -27,6 +27,9 @@ public interface Narrator {
   /** Is called when the homes exist, and no node has started. It may only type commands. */
   default void prepared(Scene scene) {}
 
+  /** Is called on the history's thread when its clock starts. It must not block. */
+  default void started(Scene scene) {}
+
   /** Is called before an operation of a life. Before the first, all founders run both chains. */
   default void before(Operation operation, Scene scene) {}
 

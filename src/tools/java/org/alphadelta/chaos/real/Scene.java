@@ -34,6 +34,10 @@ public final class Scene {
     return crew.stage();
   }
 
+  RunContext run() {
+    return run;
+  }
+
   public Terminal terminal() {
     return run.terminal();
   }

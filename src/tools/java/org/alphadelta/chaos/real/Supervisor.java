@@ -133,6 +133,7 @@ final class Supervisor implements AutoCloseable {
   private Diagnosis play(BooleanSupplier stop) throws InterruptedException {
     try (clients) {
       loop.startClock();
+      narrator.started(scene);
       run.logbook().log(MergedLog.CLOCK_STARTED);
       plan.begin(() -> waitedMillis);
 

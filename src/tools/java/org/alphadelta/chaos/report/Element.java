@@ -87,6 +87,6 @@ final class Element {
   @Override
   public String toString() {
     String start = "<" + name + attributes + ">";
-return name.equals("input") ? start : start + Joiner.on("").join(children) + "</" + name + ">";
+    return name.equals("input") ? start : start + Joiner.on("").join(children) + "</" + name + ">";
   }
 }

@@ -28,7 +28,14 @@ final class LogListing {
   /** Lists the lines. The section in which the run has failed is open. */
   void draw(Element parent, Optional<Long> failureMillis) {
     if (omitted > 0) {
-      parent.add("p", "faint").text("The first " + Quantities.counted(omitted, "line") + " are only in " + MergedLog.FILE + ".");
+      parent
+          .add("p", "faint")
+          .text(
+              "The first "
+                  + Quantities.counted(omitted, "line")
+                  + " are only in "
+                  + MergedLog.FILE
+                  + ".");
     }
     Element filter = parent.add("label");
     filter.add("input").with("type", "checkbox");
@@ -49,14 +56,24 @@ final class LogListing {
   }
 
   private static Optional<String> title(MergedLog.Line line) {
-    return Optional.of(line.text()).filter(text -> text.startsWith(MergedLog.PHASE)).map(text -> text.substring(MergedLog.PHASE.length()));
+    return Optional.of(line.text())
+        .filter(text -> text.startsWith(MergedLog.PHASE))
+        .map(text -> text.substring(MergedLog.PHASE.length()));
   }
 
   private void fill(Element section, int first, int end) {
     MergedLog.Line head = lines.get(first);
     long warnings = lines.subList(first, end).stream().filter(MergedLog.Line::isWarning).count();
-    section.add("summary").text(title(head).orElse(omitted > 0 ? "Earlier" : "The start")).add("span", "faint")
-        .text(" from %s, %s, %s".formatted(Diagnosis.moment(head.millis()), Quantities.counted(end - first, "line"), Quantities.counted(warnings, "warning")));
+    section
+        .add("summary")
+        .text(title(head).orElse(omitted > 0 ? "Earlier" : "The start"))
+        .add("span", "faint")
+        .text(
+            " from %s, %s, %s"
+                .formatted(
+                    Diagnosis.moment(head.millis()),
+                    Quantities.counted(end - first, "line"),
+                    Quantities.counted(warnings, "warning")));
     Element text = section.add("pre");
     for (int i = first; i < end; i++) {
       text.add("span", style(lines.get(i))).with("id", anchor(i)).text(lines.get(i));

@@ -41,7 +41,7 @@ final class Page {
   private final RunTimeline timeline;
   private final MessageLog messages;
   private final LogListing log;
-private final Element main = new Element("main");
+  private final Element main = new Element("main");
 
   Page(Report.Subject subject, RunTimeline timeline, MessageLog messages, LogListing log) {
     this.subject = subject;
@@ -49,7 +49,7 @@ private final Element main = new Element("main");
     this.result = subject.result();
     this.timeline = timeline;
     this.messages = messages;
-this.log = log;
+    this.log = log;
   }
 
   String html() throws IOException {
@@ -59,16 +59,16 @@ this.log = log;
     Optional<MessageLog.Place> failed =
         violation.flatMap(Page::place).filter(place -> !story.rows(place).isEmpty());
     header();
-result.diagnosis().ifPresent(this::diagnosis);
-facts();
-findings();
+    result.diagnosis().ifPresent(this::diagnosis);
+    facts();
+    findings();
     rules();
     failed.ifPresent(place -> diagram(story, place, "where it went wrong"));
     charts(violation);
-if (!log.lines.isEmpty()) {
-main.add("h2").text("All logs, merged");
-log.draw(main.add("div", "log"), result.diagnosis().map(Diagnosis::millis));
-}
+    if (!log.lines.isEmpty()) {
+      main.add("h2").text("All logs, merged");
+      log.draw(main.add("div", "log"), result.diagnosis().map(Diagnosis::millis));
+    }
     if (failed.isEmpty()) {
       story.mostEventful().ifPresent(place -> diagram(story, place, "as an example"));
     }
@@ -86,7 +86,7 @@ log.draw(main.add("div", "log"), result.diagnosis().map(Diagnosis::millis));
   }
 
   private void header() {
-    
+
     String where = timeline.mode.words();
     main.add("p", "faint").text("adn chaos report, " + where + ", seed " + scenario.seed());
     main.add("h1").text(scenario.name());
@@ -94,44 +94,65 @@ log.draw(main.add("div", "log"), result.diagnosis().map(Diagnosis::millis));
     Element verdict = main.add("p", "verdict " + result.verdict().label());
     verdict.add("strong").text(result.verdict().label());
     Element reason = verdict.add("span");
-switch (result.verdict()) {
-case INVALID -> reason.add("b").text("A promise was broken.");
-case UNKNOWN -> reason.add("b").text("No promise was seen to break, but this run proves less than it should.");
-case VALID, NOT_CHECKED -> {}
-}
-reason.text(result.summary());
-}
+    switch (result.verdict()) {
+      case INVALID -> reason.add("b").text("A promise was broken.");
+      case UNKNOWN ->
+          reason
+              .add("b")
+              .text("No promise was seen to break, but this run proves less than it should.");
+      case VALID, NOT_CHECKED -> {}
+    }
+    reason.text(result.summary());
+  }
 
-private void diagnosis(Diagnosis found) {
-String moment = Diagnosis.moment(found.millis());
-Element heading = main.add("h2").text("At " + moment);
-result.operations().stream().filter(one -> one.number() == found.operation())
-.forEach(one -> heading.text(", operation %s (%s): %s".formatted(one.number(), one.name(), one.outcome())));
-found.command().ifPresent(command -> {
-main.add("p", "faint").text("Last command (" + Diagnosis.moment(command.millis()) + ", " + command.ending() + ")");
-Element screen = main.add("pre", "screen");
-screen.add("b").text("$ " + command.line());
-command.output().forEach(line -> screen.text("\n" + line));
-});
-Element rows = main.add("div", "scroll").add("table");
-for (Diagnosis.Node node : found.nodes()) {
-Element row = rows.add("tr");
-row.add("th").text(node.name());
-Element cell = row.add("td");
-cell.add("div", "faint").text(node.state() + (node.conditions().isEmpty() ? "; no conditions" : ""));
-for (Diagnosis.Condition condition : node.conditions()) {
-Element line = cell.add("div").with("title", condition.nextStep());
-line.add("strong", condition.severity()).text(condition.severity() + " " + condition.code() + ": ");
-line.text(condition.sentence());
-}
-}
-if (timeline.mode == Mode.SIM) {
-main.add("p", "replay").text("Inspect this moment: ").add("code").text(subject.replay() + " --until " + moment);
-}
-}
+  private void diagnosis(Diagnosis found) {
+    String moment = Diagnosis.moment(found.millis());
+    Element heading = main.add("h2").text("At " + moment);
+    result.operations().stream()
+        .filter(one -> one.number() == found.operation())
+        .forEach(
+            one ->
+                heading.text(
+                    ", operation %s (%s): %s".formatted(one.number(), one.name(), one.outcome())));
+    found
+        .command()
+        .ifPresent(
+            command -> {
+              main.add("p", "faint")
+                  .text(
+                      "Last command ("
+                          + Diagnosis.moment(command.millis())
+                          + ", "
+                          + command.ending()
+                          + ")");
+              Element screen = main.add("pre", "screen");
+              screen.add("b").text("$ " + command.line());
+              command.output().forEach(line -> screen.text("\n" + line));
+            });
+    Element rows = main.add("div", "scroll").add("table");
+    for (Diagnosis.Node node : found.nodes()) {
+      Element row = rows.add("tr");
+      row.add("th").text(node.name());
+      Element cell = row.add("td");
+      cell.add("div", "faint")
+          .text(node.state() + (node.conditions().isEmpty() ? "; no conditions" : ""));
+      for (Diagnosis.Condition condition : node.conditions()) {
+        Element line = cell.add("div").with("title", condition.nextStep());
+        line.add("strong", condition.severity())
+            .text(condition.severity() + " " + condition.code() + ": ");
+        line.text(condition.sentence());
+      }
+    }
+    if (timeline.mode == Mode.SIM) {
+      main.add("p", "replay")
+          .text("Inspect this moment: ")
+          .add("code")
+          .text(subject.replay() + " --until " + moment);
+    }
+  }
 
-private void facts() {
-boolean simulated = timeline.mode != Mode.REAL;
+  private void facts() {
+    boolean simulated = timeline.mode != Mode.REAL;
     Element facts = main.add("dl");
     List<String> byzantine = scenario.byzantine();
     fact(facts, "Network", Quantities.counted(scenario.network().members().size(), "validator"));
@@ -165,7 +186,8 @@ boolean simulated = timeline.mode != Mode.REAL;
       return;
     }
     main.add("h2")
-        .text(result.verdict() == Verdict.INVALID ? "What went wrong" : "Why the verdict is unknown");
+        .text(
+            result.verdict() == Verdict.INVALID ? "What went wrong" : "Why the verdict is unknown");
     Element list = main.add("ul");
     for (Result.PropertyResult property : open) {
       for (Result.Finding finding : property.findings()) {
@@ -259,9 +281,8 @@ boolean simulated = timeline.mode != Mode.REAL;
     main.add("h2").text("What happened");
     new TimelineChart(main.add("figure"), scenario, timeline, messages)
         .draw(
-            violation.stream()
-                .mapToLong(finding -> timeline.millisOf(finding.entry()))
-                .findFirst(), log);
+            violation.stream().mapToLong(finding -> timeline.millisOf(finding.entry())).findFirst(),
+            log);
     if (!timeline.steps.isEmpty()) {
       main.add("h2").text("The steps of each upgrade");
       UpgradeChart.draw(main.add("figure"), timeline);

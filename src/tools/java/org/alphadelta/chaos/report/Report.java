@@ -31,7 +31,8 @@ public final class Report {
     HistoryFile.read(history, timeline.andThen(messages));
     MergedLog log = MergedLog.of(directory);
     log.write(directory);
-    Files.writeString(directory.resolve(PAGE), new Page(subject, timeline, messages, new LogListing(log)).html());
+    Files.writeString(
+        directory.resolve(PAGE), new Page(subject, timeline, messages, new LogListing(log)).html());
     PerfettoTrace.write(directory.resolve(TRACE), timeline, messages);
   }
 }

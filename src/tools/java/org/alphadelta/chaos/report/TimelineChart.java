@@ -25,7 +25,7 @@ final class TimelineChart {
   private static final int COLOURS = 8;
   private static final int MAX_TRANSFERS = 3_000;
   private static final int LABEL_LENGTH = 28;
-private static final int LOG_STROKE = 4;
+  private static final int LOG_STROKE = 4;
 
   private final Scenario scenario;
   private final RunTimeline timeline;
@@ -66,10 +66,15 @@ private static final int LOG_STROKE = 4;
       latency();
     }
     if (!log.lines.isEmpty()) {
-heading("Logs", "orange is a warning, and red an error; click a stroke to read on from its line");
-log.lines.stream().map(MergedLog.Line::source).distinct().sorted().forEach(source -> logged(source, log.lines));
-}
-y += 6;
+      heading(
+          "Logs", "orange is a warning, and red an error; click a stroke to read on from its line");
+      log.lines.stream()
+          .map(MergedLog.Line::source)
+          .distinct()
+          .sorted()
+          .forEach(source -> logged(source, log.lines));
+    }
+    y += 6;
     axis.draw(behind, HEADING, y);
     timeline.calmMillis.ifPresent(millis -> mark("calm", millis, "calm begins", 0));
     violationMillis.ifPresent(millis -> mark("violation", millis, "violation", 1));
@@ -229,22 +234,35 @@ y += 6;
   }
 
   /** Each stroke stands for the first warning at its place, or else for the first line. */
-private void logged(String source, List<MergedLog.Line> lines) {
-lane("faint", source);
-Map<Long, Integer> shown = new TreeMap<>();
-for (int i = 0; i < lines.size(); i++) {
-if (lines.get(i).source().equals(source)) {
-shown.merge(Math.round(axis.x(lines.get(i).millis()) / LOG_STROKE) * LOG_STROKE, i, (one, later) -> lines.get(later).isWarning() && !lines.get(one).isWarning() ? later : one);
-}
-}
-shown.forEach((x, index) -> {
-MergedLog.Line line = lines.get(index);
-svg.add("a").with("href", "#" + LogListing.anchor(index)).box(line.isWarning() ? LogListing.style(line) : "down", x - 1.0, x + LOG_STROKE - 2.0, y + 3, LANE - 6).tip(line.toString());
-});
-y += LANE;
-}
+  private void logged(String source, List<MergedLog.Line> lines) {
+    lane("faint", source);
+    Map<Long, Integer> shown = new TreeMap<>();
+    for (int i = 0; i < lines.size(); i++) {
+      if (lines.get(i).source().equals(source)) {
+        shown.merge(
+            Math.round(axis.x(lines.get(i).millis()) / LOG_STROKE) * LOG_STROKE,
+            i,
+            (one, later) ->
+                lines.get(later).isWarning() && !lines.get(one).isWarning() ? later : one);
+      }
+    }
+    shown.forEach(
+        (x, index) -> {
+          MergedLog.Line line = lines.get(index);
+          svg.add("a")
+              .with("href", "#" + LogListing.anchor(index))
+              .box(
+                  line.isWarning() ? LogListing.style(line) : "down",
+                  x - 1.0,
+                  x + LOG_STROKE - 2.0,
+                  y + 3,
+                  LANE - 6)
+              .tip(line.toString());
+        });
+    y += LANE;
+  }
 
-private void latency() {
+  private void latency() {
     heading(
         "Transfer latency",
         "from sending to final; on the base line, red is a refused transfer and grey one without an answer");

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -81,6 +82,7 @@ record NodeRunner(
               scenario,
               new RunDirectory(scratch),
               false,
+              Optional.empty(),
               simulators);
       isValid = watch.verdict(scenario, result) == Verdict.VALID;
       return result;

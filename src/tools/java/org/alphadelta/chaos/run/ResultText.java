@@ -72,6 +72,10 @@ public final class ResultText {
         files.row(key, value.asText());
       }
     }
+    if (run.hasNonNull("diagnosis") && run.hasNonNull("report") && mode(run) == Mode.SIM) {
+      files.row(
+          "Inspect", run.path("replay").asText() + " --until " + moment(run.path("diagnosis")));
+    }
     return Stream.concat(table.lines().stream(), files.lines().stream()).toList();
   }
 

@@ -14,8 +14,10 @@ import org.alphadelta.chaos.history.Diagnosis;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.HistoryFile;
+import org.alphadelta.chaos.history.MergedLog;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.RunHistory;
+import org.alphadelta.chaos.real.Breakpoint;
 import org.alphadelta.chaos.real.Narrator;
 import org.alphadelta.chaos.real.RealRun;
 import org.alphadelta.chaos.report.Report;
@@ -50,6 +52,19 @@ public record ScenarioRunner(
     return write(record(scenario, mode, directory));
   }
 
+  /**
+   * Simulates whole nodes up to a {@link Breakpoint}, and writes no report. The result has a
+   * diagnosis only if the run has lasted that long.
+   */
+  public Result runUntil(long millis, Scenario scenario, RunDirectory directory)
+      throws IOException {
+    Files.writeString(directory.scenario(), ScenarioWriter.write(scenario));
+    Result result =
+        SimulatedRun.run(this, scenario, directory, true, Optional.of(millis), new Simulators(1));
+    MergedLog.of(directory.path()).write(directory.path());
+    return result;
+  }
+
   /** Runs a scenario on real processes, with a narrator that can read the run's checker. */
   public Outcome narrate(
       Scenario scenario, RunDirectory directory, Function<Checker, Narrator> narrators)
@@ -68,7 +83,9 @@ public record ScenarioRunner(
     Files.writeString(directory.scenario(), ScenarioWriter.write(scenario));
     Result result =
         switch (mode) {
-          case SIM -> SimulatedRun.run(this, scenario, directory, true, new Simulators(1));
+          case SIM ->
+              SimulatedRun.run(
+                  this, scenario, directory, true, Optional.empty(), new Simulators(1));
           case ENGINE -> withHistory(directory, reader -> simulate(scenario, reader));
           case REAL ->
               withHistory(directory, reader -> launch(scenario, reader, directory, narrators));

@@ -7,10 +7,13 @@ import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.chaos.check.Checker;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.HistoryFile;
 import org.alphadelta.chaos.history.HistoryJson;
 import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.real.Breakpoint;
 import org.alphadelta.chaos.real.Narrator;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
@@ -39,7 +42,12 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
   }
 
   private record Job(
-      String name, String scenario, List<String> jars, String directory, boolean writesHistory) {}
+      String name,
+      String scenario,
+      List<String> jars,
+      String directory,
+      boolean writesHistory,
+      Optional<Long> untilMillis) {}
 
   private record Reported(long index, long millis, String event) {}
 
@@ -51,6 +59,7 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
    * Runs a scenario, and leaves its homes and logs in a directory. The runner's watcher gets no
    * messages, and only some blocks.
    *
+   * @param untilMillis the moment of a {@link Breakpoint}
    * @throws OperatorError if the network cannot be set up
    */
   static Result run(
@@ -58,6 +67,7 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
       Scenario scenario,
       RunDirectory directory,
       boolean writesHistory,
+      Optional<Long> untilMillis,
       Simulators simulators) {
     List<Path> jars = runner.catalog().jars();
     Job job =
@@ -66,7 +76,8 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
             ScenarioWriter.write(scenario),
             jars.stream().map(Path::toString).toList(),
             directory.path().toString(),
-            writesHistory);
+            writesHistory,
+            untilMillis);
     BinaryOperator<String> outside =
         (topic, text) -> {
           switch (Topic.valueOf(topic)) {
@@ -102,14 +113,40 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
               entry -> report(outside, entry),
               () -> isInterrupted,
               note -> tell(outside, Topic.NOTE, note));
+      if (job.untilMillis().isPresent()) {
+        return runUntil(job.untilMillis().get(), runner, scenario, directory);
+      }
       Function<Consumer<Entry>, Result> run =
           reader -> runner.launch(scenario, reader, directory, checker -> Narrator.SILENT);
       Result result =
           job.writesHistory() ? runner.withHistory(directory, run) : run.apply(runner.watcher());
-      return Json.tree(new Ending(Optional.of(result), ExitCode.DONE, List.of())).toString();
+      return ending(result);
     } catch (OperatorError e) {
       return Json.tree(new Ending(Optional.empty(), e.exitCode(), e.lines())).toString();
     }
+  }
+
+  /** The breakpoint ends the simulation, so this returns only if the run ends before it. */
+  private static String runUntil(
+      long millis, ScenarioRunner runner, Scenario scenario, RunDirectory directory) {
+    try (HistoryFile.Writer file = HistoryFile.writer(directory.history())) {
+      Function<Checker, Narrator> breakpoint =
+          checker ->
+              new Breakpoint(
+                  millis,
+                  diagnosis -> {
+                    file.close();
+                    return ending(checker.result().with(Optional.of(diagnosis)));
+                  });
+      return ending(
+          runner
+              .launch(scenario, file.andThen(runner.watcher()), directory, breakpoint)
+              .with(Optional.empty()));
+    }
+  }
+
+  private static String ending(Result result) {
+    return Json.tree(new Ending(Optional.of(result), ExitCode.DONE, List.of())).toString();
   }
 
   private void report(BinaryOperator<String> outside, Entry entry) {

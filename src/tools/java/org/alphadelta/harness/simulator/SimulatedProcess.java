@@ -10,10 +10,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -59,6 +61,7 @@ public final class SimulatedProcess extends Process {
   private final SplittableRandom timing;
   private final Map<Object, Object> statics = new HashMap<>();
   private final List<Runnable> postponed = new ArrayList<>();
+  private final Set<Thread> threads = new LinkedHashSet<>();
   private final WaitList exited = new WaitList();
   private SyncListener syncListener = file -> {};
   private OptionalInt exitCode = OptionalInt.empty();
@@ -98,7 +101,25 @@ public final class SimulatedProcess extends Process {
   }
 
   Thread newThread(String name, Runnable task) {
-    return new SimulatedThread(this, timing.split(), name, task).thread;
+    Runnable listed =
+        () -> {
+          threads.add(Thread.currentThread());
+          try {
+            task.run();
+          } finally {
+            threads.remove(Thread.currentThread());
+          }
+        };
+    return new SimulatedThread(this, timing.split(), name, listed).thread;
+  }
+
+  /** Returns the threads that have begun to run and have not ended, the oldest first. */
+  public List<Thread> threads() {
+    return List.copyOf(threads);
+  }
+
+  boolean isPaused() {
+    return isPaused;
   }
 
   /** Runs a task on a new thread of this process. */
@@ -176,7 +197,8 @@ public final class SimulatedProcess extends Process {
           simulation.fail(e);
         }
       }
-      List.of(open.keySet(), statics.keySet(), shutdownHooks, postponed).forEach(Collection::clear);
+      List.of(open.keySet(), statics.keySet(), shutdownHooks, postponed, threads)
+          .forEach(Collection::clear);
       exited.wakeAll();
     }
   }

@@ -119,6 +119,33 @@ public final class Simulation {
     return SimulatedThread.current().onCarrier(work);
   }
 
+  /** A process that {@link #stopAfter} has paused. {@code wasFrozen} if it was paused already. */
+  public record Stopped(SimulatedProcess process, boolean wasFrozen) {}
+
+  /**
+   * Pauses all processes after a time, and runs an inspection in a new one. The simulation then
+   * ends with the inspection's result in place of the program's. Until then, this call changes
+   * nothing.
+   *
+   * @param inspection receives the living processes, the program's own first
+   */
+  public static void stopAfter(Duration time, Function<List<Stopped>, Object> inspection) {
+    Simulation simulation = current();
+    simulation.after(time.toNanos(), SimulatedProcess.current(), () -> simulation.stop(inspection));
+  }
+
+  private void stop(Function<List<Stopped>, Object> inspection) {
+    List<Stopped> living =
+        processes.stream()
+            .filter(SimulatedProcess::isAlive)
+            .map(one -> new Stopped(one, one.isPaused()))
+            .toList();
+    living.forEach(one -> one.process().pause(true));
+    SimulatedProcess inspector = newProcess(System.getenv(), System.out, System.err);
+    inspector.uncaughtHandler = (thread, failure) -> fail(failure);
+    inspector.execute(() -> result.complete(inspection.apply(living)));
+  }
+
   static Simulation current() {
     return SimulatedProcess.current().simulation;
   }
