@@ -215,7 +215,11 @@ public final class HandMadeRun {
 
   /** Adds a fault on a node to the scenario. Its id is its kind. */
   void withFault(String does, String node) {
-    Arguments arguments = Arguments.NONE.with("node", new Arguments.Text(node));
+    withFault(does, node, Arguments.NONE);
+  }
+
+  void withFault(String does, String node, Arguments more) {
+    Arguments arguments = more.with("node", new Arguments.Text(node));
     rules.add(
         new Rule(
             does,

@@ -19,6 +19,7 @@ import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.CertifiedBlock;
@@ -73,6 +74,18 @@ class LifePropertiesTest {
     run.add(new Event.Inspected("v1", "journals.verified", false, "a record is missing"));
     assertThat(run.violated()).containsExactly(OPERATIONS);
     assertThat(run.result().summary()).contains("journals.verified");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, VALID", "true, UNKNOWN"})
+  void aFaultMustFireDuringItsOperation(boolean late, Verdict verdict) {
+    run.withFault("kill", "v2", Arguments.NONE.with("during", new Arguments.Range(new Span(1, 1))));
+    List<Event> events =
+        List.of(
+            new Event.RuleFired("kill", "v2", "kills", Optional.empty()),
+            new Event.OperationEnded(1, Optional.empty()));
+    (late ? events.reversed() : events).forEach(run::add);
+    assertThat(run.verdict("every-rule-fired")).isEqualTo(verdict);
   }
 
   @Test

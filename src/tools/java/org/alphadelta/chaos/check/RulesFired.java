@@ -1,12 +1,18 @@
 package org.alphadelta.chaos.check;
 
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
 import java.util.List;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Rule;
 
-/** A rule that never acted has tested nothing. */
+/** A rule that never acted, or that missed its operations, has tested nothing. */
 final class RulesFired extends NamedProperty {
+  /** The operations during which each rule has fired. 0 stands for the time outside them. */
+  private final SetMultimap<String, Integer> met = HashMultimap.create();
+
+  private int operation;
   private long heightAtCalm;
 
   RulesFired() {
@@ -19,6 +25,12 @@ final class RulesFired extends NamedProperty {
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.CalmStarted && run.has(ChainName.ALPHA)) {
       heightAtCalm = run.chain(ChainName.ALPHA).height() + 1;
+    } else if (event instanceof Event.OperationStarted started) {
+      operation = started.number();
+    } else if (event instanceof Event.OperationEnded) {
+      operation = 0;
+    } else if (event instanceof Event.RuleFired fired) {
+      met.put(fired.rule(), operation);
     }
   }
 
@@ -40,7 +52,17 @@ final class RulesFired extends NamedProperty {
   @Override
   public void atEnd(RunFacts run, PropertyFindings findings) {
 
-    run.scenario().rules().forEach(rule -> findings.checked());
+    for (Rule rule : run.scenario().rules()) {
+      findings.checked();
+      rule.during()
+          .filter(
+              span -> run.fired(rule) > 0 && met.get(rule.id()).stream().noneMatch(span::contains))
+          .ifPresent(
+              span ->
+                  findings.unknown(
+                      "The rule %s missed operation %s, and fired only afterwards; let it strike sooner, or widen its 'during'."
+                          .formatted(rule.id(), span)));
+    }
     List<Rule> idle = run.scenario().rules().stream().filter(rule -> run.fired(rule) == 0).toList();
     for (Rule rule : idle) {
       long first = firstHeight(rule);

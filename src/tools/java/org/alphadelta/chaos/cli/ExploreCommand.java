@@ -101,6 +101,8 @@ public final class ExploreCommand extends SearchCommand {
   private Optional<Integer> jobs = Optional.empty();
 
   private BooleanSupplier noteDue = Shrinker.after(NOTE_EVERY);
+  private long operations;
+  private long succeeded;
 
   @Override
   public Integer call() throws IOException {
@@ -181,11 +183,18 @@ public final class ExploreCommand extends SearchCommand {
   private void report(
       Explorer.Run run, Explorer explorer, Explorer.Guide guide, RunDirectory directory) {
     Scenario scenario = run.trial().scenario();
+    operations += scenario.life().size();
+    succeeded +=
+        run.result().operations().stream().filter(one -> one.outcome().equals("done")).count();
     String line =
         "Run %s, seed %s: %s".formatted(explorer.runs(), scenario.seed(), run.verdict().label());
     if (run.verdict() != Verdict.VALID) {
       String property = run.failure().map(failure -> ", violates " + failure.property()).orElse("");
-      say(line + property + ". " + run.result().summary());
+      say(
+          line
+              + property
+              + (scenario.isLife() ? ", which ends the streak. " : ". ")
+              + run.result().summary());
       ResultText.diagnosis(HistoryJson.fields(run.result())).forEach(one -> say("  " + one));
       if (keepGoing || run.failure().isEmpty()) {
         save(scenario, directory, run.verdict().label() + "-" + explorer.runs());
@@ -215,6 +224,12 @@ public final class ExploreCommand extends SearchCommand {
             : unknown > 0 || explorer.runs() == 0 ? Verdict.UNKNOWN : Verdict.VALID;
     String summary =
         progress(explorer, guide) + ": " + invalid + " invalid, " + unknown + " unknown.";
+    if (operations > 0) {
+      summary +=
+          " Valid in a row: %s. %s of %s operations succeeded (%s %%)."
+              .formatted(
+                  explorer.validInARow(), succeeded, operations, 100 * succeeded / operations);
+    }
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("verdict", verdict.label())
         .put("summary", summary)
@@ -242,6 +257,8 @@ public final class ExploreCommand extends SearchCommand {
         .put("runs", explorer.runs())
         .put("invalid", invalid)
         .put("unknown", explorer.inconclusive().size())
+        .put("operations", operations)
+        .put("operations_succeeded", succeeded)
         .put("valid_in_a_row", explorer.validInARow());
     return json;
   }
