@@ -30,13 +30,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Seeds bugs in the actors, the swap and the recovery, and expects whole simulated nodes to show
- * each. {@code -Dnode-bugs.only=REGEX} selects bugs by name.
+ * Seeds bugs in the ledger, the actors, the swap and the recovery, and expects whole simulated
+ * nodes to show each. {@code -Dnode-bugs.only=REGEX} selects bugs by name.
  */
 @Tag("full")
 @NotInMainnetBuild
 class SeededNodeBugsTest {
   private static final String ALONE = "network.governors = 1\n";
+
+  private static final String BUSY = ALONE + "load.transfers-per-second = 20";
 
   @TempDir private Path directory;
 
@@ -47,6 +49,39 @@ class SeededNodeBugsTest {
 
   @SuppressWarnings("ImmutableEnumChecker") // A trial has no state.
   enum Bug {
+    TRANSFERS_LEFT_OUT(
+        "ledger.Execution",
+        "if (bytes + size >",
+        "if (candidate.isTransfer() || bytes + size >",
+        life(ALONE)),
+    TRANSFERS_WITH_MEMOS_LEFT_OUT(
+        "ledger.Execution", "if (bytes + size >", "if (size > 1_000 || bytes + size >", life(BUSY)),
+    TRANSFERS_OF_OBSERVERS_NOT_RELAYED(
+        "actor.chain.Mempool",
+        "listener = Optional.of(listen.listener());",
+        "",
+        life(ALONE + "joiners = [j1]")),
+    SELF_TRANSFER_MINTS(
+        "ledger.WorkingState",
+        "? paid :",
+        "? new Account(sender.balance(), paid.nextSequence()) :",
+        life(BUSY)),
+    NEW_ACCOUNT_MINTS(
+        "ledger.WorkingState",
+        "existing.orElse(Account.EMPTY)",
+        "existing.orElse(new Account(1, 0))",
+        life(BUSY)),
+    WHOLE_BALANCE_REFUSED(
+        "ledger.TransactionRules",
+        "- fee < transfer.amount()",
+        "- fee <= transfer.amount()",
+        life(BUSY)),
+    OVERDRAFT_ACCEPTED(
+        "ledger.pool.TransactionPool",
+        ".or(() -> TransactionRules.checkCovered(account, transfer, fee(transfer)))",
+        "",
+        life(BUSY)),
+
     VOTE_NOT_RESENT(
         "actor.governance.GovernorDuties",
         "vote -> send(chain, new Payload.CastVote(vote.proposal(), vote.ballot()))",

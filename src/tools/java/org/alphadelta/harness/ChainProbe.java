@@ -8,10 +8,12 @@ import java.util.stream.LongStream;
 import org.alphadelta.api.json.ChainApi.BlockJson;
 import org.alphadelta.api.json.ChainApi.HeadJson;
 import org.alphadelta.api.json.ChainApi.HeaderJson;
+import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.StateApi.AccountJson;
 import org.alphadelta.api.json.StateApi.ProofJson;
 import org.alphadelta.api.json.StateApi.StateEntryJson;
+import org.alphadelta.api.json.StateApi.SupplyJson;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
@@ -37,6 +39,16 @@ public record ChainProbe(NodeHttpClient node, ChainId chain) {
 
   public long height() {
     return node.get(path(chain.kind().label() + "/height/latest"), HeadJson.class).height();
+  }
+
+  public SupplyJson supply() {
+    return node.get(path(chain.kind().label() + "/supply"), SupplyJson.class);
+  }
+
+  public TransactionStatusJson status(Hash transaction) {
+    return node.get(
+        path(chain.kind().label() + "/transaction/" + transaction.hex()),
+        TransactionStatusJson.class);
   }
 
   /** Returns all blocks, from height 1 to the latest. */

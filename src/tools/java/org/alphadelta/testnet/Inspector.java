@@ -104,7 +104,7 @@ record Inspector(Scene scene, Readings readings, RunLog log) {
     for (ChainKind kind : ChainKind.values()) {
       ChainName chain = ChainName.of(scene.stage().pair(), kind);
       read("audit.supply." + kind, facts -> facts.conserved(chain));
-      Readings.Books books = fact("the state of " + chain.words(), facts -> facts.books(chain));
+      Readings.Audit books = fact("the state of " + chain.words(), facts -> facts.books(chain));
       List<String> nodes = on(chain.pair());
       fact(chain.words() + " on " + nodes, facts -> facts.agreed(chain, books.height(), nodes));
       ChainId id = scene.pair(chain.pair()).chain(kind);

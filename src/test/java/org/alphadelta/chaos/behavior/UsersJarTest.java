@@ -14,9 +14,11 @@ import org.alphadelta.chaos.run.ChaosRun;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.harness.Simulated;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 class UsersJarTest {
   private static final Path EXAMPLE = Path.of("examples/chaos-behaviour");
@@ -43,6 +45,7 @@ class UsersJarTest {
                     "-d",
                     classes,
                     EXAMPLE.resolve("LatePrecommits.java").toString(),
+                    EXAMPLE.resolve("HotAccount.java").toString(),
                     EXAMPLE.resolve("FewRounds.java").toString()))
         .isZero();
     Path jar = directory.resolve("late.jar");
@@ -72,6 +75,18 @@ class UsersJarTest {
     Result result = example(directory).on(Mode.ENGINE).assertValid();
 
     assertThat(result.properties()).anyMatch(p -> p.name().equals("few-rounds") && p.checked() > 0);
+  }
+
+  @Test
+  @Tag("full")
+  @ResourceLock(Simulated.SANDBOX)
+  void theExampleWorkloadReplacesTheDefault() {
+    Result.Transfers transfers =
+        ChaosRun.text("network.governors = 1, load.workload = hot-account")
+            .withJar(exampleJar(directory))
+            .assertValid()
+            .transfers();
+    assertThat(transfers.finalized()).isGreaterThan(10).isEqualTo(transfers.sent());
   }
 
   /** Users' jars find it through a services file. */

@@ -21,6 +21,7 @@ import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Operation;
@@ -397,6 +398,7 @@ public final class HandMadeRun {
             OptionalLong.of(GATE),
             Scenario.Signers.NONE),
         0,
+        Defaults.WORKLOAD,
         rules,
         List.of(),
         Optional.empty(),

@@ -17,6 +17,7 @@ import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
 import org.alphadelta.chaos.sim.VerificationCache;
+import org.alphadelta.chaos.workload.Mixed;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.simulator.Sandbox;
 
@@ -64,7 +65,14 @@ final class RivalProposals implements Narrator, Function<Path, String> {
     RealRun.run(
         life,
         history,
-        new RealRun.Options(directory, List.of(), checker::violated, line -> {}, this));
+        new RealRun.Options(
+            directory,
+            List.of(),
+            checker::violated,
+            line -> {},
+            this,
+            checker.facts(),
+            new Mixed()));
     return Json.tree(checker.result()).toString();
   }
 

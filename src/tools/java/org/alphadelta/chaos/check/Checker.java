@@ -3,6 +3,7 @@ package org.alphadelta.chaos.check;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -95,6 +96,8 @@ public final class Checker implements Consumer<Entry> {
         new NoDoubleSignature(),
         new FinalIsKept(),
         new CreditsConserved(),
+        new TrueAnswers(),
+        new TransfersFinal(),
         new PaidOnce(),
         new CreditedOnce(),
         new RightGenesis(),
@@ -193,6 +196,11 @@ public final class Checker implements Consumer<Entry> {
                     && result(watch).verdict() != Verdict.INVALID);
   }
 
+  /** Returns what the entries so far have shown. */
+  public RunFacts facts() {
+    return run;
+  }
+
   public Readings readings() {
     return new Readings(run, this::holds);
   }
@@ -214,7 +222,9 @@ public final class Checker implements Consumer<Entry> {
         run.scenario().rules().stream()
             .map(rule -> new Result.RuleCount(rule.id(), rule.does(), run.fired(rule)))
             .toList(),
-        run.life().results());
+        run.life().results(),
+        run.transfers().counts(),
+        Optional.empty());
   }
 
   private Result.PropertyResult result(Watch watch) {

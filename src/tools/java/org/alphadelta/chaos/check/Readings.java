@@ -29,7 +29,7 @@ public final class Readings {
   public record Reading(boolean ok, String detail) {}
 
   /** The accounts after a block. {@code owners} include those that only other chains know. */
-  public record Books(long height, Set<PublicKey> owners, Map<PublicKey, Account> accounts) {}
+  public record Audit(long height, Set<PublicKey> owners, Map<PublicKey, Account> accounts) {}
 
   private final RunFacts run;
   private final Predicate<String> holds;
@@ -141,7 +141,7 @@ public final class Readings {
   }
 
   /** Returns the accounts after the newest block that the checker has executed. */
-  public Optional<Books> books(ChainName chain) {
+  public Optional<Audit> books(ChainName chain) {
     Set<PublicKey> owners = new TreeSet<>();
     for (ObservedChain any : run.chains()) {
       any.genesis().parameters().accounts().forEach(account -> owners.add(account.owner()));
@@ -157,6 +157,6 @@ public final class Readings {
         .state()
         .map(state -> Maps.toMap(owners, state::account))
         .map(all -> Maps.filterValues(all, account -> !account.equals(Account.EMPTY)))
-        .map(accounts -> new Books(run.chain(chain).height(), owners, accounts));
+        .map(accounts -> new Audit(run.chain(chain).height(), owners, accounts));
   }
 }

@@ -48,6 +48,8 @@ public final class RunFacts {
   private final LifeFacts life;
   private final PaymentFacts payments = new PaymentFacts();
   private final Map<ChainName, ObservedChain> chains = new EnumMap<>(ChainName.class);
+  private final TransferFacts transfers = new TransferFacts(this);
+  private final Map<ObservedChain, Books> books = new HashMap<>();
   private final Map<String, PublicKey> honest = new LinkedHashMap<>();
   private final Set<PublicKey> honestKeys = new HashSet<>();
   private final Set<PublicKey> laterKeys = new HashSet<>();
@@ -88,6 +90,32 @@ public final class RunFacts {
 
   PaymentFacts payments() {
     return payments;
+  }
+
+  public TransferFacts transfers() {
+    return transfers;
+  }
+
+  /** Returns the checker's own accounts of a chain, once those of its genesis are known. */
+  public Optional<Books> books(ChainName name) {
+    return Optional.ofNullable(chains.get(name))
+        .filter(chain -> books.containsKey(chain) || chain.state().isPresent())
+        .map(this::booksOf);
+  }
+
+  private Books booksOf(ObservedChain chain) {
+    Books known = books.get(chain);
+    if (known == null) {
+      known = new Books(chain, this);
+      books.put(chain, known);
+    }
+    return known;
+  }
+
+  /** Returns whether the books reach a height, and all honest nodes must agree with them there. */
+  boolean isBooked(ChainName name, long height) {
+    return books(name).filter(own -> own.height() >= height).isPresent()
+        && !life.isAbandoned(name, height);
   }
 
   public Roster roster() {
@@ -291,6 +319,7 @@ public final class RunFacts {
     millis = next.millis();
     life.follow(next.event());
     payments.follow(next.event(), this);
+    transfers.follow(next.event());
     News news = new News(new ArrayList<>(), new ArrayList<>());
     switch (next.event()) {
       case Event.MessageSent e -> sent(e.transmission(), news);
@@ -344,7 +373,9 @@ public final class RunFacts {
       case Event.DefenceTested e -> {}
       case Event.ClientRequested e -> {}
       case Event.ClientAnswered e -> {}
+      case Event.ClientInformed e -> {}
       case Event.BalanceServed e -> {}
+      case Event.SupplyServed e -> {}
       case Event.PaymentStarted e -> {}
       case Event.PaymentEnded e -> {}
       case Event.DepositCredited e -> {}
@@ -471,6 +502,9 @@ public final class RunFacts {
           .ifPresent(old -> one.replay().inheritFrom(old.replay()));
       one.replay().advance(alphaOf(one.name()).replay(), news.blocks()::add);
     }
+    news.blocks().stream()
+        .filter(block -> block.change().isPresent())
+        .forEach(block -> booksOf(chain(block.chain())).execute(block.copy().block()));
     if (scenario.isLife()) {
       news.blocks().forEach(this::findActivation);
       news.blocks().forEach(block -> payments.follow(block, this));

@@ -99,6 +99,7 @@ final class Entries {
           case BEHAVIOUR -> List.of("byzantine.v4 = " + rule + " }]");
           case NETWORK_FAULT, HOST_FAULT ->
               List.of("faults = " + rule + ", at.height = 5, for = 3s }]");
+          case WORKLOAD -> List.of("load.workload = " + entry.name());
           case SOMETIMES -> List.of("expect.sometimes = [" + entry.name() + "]");
           case ALWAYS -> List.<String>of();
         });

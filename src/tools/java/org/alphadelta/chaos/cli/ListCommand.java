@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class ListCommand extends ChaosCommand {
   private static final List<String> KINDS =
-      List.of("behaviours", "faults", "operations", "properties", "scenarios");
+      List.of("behaviours", "faults", "operations", "workloads", "properties", "scenarios");
 
   /** One table of the text output. The shipped scenarios have no category. */
   private record Section(String kind, String title, Optional<Category> category) {
@@ -45,6 +45,7 @@ public final class ListCommand extends ChaosCommand {
           new Section("faults", "Network faults, for 'faults'", Category.NETWORK_FAULT),
           new Section("faults", "Host faults, for 'faults'", Category.HOST_FAULT),
           new Section("operations", "Operations, for 'life'", Category.OPERATION),
+          new Section("workloads", "Workloads, for 'load.workload'", Category.WORKLOAD),
           new Section("properties", "Properties that every run checks", Category.ALWAYS),
           new Section("properties", "Situations, for 'expect.sometimes'", Category.SOMETIMES),
           new Section("scenarios", "Scenarios, for 'adn chaos run NAME'", Optional.empty()));
@@ -53,7 +54,7 @@ public final class ListCommand extends ChaosCommand {
       paramLabel = "KIND",
       arity = "0..1",
       description =
-          "behaviours, faults, operations, properties or scenarios (default: all of them).")
+          "behaviours, faults, operations, workloads, properties or scenarios (default: all of them).")
   private Optional<String> kind = Optional.empty();
 
   @Override

@@ -195,8 +195,45 @@ public sealed interface Event {
    */
   record ClientAnswered(long id, OptionalLong finalAt, String detail) implements Event {}
 
-  /** A node has served the credits of an account after the block at {@code height}. */
-  record BalanceServed(String node, ChainName chain, long height, PublicKey owner, long credits)
+  /**
+   * A node has said where a client's transfer stands. The client asks for the status only after the
+   * node has stored the block that decides it.
+   *
+   * @param reason the code of a refusal or a drop, or ""
+   * @param height the block that holds the transfer, or else the node's height after its answer, if
+   *     the client has asked for that
+   */
+  record ClientInformed(long id, Reply reply, String reason, OptionalLong height) implements Event {
+    /** The first two answer a submission, and the others a request for the status. */
+    public enum Reply implements Labeled {
+      ACCEPTED,
+      REFUSED,
+      PENDING,
+      DROPPED,
+      UNKNOWN,
+      INCLUDED,
+      AFTER_SPLIT
+    }
+  }
+
+  /** A node has served an account after the block at {@code height}. */
+  record BalanceServed(
+      String node,
+      ChainName chain,
+      long height,
+      PublicKey owner,
+      long credits,
+      OptionalLong nextSequence)
+      implements Event {
+    public BalanceServed(String node, ChainName chain, long height, PublicKey owner, long credits) {
+      this(node, chain, height, owner, credits, OptionalLong.empty());
+    }
+  }
+
+  /**
+   * A node has served the number of accounts and their credits after the block at {@code height}.
+   */
+  record SupplyServed(String node, ChainName chain, long height, long accounts, long credits)
       implements Event {}
 
   /** A payer has started {@code adn tx transfer --wait}. {@code id} numbers these commands. */

@@ -20,7 +20,13 @@ public record Result(
     List<PropertyResult> properties,
     List<RuleCount> rules,
     List<OperationResult> operations,
+    Transfers transfers,
     Optional<Diagnosis> diagnosis) {
+  /**
+   * The clients' distinct transfers. The rest of those sent were dropped, lost or still pending.
+   */
+  public record Transfers(long sent, @JsonProperty("final") long finalized, long refused) {}
+
   /**
    * The outcome for one property.
    *
@@ -71,7 +77,7 @@ public record Result(
       List<PropertyResult> properties,
       List<RuleCount> rules,
       List<OperationResult> operations) {
-    this(verdict, summary, properties, rules, operations, Optional.empty());
+    this(verdict, summary, properties, rules, operations, new Transfers(0, 0, 0), Optional.empty());
   }
 
   public Result {
@@ -88,6 +94,7 @@ public record Result(
         properties,
         rules,
         operations,
+        transfers,
         found.filter(any -> verdict != Verdict.VALID));
   }
 

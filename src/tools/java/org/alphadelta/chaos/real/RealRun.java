@@ -11,6 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.check.RunFacts;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.Diagnosis;
@@ -23,6 +24,7 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.chaos.workload.Workload;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.OperatorError;
@@ -50,13 +52,16 @@ public final class RealRun {
    * @param jars the users' jars with further behaviours, which each Byzantine process loads
    * @param stop ends the run early when it becomes true, such as after a violation
    * @param progress receives lines for the user
+   * @param facts those of the history's checker, from which the clients learn their accounts
    */
   public record Options(
       Path directory,
       List<Path> jars,
       BooleanSupplier stop,
       Consumer<String> progress,
-      Narrator narrator) {
+      Narrator narrator,
+      RunFacts facts,
+      Workload workload) {
     public Options {
       jars = List.copyOf(jars);
     }
@@ -206,7 +211,14 @@ public final class RealRun {
       try (Services services = new Services(run)) {
         services.deploy();
         try (NodeLauncher launcher = new NodeLauncher(run, options.jars());
-            Supervisor supervisor = new Supervisor(run, launcher, services, options.narrator())) {
+            Supervisor supervisor =
+                new Supervisor(
+                    run,
+                    launcher,
+                    services,
+                    options.narrator(),
+                    options.facts(),
+                    options.workload())) {
           relays.serve(
               relayed.parallelStream().map(name -> homes.node(name).backend()).toList(),
               supervisor.traffic());

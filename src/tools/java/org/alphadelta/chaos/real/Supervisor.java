@@ -8,6 +8,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.alphadelta.chaos.check.RunFacts;
 import org.alphadelta.chaos.fault.FaultPlan;
 import org.alphadelta.chaos.history.Diagnosis;
 import org.alphadelta.chaos.history.Event;
@@ -15,6 +16,7 @@ import org.alphadelta.chaos.history.Event.EndCause;
 import org.alphadelta.chaos.history.MergedLog;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.workload.Workload;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.Directories;
@@ -53,9 +55,19 @@ final class Supervisor implements AutoCloseable {
 
   private long tickedMillis;
   private long ticks;
+
+  /** Whether the scenario is over, and only the last transfers of the clients are left. */
+  private boolean isFinishing;
+
   private Optional<EndCause> end = Optional.empty();
 
-  Supervisor(RunContext run, NodeLauncher launcher, Services services, Narrator narrator) {
+  Supervisor(
+      RunContext run,
+      NodeLauncher launcher,
+      Services services,
+      Narrator narrator,
+      RunFacts facts,
+      Workload workload) {
     this.run = run;
     this.loop = run.loop();
     this.nodes = new Nodes(run, launcher, services);
@@ -63,7 +75,7 @@ final class Supervisor implements AutoCloseable {
     this.traffic = new Traffic(run, plan, brake, nodes);
     this.arrivals = new Arrivals(run, nodes, brake, plan.schedule());
     this.overload = new Overload(run);
-    this.clients = new Clients(run, nodes);
+    this.clients = new Clients(run, nodes, facts, workload);
     this.crew = new Crew(run, nodes, services);
     this.narrator = narrator;
     this.scene = new Scene(run, crew);
@@ -159,7 +171,10 @@ final class Supervisor implements AutoCloseable {
     try {
       if (run.scenario().isLife()) {
         EndCause cause = life.live(plan::calm) ? EndCause.FINISHED : EndCause.TIME_LIMIT;
-        loop.execute(() -> end = end.or(() -> Optional.of(cause)));
+        loop.execute(
+            cause == EndCause.FINISHED
+                ? () -> isFinishing = true
+                : () -> end = end.or(() -> Optional.of(cause)));
       }
     } catch (CancellationException runIsOver) {
       // A violation, the time limit or the user has ended the life.
@@ -212,8 +227,9 @@ final class Supervisor implements AutoCloseable {
           .filter(node -> node.isUp() && !node.home().node().byzantine())
           .forEach(node -> crew.services().serveArchive(node.home()));
     }
-    if (!run.scenario().isLife() && finishLine.isReached()) {
-      end = Optional.of(EndCause.FINISHED);
+    isFinishing = isFinishing || (!run.scenario().isLife() && finishLine.isReached());
+    if (isFinishing) {
+      end = Optional.of(EndCause.FINISHED).filter(any -> clients.finish());
     } else if (now - waitedMillis >= run.scenario().end().atMost().toMillis()) {
       end = Optional.of(EndCause.TIME_LIMIT);
     }

@@ -147,7 +147,9 @@ final class RunTimeline implements Consumer<Entry> {
       case Event.Inspected e -> {}
       case Event.DefenceTested e -> {}
       case Event.Overloaded e -> {}
+      case Event.ClientInformed e -> {}
       case Event.BalanceServed e -> {}
+      case Event.SupplyServed e -> {}
       case Event.PaymentStarted e -> {}
       case Event.PaymentEnded e -> {}
       case Event.DepositCredited e -> {}

@@ -1,6 +1,7 @@
 package org.alphadelta.chaos.run;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -14,6 +15,7 @@ import org.alphadelta.chaos.check.Checker;
 import org.alphadelta.chaos.check.Property;
 import org.alphadelta.chaos.real.RealRun;
 import org.alphadelta.chaos.scenario.Catalog;
+import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Extensions;
 import org.alphadelta.chaos.scenario.Mode;
@@ -22,6 +24,8 @@ import org.alphadelta.chaos.scenario.ScenarioReader;
 import org.alphadelta.chaos.search.EngineRunner;
 import org.alphadelta.chaos.search.Runner;
 import org.alphadelta.chaos.sim.Simulator;
+import org.alphadelta.chaos.workload.Mixed;
+import org.alphadelta.chaos.workload.Workload;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.crypto.Ed25519;
@@ -30,13 +34,23 @@ import org.alphadelta.crypto.Ed25519;
  * All behaviours, faults and properties of a run: those of adn, and the user's own.
  *
  * @param properties creates the user's properties, a new instance for each run
+ * @param workloads creates the user's workloads
  * @param jars the absolute paths of the jars or class directories with the user's classes
  */
 public record ChaosCatalog(
-    Behaviors behaviors, List<Supplier<? extends Property>> properties, List<Path> jars) {
+    Behaviors behaviors,
+    List<Supplier<? extends Property>> properties,
+    List<Supplier<Workload>> workloads,
+    List<Path> jars) {
   public ChaosCatalog {
     properties = List.copyOf(properties);
+    workloads = List.copyOf(workloads);
     jars = List.copyOf(jars);
+  }
+
+  public ChaosCatalog(
+      Behaviors behaviors, List<Supplier<? extends Property>> properties, List<Path> jars) {
+    this(behaviors, properties, List.of(), jars);
   }
 
   public static ChaosCatalog builtIn() {
@@ -53,12 +67,15 @@ public record ChaosCatalog(
       return this;
     }
     ChaosCatalog found = in(more);
-    if (found.behaviors.entries().isEmpty() && found.properties.isEmpty()) {
+    if (found.behaviors.entries().isEmpty()
+        && found.properties.isEmpty()
+        && found.workloads.isEmpty()) {
       throw OperatorError.usage(
-          "No class in %s implements %s or %s. Check that it is the right jar."
+          "No class in %s implements %s, %s or %s. Check that it is the right jar."
               .formatted(
                   String.join(" or ", more.stream().map(Path::toString).toList()),
                   Behavior.class.getName(),
+                  Workload.class.getName(),
                   Property.class.getName()));
     }
     return and(found);
@@ -68,13 +85,17 @@ public record ChaosCatalog(
   static ChaosCatalog in(List<Path> jars) {
     Extensions extensions = Extensions.of(jars);
     return new ChaosCatalog(
-        Behaviors.load(extensions), List.copyOf(extensions.find(Property.class)), jars);
+        Behaviors.load(extensions),
+        List.copyOf(extensions.find(Property.class)),
+        extensions.find(Workload.class),
+        jars);
   }
 
   ChaosCatalog and(ChaosCatalog other) {
     return new ChaosCatalog(
         behaviors.and(other.behaviors),
         Stream.concat(properties.stream(), other.properties.stream()).toList(),
+        Stream.concat(workloads.stream(), other.workloads.stream()).toList(),
         Stream.concat(jars.stream(), other.jars.stream())
             .map(jar -> jar.toAbsolutePath().normalize())
             .distinct()
@@ -83,7 +104,32 @@ public record ChaosCatalog(
 
   /** Returns everything that a scenario can name. */
   public Catalog names() {
-    return engine().catalog();
+    List<CatalogEntry> entries = new ArrayList<>(engine().catalog().entries());
+    for (Workload one : newWorkloads().toList()) {
+      if (new Catalog(entries).find(one.name()).isPresent()) {
+        throw OperatorError.usage(
+            "The name '%s' of the workload %s is taken. Rename the class, or override name()."
+                .formatted(one.name(), one.getClass().getName()));
+      }
+      entries.add(
+          new CatalogEntry(
+              one.name(),
+              CatalogEntry.Category.WORKLOAD,
+              one.description(),
+              "",
+              CatalogEntry.ON_NODES,
+              List.of(),
+              Set.of()));
+    }
+    return new Catalog(entries);
+  }
+
+  Workload workload(String name) {
+    return newWorkloads().filter(one -> one.name().equals(name)).findFirst().orElseThrow();
+  }
+
+  private Stream<Workload> newWorkloads() {
+    return Stream.concat(Stream.of(new Mixed()), workloads.stream().map(Supplier::get));
   }
 
   /**

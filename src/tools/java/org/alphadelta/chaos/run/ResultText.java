@@ -49,6 +49,15 @@ public final class ResultText {
       table.row("").row("Attacks and faults");
       run.path("rules").forEach(rule -> rule(rule, run, table));
     }
+    JsonNode transfers = run.path("transfers");
+    if (transfers.path("sent").asLong() > 0) {
+      table
+          .row("")
+          .row(
+              "Transfers: %s sent, %s final, %s refused"
+                  .formatted(
+                      transfers.path("sent"), transfers.path("final"), transfers.path("refused")));
+    }
     table.row("").row("Properties");
     Map<String, List<String>> idle = new TreeMap<>();
     for (JsonNode property : run.path("properties")) {

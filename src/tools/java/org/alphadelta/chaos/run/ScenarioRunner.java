@@ -144,7 +144,14 @@ public record ScenarioRunner(
         RealRun.run(
             scenario,
             history,
-            new RealRun.Options(directory.path(), catalog.jars(), stop, notes, narrator));
+            new RealRun.Options(
+                directory.path(),
+                catalog.jars(),
+                stop,
+                notes,
+                narrator,
+                checker.facts(),
+                catalog.workload(scenario.workload())));
     return checker.result().with(diagnosis);
   }
 

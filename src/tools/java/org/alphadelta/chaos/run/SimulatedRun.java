@@ -157,6 +157,8 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
             || event instanceof Event.MessageLost
             || event instanceof Event.ClientRequested
             || event instanceof Event.ClientAnswered
+            || event instanceof Event.ClientInformed
+            || event instanceof Event.BalanceServed
             || (event instanceof Event.BlockStored stored
                 && stored.block().block().height() % REPORTED_BLOCKS != 0);
     if (!isFrequent) {

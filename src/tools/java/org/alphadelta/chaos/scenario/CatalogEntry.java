@@ -37,6 +37,8 @@ public record CatalogEntry(
     HOST_FAULT,
     /** Under {@code life}. */
     OPERATION,
+    /** As {@code load.workload}. */
+    WORKLOAD,
     /** A property that is checked in every run. */
     ALWAYS,
     /** Under {@code expect.sometimes}. It is a situation that the run must reach. */

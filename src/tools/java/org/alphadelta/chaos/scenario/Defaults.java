@@ -16,6 +16,7 @@ public record Defaults(Scenario.Network network, List<Rule> rules, List<Scenario
   public static final Duration BLOCK_INTERVAL = Duration.ofMillis(200);
   public static final long DELTA_GATE = 3;
   public static final int TRANSFERS_PER_SECOND = 5;
+  public static final String WORKLOAD = "mixed";
   public static final long JOINER_HEIGHT = 5;
 
   /** The last blocks before an activation, which accept no readiness. */

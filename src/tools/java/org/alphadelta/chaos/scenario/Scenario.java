@@ -12,7 +12,8 @@ import java.util.stream.Stream;
  *
  * @param name the file's name without its extension
  * @param about one sentence that says what the scenario shows
- * @param transfersPerSecond the load that clients send to honest validators
+ * @param transfersPerSecond the load that clients send to honest nodes
+ * @param workload the name of the workload that draws these transfers
  * @param rules the behaviours and faults. A node is Byzantine if it is the actor of a rule. An
  *     actor that is not a validator is an attacker from outside the committee.
  * @param life what the operators do, in order. A scenario with a life has no joiners or calm of its
@@ -24,6 +25,7 @@ public record Scenario(
     long seed,
     Network network,
     int transfersPerSecond,
+    String workload,
     List<Rule> rules,
     List<Joiner> joiners,
     Optional<Calm> calm,

@@ -12,6 +12,7 @@ public final class ScenarioDraft {
   public long seed;
   public Scenario.Network network;
   public int transfersPerSecond;
+  public String workload;
   public List<Rule> rules;
   public List<Scenario.Joiner> joiners;
   public Optional<Scenario.Calm> calm;
@@ -26,6 +27,7 @@ public final class ScenarioDraft {
     seed = original.seed();
     network = original.network();
     transfersPerSecond = original.transfersPerSecond();
+    workload = original.workload();
     rules = original.rules();
     joiners = original.joiners();
     calm = original.calm();
@@ -45,6 +47,7 @@ public final class ScenarioDraft {
         d.seed,
         d.network,
         d.transfersPerSecond,
+        d.workload,
         d.rules,
         d.joiners,
         d.calm,

@@ -179,6 +179,10 @@ public final class ScenarioReader {
         root.get("seed").number(Long.MIN_VALUE, Long.MAX_VALUE).orElse(Defaults.SEED),
         network,
         load(root.get("load")),
+        root.get("load")
+            .get("workload")
+            .oneOf("workload", catalog.names(CatalogEntry.Category.WORKLOAD))
+            .orElse(Defaults.WORKLOAD),
         defaults.rules(),
         defaults.joiners(),
         life.isEmpty() ? calm(root.get("calm"), defaults.calm(end)) : Optional.empty(),
@@ -200,7 +204,7 @@ public final class ScenarioReader {
   }
 
   private static int load(ScenarioKey load) {
-    return load.block(List.of("transfers-per-second"))
+    return load.block(List.of("transfers-per-second", "workload"))
         .get("transfers-per-second")
         .count(0, ScenarioLimits.TRANSFERS_PER_SECOND)
         .orElse(Defaults.TRANSFERS_PER_SECOND);

@@ -75,7 +75,8 @@ public final class ScenarioWriter {
             .unless(
                 Defaults.TRANSFERS_PER_SECOND,
                 "load.transfers-per-second",
-                scenario.transfersPerSecond());
+                scenario.transfersPerSecond())
+            .unless(Defaults.WORKLOAD, "load.workload", scenario.workload(), ScenarioWriter::word);
 
     file.unlessEmpty("joiners", scenario.joiners(), all -> list(all, ScenarioWriter::joiner));
     List<String> life =

@@ -197,6 +197,7 @@ public final class ScenarioGenerator {
             OptionalLong.empty(),
             Scenario.Signers.NONE),
         0,
+        Defaults.WORKLOAD,
         List.of(),
         List.of(),
         Optional.empty(),

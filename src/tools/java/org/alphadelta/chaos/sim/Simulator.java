@@ -9,6 +9,7 @@ import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.RunHistory;
+import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
@@ -106,7 +107,9 @@ public final class Simulator {
     if (scenario.validators().size() > MAX_VALIDATORS) {
       refusals.add("the simulator runs at most " + MAX_VALIDATORS + " validators");
     }
-    if (!scenario.joiners().isEmpty() || scenario.expect().sometimes().contains("transfer-final")) {
+    if (!scenario.joiners().isEmpty()
+        || !scenario.workload().equals(Defaults.WORKLOAD)
+        || scenario.expect().sometimes().contains("transfer-final")) {
       refusals.add("Joiners and transfers need whole nodes, and faults that those can have");
     }
     for (Rule rule : scenario.rules()) {

@@ -1,0 +1,179 @@
+package org.alphadelta.chaos.check;
+
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Table;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Event.ClientInformed.Reply;
+import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.ledger.Transaction;
+
+/** The clients' requests, and the nodes that must serve them. */
+public final class TransferFacts {
+  /** A mempool knows a block this long after the history has shown it. Real machines may stall. */
+  private static final long SIMULATED_LAG_MILLIS = 500;
+
+  private static final long REAL_LAG_MILLIS = 5_000;
+
+  /** A node without a new block for so long, plus two block intervals, is not working. */
+  private static final long IDLE_MILLIS = 8_000;
+
+  /** One submission of a transfer. */
+  static final class Request {
+    final Event.ClientRequested sent;
+    final long entry;
+    final long millis;
+
+    /** The mempool has judged the transfer at this height or a later one. */
+    final long leastHeight;
+
+    Optional<Reply> admission = Optional.empty();
+    long answerEntry = Long.MAX_VALUE;
+
+    /** Whether its node has served a block that holds it. */
+    boolean isServed;
+
+    Request(Event.ClientRequested sent, long entry, long millis, long leastHeight) {
+      this.sent = sent;
+      this.entry = entry;
+      this.millis = millis;
+      this.leastHeight = leastHeight;
+    }
+
+    Transaction transaction() {
+      return sent.transaction().transaction();
+    }
+
+    boolean was(Reply reply) {
+      return admission.equals(Optional.of(reply));
+    }
+  }
+
+  private final RunFacts run;
+  private final Map<Long, Request> requests = new HashMap<>();
+  private final ListMultimap<PublicKey, Request> bySender = ArrayListMultimap.create();
+  private final Set<String> rulesOn = new HashSet<>();
+  private final Map<String, Long> startedMillis = new HashMap<>();
+
+  /** The heights of each node's present process, by the time at which they were reported. */
+  private final Table<String, ChainName, NavigableMap<Long, Long>> heights =
+      HashBasedTable.create();
+
+  TransferFacts(RunFacts run) {
+    this.run = run;
+  }
+
+  void follow(Event event) {
+    if (event instanceof Event.BlockStored e) {
+      heights(e.node(), e.chain()).put(run.millis(), e.block().block().height());
+    } else if (event instanceof Event.NodeStarted e) {
+      heights.row(e.node()).clear();
+      startedMillis.put(e.node(), run.millis());
+    } else if (event instanceof Event.RuleStarted e) {
+      rulesOn.add(e.rule());
+    } else if (event instanceof Event.RuleEnded e) {
+      rulesOn.remove(e.rule());
+    } else if (event instanceof Event.ClientRequested e) {
+      long lag = run.isSimulated() ? SIMULATED_LAG_MILLIS : REAL_LAG_MILLIS;
+      Map.Entry<Long, Long> known = heights(e.node(), e.chain()).floorEntry(run.millis() - lag);
+      Request request =
+          new Request(e, run.entry(), run.millis(), known == null ? 0 : known.getValue());
+      requests.put(e.id(), request);
+      bySender.put(request.transaction().sender(), request);
+    } else if (event instanceof Event.ClientInformed e
+        && (e.reply() == Reply.ACCEPTED || e.reply() == Reply.REFUSED)) {
+      request(e.id())
+          .ifPresent(
+              request -> {
+                request.admission = Optional.of(e.reply());
+                request.answerEntry = run.entry();
+              });
+    } else if (event instanceof Event.ClientAnswered e) {
+      request(e.id()).ifPresent(request -> request.isServed = e.finalAt().isPresent());
+    }
+  }
+
+  private NavigableMap<Long, Long> heights(String node, ChainName chain) {
+    return heights.row(node).computeIfAbsent(chain, first -> new TreeMap<>());
+  }
+
+  Optional<Request> request(long id) {
+    return Optional.ofNullable(requests.get(id));
+  }
+
+  /** Returns whether the node of a request has not started again since. */
+  boolean hasSameProcess(Request request) {
+    return startedMillis.getOrDefault(request.sent.node(), 0L) <= request.millis;
+  }
+
+  /** Returns the sender's other requests on the same chain that may have entered a mempool. */
+  List<Request> beside(Request request) {
+    return bySender.get(request.transaction().sender()).stream()
+        .filter(one -> one.sent.id() != request.sent.id() && !one.was(Reply.REFUSED))
+        .filter(one -> one.transaction().chain().equals(request.transaction().chain()))
+        .toList();
+  }
+
+  /** Returns whether no rule is on. Liars that go on through the calm period are no excuse. */
+  public boolean isCalm() {
+    return rulesOn.isEmpty()
+        || (run.calmSinceMillis().isPresent()
+            && run.scenario().faults().stream().map(Rule::id).noneMatch(rulesOn::contains));
+  }
+
+  /**
+   * Returns whether a sound node gains blocks of a chain that it has not left, and whose committee
+   * is sound.
+   */
+  public boolean mustServe(String node, ChainName name) {
+    ObservedChain chain = run.chain(name);
+    long idle = IDLE_MILLIS + 2 * chain.parameters(chain.height() + 1).blockIntervalMillis();
+    Committee committee = chain.committee(chain.height() + 1);
+    return run.isHonest(node)
+        && run.isRunning(node)
+        && !run.isDamaged(node)
+        && heights(node, name).ceilingKey(run.millis() - idle) != null
+        && !committee.isEmpty()
+        && run.isSound(committee)
+        && !run.hasDeparted(node, chain)
+        && run.chains().stream()
+            .noneMatch(
+                later ->
+                    later.name().pair().compareTo(name.pair()) > 0 && later.isFollowedBy(node));
+  }
+
+  boolean isFinal(Request request) {
+    return run.books(request.sent.chain())
+        .flatMap(books -> books.heightOf(request.transaction().id()))
+        .isPresent();
+  }
+
+  Result.Transfers counts() {
+    return new Result.Transfers(
+        count(any -> true),
+        count(this::isFinal),
+        count(one -> one.was(Reply.REFUSED) && !isFinal(one)));
+  }
+
+  private long count(Predicate<Request> which) {
+    return requests.values().stream()
+        .filter(which)
+        .map(one -> one.transaction().id())
+        .distinct()
+        .count();
+  }
+}
