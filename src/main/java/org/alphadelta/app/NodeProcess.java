@@ -224,6 +224,7 @@ final class NodeProcess {
         nodeKey.publicKey(),
         self.map(key -> new Address(network, key.firstKey())));
     Thread.ofPlatform().daemon().name("http-preload").start(HttpServer::preload);
+    storage.createJournalDirectory();
     chooseEngine().prepare(home.journal());
     CompletableFuture<Void> signatures =
         CompletableFuture.runAsync(

@@ -1,5 +1,7 @@
 package org.alphadelta.app;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.alphadelta.actor.chain.MemberHeights;
@@ -7,6 +9,7 @@ import org.alphadelta.actor.node.SeatReport;
 import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.actor.peer.KnownEndpoints;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.crypto.SyncedFiles;
 import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -17,6 +20,8 @@ import org.alphadelta.store.disk.HomeLayout;
  * @param akka settings for the actor system, mainly those of the journal plugin
  */
 record NodeStorage(Disk disk, HomeLayout home, Map<String, Object> akka, OtherMachines others) {
+  private static final String LEVELDB_DIRECTORY = "akka.persistence.journal.leveldb.dir";
+
   NodeStorage {
     akka = Map.copyOf(akka);
   }
@@ -42,13 +47,20 @@ record NodeStorage(Disk disk, HomeLayout home, Map<String, Object> akka, OtherMa
     return new NodeStorage(
         disk,
         home,
-        Map.of("akka.persistence.journal.leveldb.dir", home.journal().toString()),
+        Map.of(LEVELDB_DIRECTORY, home.journal().toString()),
         new OtherMachines(
             SeatReport.ONLY_MACHINE,
             new MemberHeights(MonotonicClock.system()),
             SharedBlocks.NONE,
             new KnownEndpoints(),
             node -> node));
+  }
+
+  /** LevelDB would not sync the directory's name, so a power cut could take the whole journal. */
+  void createJournalDirectory() throws IOException {
+    if (akka.containsKey(LEVELDB_DIRECTORY)) {
+      SyncedFiles.syncName(Files.createDirectories(home.journal()));
+    }
   }
 
   /**

@@ -261,7 +261,6 @@ public final class HomeFiles {
 
   /** Creates a directory with its parents. */
   public static void directory(Path directory) throws IOException {
-    Files.createDirectories(directory);
-    SyncedFiles.syncName(directory);
+    SyncedFiles.directories(directory);
   }
 }

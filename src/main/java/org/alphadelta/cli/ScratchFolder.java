@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.alphadelta.crypto.SyncedFiles;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FileTree;
 
@@ -15,7 +16,7 @@ import org.alphadelta.store.disk.FileTree;
 public record ScratchFolder(Path path) implements AutoCloseable {
   static ScratchFolder beside(Path directory) throws IOException {
     Path parent = Objects.requireNonNullElse(directory.toAbsolutePath().getParent(), directory);
-    Files.createDirectories(parent);
+    SyncedFiles.directories(parent);
     return new ScratchFolder(Files.createTempDirectory(parent, ".adn"));
   }
 

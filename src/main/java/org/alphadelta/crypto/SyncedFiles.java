@@ -41,10 +41,18 @@ public final class SyncedFiles {
   /** Creates a directory that only its owner can access, and any missing parents. */
   public static void privateDirectory(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
-      Files.createDirectories(parent(directory));
+      directories(parent(directory));
       Files.createDirectory(directory, mode("rwx------"));
     }
     syncName(directory);
+  }
+
+  /** Creates a directory and its parents, as far as they are missing. */
+  public static void directories(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      directories(parent(directory));
+      syncName(Files.createDirectories(directory));
+    }
   }
 
   /** Makes the name of a file or directory durable. */
