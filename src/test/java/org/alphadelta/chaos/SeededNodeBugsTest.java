@@ -39,6 +39,7 @@ class SeededNodeBugsTest {
   private static final String ALONE = "network.governors = 1\n";
 
   private static final String BUSY = ALONE + "load.transfers-per-second = 20";
+  private static final String BLACKOUT = "faults = [{ does = blackout, at.height = 8, for = 1s }]";
 
   @TempDir private Path directory;
 
@@ -131,7 +132,58 @@ class SeededNodeBugsTest {
         "store.signing.SigningOrigin",
         "all.putIfAbsent(chain, Position.BARRED)",
         "all.put(chain, Position.BARRED)",
-        life("life = [{ does = backup, node = v2 }, { does = restore, node = v2 }]"));
+        life("life = [{ does = backup, node = v2 }, { does = restore, node = v2 }]")),
+    SIGNING_STATE_NOT_SYNCED(
+        "store.disk.SlotFile",
+        "file.sync(); failed = false;",
+        "if (!path.toString().endsWith(\".state\")) { file.sync(); } failed = false;",
+        life(BLACKOUT)),
+    JOURNAL_NOT_SYNCED(
+        "app.NodeStorage",
+        "home.journal().toString()",
+        "home.journal().toString(), \"akka.persistence.journal.leveldb.fsync\", false",
+        life(BLACKOUT)),
+    BLOCKS_NOT_SYNCED("store.leveldb.LevelDatabase", ".sync(true)", ".sync(false)", life(BLACKOUT)),
+    NEW_CHAINS_NOT_SYNCED(
+        "store.disk.AtomicFile",
+        "file.sync();",
+        "if (!path.toString().contains(\"-g1-\")) { file.sync(); }",
+        life(
+            "life = [{ does = upgrade }]\nfaults = [{ does = blackout, at.step = alpha-stable, for = 1s }]")),
+    JOURNAL_DIRECTORY_NOT_SYNCED(
+        "app.NodeProcess",
+        "storage.createJournalDirectory();",
+        "",
+        life(
+            "network.starts-as = testnet\nlife = [{ does = upgrade, target = mainnet }, { does = wait }]\n"
+                + "faults = [{ does = blackout, during = 2, for = 1s }]")),
+    RESTORE_NOT_SYNCED(
+        "backup.StoredBackup",
+        "written.sync();",
+        "",
+        life(
+            """
+            network.remote-signers = [v4]
+            life = [{ does = backup, node = v2 }, { does = restore, node = v2 }, { does = upgrade }]
+            faults = [
+              { does = command-power-loss, node = v2, command = "backup create" }
+              { does = command-power-loss, node = v2, command = "backup restore", sync = 20 }
+              { does = command-power-loss, node = v2, command = "backup restore" }
+              { does = power-loss-at-sync, node = v1, at.step = activated, file = journal, sync = 2 }
+              { does = power-loss, node = v3, during = 1, for = 2s }
+              { does = blackout, at.step = alpha-stable, for = 2s }
+              { does = signer-power-loss, node = v4, during = 2, for = 1s }
+              { does = signer-power-loss-at-sync, node = v4, at.step = activated, sync = 3 }
+            ]
+            """)),
+    BACKUP_NOT_SYNCED(
+        "backup.Backup",
+        "sync(unfinished);",
+        "",
+        life(
+            ALONE
+                + "life = [{ does = backup, node = v1 }, { does = wait }]\n"
+                + "faults = [{ does = power-loss, node = v1, during = 2, for = 1s }]"));
 
     private final SourceEdit edit;
     private final Trial trial;

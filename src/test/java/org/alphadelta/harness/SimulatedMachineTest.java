@@ -2,6 +2,7 @@ package org.alphadelta.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -11,13 +12,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.ProcessLocal;
+import org.alphadelta.crypto.SyncedFiles;
+import org.alphadelta.harness.simulator.Computer;
 import org.alphadelta.harness.simulator.SimulatedProcess;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
@@ -101,6 +106,29 @@ class SimulatedMachineTest {
     process.waitFor();
     assertThat(home.resolve("lock")).hasContent(String.valueOf(process.pid()));
     assertThat(log()).isEmpty();
+  }
+
+  @Test
+  void aPowerCutTakesWhatAnExitedCommandHasNotSynced() {
+    Computer computer = new Computer(home, sync -> false);
+    Set<Boolean> survived = new HashSet<>();
+    for (int seed = 0; seed < 10; seed++) {
+      Path synced = home.resolve(seed + "/new/parents/synced");
+      Path unsynced = synced.resolve("unsynced");
+      computer.run(
+          List.of(),
+          () ->
+              catchThrowable(
+                      () -> {
+                        SyncedFiles.privateDirectory(synced);
+                        Files.createFile(unsynced);
+                      })
+                  == null);
+      computer.cutPower(seed);
+      assertThat(synced).exists();
+      survived.add(Files.exists(unsynced));
+    }
+    assertThat(survived).containsOnly(true, false);
   }
 
   @Test

@@ -22,6 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
@@ -66,21 +67,34 @@ public final class Terminal {
     default void ended(Outcome outcome) {}
   }
 
+  /** Decides where an adn command runs, and may run it again. */
+  public interface Host {
+    Outcome run(Terminal terminal, List<String> words, Function<List<String>, Outcome> command);
+  }
+
   private final Path script;
   private final Echo echo;
   private final Launch launch;
   private final List<String> variables;
+  private final Host host;
 
-  private Terminal(Path script, Echo echo, Launch launch, List<String> variables) {
+  private Terminal(Path script, Echo echo, Launch launch, List<String> variables, Host host) {
     this.script = script;
     this.echo = echo;
     this.launch = launch;
     this.variables = variables;
+    this.host = host;
   }
 
   /** Creates the script, or continues it if it exists. {@code echo} receives each command. */
   public static Terminal open(Path script, Echo echo) throws IOException {
-    Terminal terminal = new Terminal(script, echo, Launch.ofBuiltJar(), List.of());
+    Terminal terminal =
+        new Terminal(
+            script,
+            echo,
+            Launch.ofBuiltJar(),
+            List.of(),
+            (self, words, command) -> command.apply(words));
     if (!Files.exists(script)) {
       Files.createFile(
           script,
@@ -101,7 +115,13 @@ public final class Terminal {
         script,
         echo,
         launch,
-        Stream.concat(variables.stream(), Stream.of(variable + "=" + value)).toList());
+        Stream.concat(variables.stream(), Stream.of(variable + "=" + value)).toList(),
+        host);
+  }
+
+  /** Returns a terminal whose adn commands go through a host. */
+  public Terminal through(Host next) {
+    return new Terminal(script, echo, launch, variables, next);
   }
 
   /** Returns a terminal with the build that runs this network. */
@@ -122,7 +142,13 @@ public final class Terminal {
     String typed = typed("adn " + SystemCommand.quoted(words));
     echo.typed(typed);
     Outcome outcome =
-        variables.isEmpty() ? OperatorCommands.attempt(words, err) : execute(typed, command(words));
+        host.run(
+            this,
+            words,
+            line ->
+                variables.isEmpty()
+                    ? OperatorCommands.attempt(line, err)
+                    : execute(typed, command(line)));
     echo.ended(outcome);
     append((outcome.exitCode() == 0 ? "" : "! ") + typed);
     return outcome;

@@ -111,7 +111,9 @@ class ChaosRunTest {
   @Test
   void theEngineStandsInForWholeNodesThatCannotRunAScenario(@TempDir Path directory) {
     Outcome run =
-        ChaosRun.text(TINY + "faults = [{ does = power-loss, node = v1, at.height = 2, for = 1s }]")
+        ChaosRun.text(
+                TINY
+                    + "network.remote-signers = v1\nfaults = [{ does = power-loss, node = v1, at.height = 2, for = 1s }]")
             .run(directory);
 
     assertThat(run.mode()).isEqualTo(Mode.ENGINE);

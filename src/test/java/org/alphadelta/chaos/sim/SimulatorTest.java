@@ -131,7 +131,9 @@ end { height = 12, at-most = 60m }
   }
 
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "SIGNER_CUT|.*_AT_SYNC")
+  @EnumSource(
+      mode = EnumSource.Mode.MATCH_NONE,
+      names = "SIGNER_CUT|BLACKOUT|COMMAND_.*|.*_AT_SYNC")
   void eachHostFaultFiresAndIsSurvived(HostFault fault) {
     Run run =
         withFault(

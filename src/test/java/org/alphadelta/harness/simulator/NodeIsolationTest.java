@@ -34,7 +34,10 @@ class NodeIsolationTest {
       Pattern.compile(
           "/(cluster|machine|ipfs|proto)/|/api/http/(ClientTimeShare|ClientConnection|SlotConnector)");
 
-  /** The JDK's sources of time, randomness, threads, sockets and hash order, as in a class file. */
+  /**
+   * The JDK's sources of time, randomness, threads, sockets, file changes and hash order, as in a
+   * class file.
+   */
   private static final Pattern MACHINE =
       Pattern.compile(
           String.join(
@@ -55,6 +58,8 @@ class NodeIsolationTest {
               "(Executor|ForkJoinPool)\\.<init>",
               "java/net/\\w*Socket\\.<init>",
               "java/nio/channels/\\w+\\.open",
+              "java/nio/file/Files\\.(write|move|delete|create(?!Symbolic)|new(Output|BufferedW|Byte))",
+              "FileChannel\\.(write|truncate|force|transfer|map)",
               "HttpClient\\.(send|newHttpClient)",
               "ProcessBuilder\\.start",
               "Runtime\\.(exec|halt|\\w+Hook|\\w+Memory)",

@@ -71,7 +71,8 @@ final class PaymentFacts {
       commands.add(new Command(id, node, terms, pair, Optional.ofNullable(newest.get(terms))));
     } else if (event instanceof Event.PaymentEnded end) {
       ends.put(end.id(), end);
-    } else if (event instanceof Event.NodeStopped stop && stop.cause() == Event.StopCause.KILLED) {
+    } else if (event instanceof Event.NodeStopped stop
+        && (stop.cause() == Event.StopCause.KILLED || stop.cause() == Event.StopCause.POWER_LOSS)) {
       running().filter(one -> one.node().equals(stop.node())).forEach(killed::add);
     } else if (event instanceof Event.OperationEnded) {
       // By now, the operation's commands have sent their transfers.

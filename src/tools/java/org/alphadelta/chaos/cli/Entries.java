@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.chaos.scenario.Mode;
@@ -83,7 +84,10 @@ final class Entries {
     if (entry.needs().contains(Need.SENTRIES)) {
       lines.add("network { relays = false, sentries.v1 = [s1, s2] }");
     }
-    if (entry.needs().contains(Need.LIFE)) {
+    boolean cutsCommand = entry.name().equals(HostFault.COMMAND_POWER_LOSS.label());
+    if (cutsCommand) {
+      lines.add("life = [{ does = backup, node = v3 }]");
+    } else if (entry.needs().contains(Need.LIFE)) {
       lines.add("life = [{ does = rotate, node = v1 }]");
     }
     if (entry.needs().contains(Need.JOINER)) {
@@ -98,7 +102,7 @@ final class Entries {
           case OPERATION -> life(entry, rule.substring(1) + " }");
           case BEHAVIOUR -> List.of("byzantine.v4 = " + rule + " }]");
           case NETWORK_FAULT, HOST_FAULT ->
-              List.of("faults = " + rule + ", at.height = 5, for = 3s }]");
+              List.of("faults = " + rule + (cutsCommand ? " }]" : ", at.height = 5, for = 3s }]"));
           case WORKLOAD -> List.of("load.workload = " + entry.name());
           case SOMETIMES -> List.of("expect.sometimes = [" + entry.name() + "]");
           case ALWAYS -> List.<String>of();

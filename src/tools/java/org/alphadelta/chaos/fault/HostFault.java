@@ -15,7 +15,7 @@ public enum HostFault implements Labeled {
       "Kills the node's process, and starts it again when the fault ends.",
       "The node signs nothing twice, and catches up."),
   POWER_LOSS(
-      "Kills the node and discards what it has not synced to disk.",
+      "Cuts the power of the node's machine, which may lose all that is not synced. The node starts again when the fault ends.",
       "The node has sent no signature that it forgets.",
       Parameter.optional(
           "after-next-signature",
@@ -66,6 +66,25 @@ public enum HostFault implements Labeled {
       "Makes one sync of a file, a directory or a database fail. A node that stops starts again at once.",
       "The node sends nothing that it could not sync.",
       syncNumber()),
+  POWER_LOSS_AT_SYNC(
+      "Cuts the power of the node's machine during one sync, and starts the node again at once.",
+      "The node goes on from its disk, without an operator.",
+      syncNumber(),
+      syncedFile()),
+  COMMAND_POWER_LOSS(
+      "Cuts the power during or right after an operator's command, on the machine of the node or of its signer.",
+      "An interrupted command can be repeated, and a finished command has synced its work.",
+      Parameter.optional(
+          "command",
+          Parameter.Type.WORD,
+          "The first words of the command, such as \"backup create\". The default is any command."),
+      Parameter.optional(
+          "sync",
+          Parameter.Type.NUMBER,
+          "Which sync of the command is struck. By default, or if it has fewer, the cut follows its success.")),
+  BLACKOUT(
+      "Cuts the power of all nodes and signers at once, and starts them again when the fault ends.",
+      "No final block is lost, and the chains go on without an operator."),
   DATABASE_RESTART(
       "Runs the validator on several machines, and restarts their shared database.",
       "One machine takes the seat again, and signs nothing twice."),
@@ -90,6 +109,11 @@ public enum HostFault implements Labeled {
   SIGNER_POWER_LOSS(
       "Kills the node's remote signer and discards what it has not synced to disk.",
       "The signer has released no signature that it forgets."),
+  SIGNER_POWER_LOSS_AT_SYNC(
+      "Cuts the power of the node's remote signer during one sync, and starts it again at once.",
+      "The signer has released no signature that it forgets.",
+      syncNumber(),
+      syncedFile()),
   SIGNER_CUT(
       "Loses all that the node and its remote signer send each other, and closes their connection when the fault ends.",
       "The node recalls the signatures that it has missed, and sends them.");
@@ -100,12 +124,18 @@ public enum HostFault implements Labeled {
   HostFault(String description, String mustHold, Parameter... own) {
     List<Parameter> parameters = new ArrayList<>();
     parameters.add(
-        Parameter.required("node", Parameter.Type.NODE, "The node that suffers the fault."));
+        name().equals("BLACKOUT")
+            ? Parameter.optional(
+                "node",
+                Parameter.Type.NODE,
+                "The node whose signature or step starts the fault. The default is any node.")
+            : Parameter.required("node", Parameter.Type.NODE, "The node that suffers the fault."));
     parameters.addAll(List.of(own));
     // A real power loss cannot be injected into a process: the kernel keeps what was written.
     Set<Mode> modes =
         switch (name()) {
-          case "POWER_LOSS" -> Set.of(Mode.ENGINE);
+          case "POWER_LOSS", "SIGNER_POWER_LOSS" -> Set.of(Mode.SIM, Mode.ENGINE);
+          case "SIGNER_POWER_LOSS_AT_SYNC", "COMMAND_POWER_LOSS", "BLACKOUT" -> Set.of(Mode.SIM);
           case "SIGNER_CUT" -> CatalogEntry.ON_NODES;
           case "DATABASE_RESTART", "SIGNER_KILL" -> CatalogEntry.EVERYWHERE;
           default ->
@@ -115,7 +145,13 @@ public enum HostFault implements Labeled {
         };
     entry =
         new CatalogEntry(
-            label(), Category.HOST_FAULT, description, mustHold, modes, parameters, Set.of());
+            label(),
+            Category.HOST_FAULT,
+            description,
+            mustHold,
+            modes,
+            parameters,
+            name().startsWith("COMMAND_") ? Set.of(CatalogEntry.Need.LIFE) : Set.of());
   }
 
   /** Returns whether the fault strikes a part that only a clustered validator has. */
@@ -126,6 +162,18 @@ public enum HostFault implements Labeled {
   /** Returns whether the fault is only for a validator with a remote signer. */
   public boolean needsSigner() {
     return name().startsWith("SIGNER_") || name().equals("LOST_DISK");
+  }
+
+  /** Returns whether the fault cuts the power of a node or a signer. */
+  public boolean cutsPower() {
+    return (name().contains("POWER_LOSS") && !needsCluster()) || this == BLACKOUT;
+  }
+
+  private static Parameter syncedFile() {
+    return Parameter.optional(
+        "file",
+        Parameter.Type.WORD,
+        "Counts only the syncs of paths that contain this text, such as journal, blocks or signing. The default is all.");
   }
 
   private static Parameter syncNumber() {

@@ -360,7 +360,12 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
     String ticket = build.adn("backup ticket --home %s", node.path()).path("ticket").asText();
     copyKeys();
     build.adn("backup create %s --home %s --move-to %s --yes", backup, old, ticket);
-    build.adn("backup restore %s --home %s", backup, node.path());
+    String next =
+        build.adn("backup restore %s --home %s", backup, node.path()).path("next").asText();
+    // A restore that is repeated after a power cut may have used up its ticket.
+    if (next.contains("signer recover") && run.computers().hasRepeatedRestore(node.path())) {
+      recover();
+    }
   }
 
   /** Starts the node. A cluster's machine then gets the seat, to show that it can sign. */

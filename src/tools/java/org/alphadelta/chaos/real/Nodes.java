@@ -56,6 +56,7 @@ final class Nodes implements Machines {
   private final RunContext run;
   private final NodeLauncher launcher;
   private final Services services;
+  private final PowerCuts power;
   private final Map<String, SupervisedNode> nodes = new LinkedHashMap<>();
   private final Map<Rule, HostFault> active = new LinkedHashMap<>();
   private final Map<Rule, CompletableFuture<Path>> images = new HashMap<>();
@@ -76,6 +77,7 @@ final class Nodes implements Machines {
     this.services = services;
     this.run = run;
     this.launcher = launcher;
+    this.power = new PowerCuts(run, this::get, services);
     for (NodeHome home : run.homes().nodes()) {
       SupervisedNode node = new SupervisedNode(run, home, launcher, this::explain);
       node.holdDown(UNBORN);
@@ -86,6 +88,10 @@ final class Nodes implements Machines {
 
   SupervisedNode get(String name) {
     return Optional.ofNullable(nodes.get(name)).orElseThrow();
+  }
+
+  PowerCuts power() {
+    return power;
   }
 
   List<SupervisedNode> all() {
@@ -107,6 +113,7 @@ final class Nodes implements Machines {
   void endFaults() {
     over = true;
     syncsLeft.clear();
+    power.end();
     all().forEach(node -> node.holdDown(GONE));
   }
 
@@ -132,17 +139,25 @@ final class Nodes implements Machines {
     if (over) {
       return;
     }
+    if (fault.cutsPower()) {
+      power.inject(fault, rule, draws);
+      return;
+    }
     SupervisedNode node = get(rule.node().orElseThrow());
     active.put(rule, fault);
     switch (fault) {
       case POWER_LOSS,
+          POWER_LOSS_AT_SYNC,
+          SIGNER_POWER_LOSS_AT_SYNC,
+          COMMAND_POWER_LOSS,
+          BLACKOUT,
           DATABASE_ROLLBACK,
           DATABASE_WRITE_ERROR,
           DATABASE_RESTORE,
           STANDBY_POWER_LOSS,
           LOST_DISK,
           SIGNER_POWER_LOSS ->
-          throw new IllegalStateException(fault.label() + " runs only in the engine simulator");
+          throw new IllegalStateException(fault.label() + " is no fault of a process");
       case KILL -> {
         node.holdDown(rule.id());
         node.kill();
@@ -178,6 +193,10 @@ final class Nodes implements Machines {
   @Override
   public void lift(HostFault fault, Rule rule) {
     if (over) {
+      return;
+    }
+    if (fault.cutsPower()) {
+      power.lift(fault, rule);
       return;
     }
     SupervisedNode node = get(rule.node().orElseThrow());

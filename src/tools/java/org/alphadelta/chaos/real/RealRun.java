@@ -78,7 +78,7 @@ public final class RealRun {
 
     for (Rule rule : scenario.faults()) {
       Labeled.of(HostFault.class, rule.does())
-          .flatMap(fault -> ofFault(fault, rule.node().orElseThrow(), scenario.stageAfter(0)))
+          .flatMap(fault -> ofFault(fault, rule.node().orElse(""), scenario.stageAfter(0)))
           .ifPresent(why -> refusals.add("'" + rule.id() + "' " + why));
     }
 
@@ -188,8 +188,9 @@ public final class RealRun {
     EventLoop loop = new EventLoop();
     history.timeBy(loop);
     Files.createDirectories(directory.resolve("logs"));
+    Computers computers = new Computers(scenario, directory);
     Logbook logbook = new Logbook(scenario, directory, loop, options.narrator());
-    Terminal terminal = Terminal.open(directory.resolve("commands.sh"), logbook);
+    Terminal terminal = Terminal.open(directory.resolve("commands.sh"), logbook).through(computers);
     if (networks(scenario).anyMatch(NetworkId.MAINNET::equals)) {
       terminal.on(NetworkId.MAINNET).type("version").orThrow(); // builds it now, if need be
     }
@@ -204,7 +205,8 @@ public final class RealRun {
           new Homes(
               scenario, Files.createDirectories(directory.resolve("homes")), relays, terminal);
       RunContext run =
-          new RunContext(scenario, homes, loop, history, options.progress(), processes, logbook);
+          new RunContext(
+              scenario, homes, loop, history, options.progress(), processes, logbook, computers);
       run.subscribe(logbook::follow);
       run.subscribe(homes::follow);
       new Sentries(run).configure();

@@ -21,7 +21,8 @@ record RunContext(
     RunHistory history,
     Consumer<String> progress,
     Processes processes,
-    Logbook logbook) {
+    Logbook logbook,
+    Computers computers) {
 
   Terminal terminal() {
     return homes.terminal();

@@ -7,11 +7,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.alphadelta.chaos.scenario.PairName;
@@ -34,6 +36,7 @@ final class Services implements AutoCloseable {
   private final Map<String, Cluster> clusters = new HashMap<>();
   private final Map<String, LiveMember> archives = new LinkedHashMap<>();
   private final ListMultimap<String, Process> archiveProcesses = ArrayListMultimap.create();
+  private final Set<String> unpowered = new HashSet<>();
   private Optional<Thread> lastWork = Optional.empty();
 
   Services(RunContext run) {
@@ -90,6 +93,9 @@ final class Services implements AutoCloseable {
    */
   synchronized void serveArchive(NodeHome node) {
     Path home = node.layout().archive().root();
+    if (archives.containsKey(node.name()) && unpowered.remove(node.name())) {
+      startArchive(node, Objects.requireNonNull(archives.get(node.name())));
+    }
     if (archives.containsKey(node.name())
         || !Files.exists(home.resolve("chains/current"))
         || archives.keySet().stream().filter(this::hasFirstChains).count()
@@ -101,6 +107,17 @@ final class Services implements AutoCloseable {
     LiveMember archive =
         LiveMember.of(node.name() + "-archive", home, ports.getFirst(), ports.getLast(), "");
     archives.put(node.name(), archive);
+    unpowered.remove(node.name());
+    startArchive(node, archive);
+  }
+
+  /** Notes that a power cut has ended a node's archive, which comes back on the same ports. */
+  synchronized void archiveLostPower(String node) {
+    unpowered.add(node);
+  }
+
+  private void startArchive(NodeHome node, LiveMember archive) {
+    Path home = archive.home();
     // All archives share one host, so late nodes cannot find them at the usual port.
     String peers =
         run.homes().nodes().stream()
@@ -118,6 +135,7 @@ final class Services implements AutoCloseable {
                 run.log(archive.name()),
                 "start --archive --home %s",
                 home);
+    run.computers().plugIn(home, process);
     archiveProcesses.put(node.name(), process);
   }
 

@@ -150,13 +150,15 @@ final class SignerHost {
   private void restart() {
     kill();
     if (heldDownBy.isEmpty()) {
-      terminal.start(
-          run.processes(),
-          name(),
-          run.log(name()),
-          "signer serve --home %s --node %s",
-          home,
-          nodes);
+      Process process =
+          terminal.start(
+              run.processes(),
+              name(),
+              run.log(name()),
+              "signer serve --home %s --node %s",
+              home,
+              nodes);
+      run.computers().plugIn(home, process);
     }
   }
 

@@ -153,6 +153,14 @@ final class SupervisedNode {
     order(StopCause.KILLED, Process::destroyForcibly);
   }
 
+  /** Like {@link #kill}. A start that is being prepared reads the disk again. */
+  void losePower() {
+    order(StopCause.POWER_LOSS, Process::destroyForcibly);
+    if (state == State.PREPARING) {
+      whenDown(() -> {});
+    }
+  }
+
   /** Sends SIGTERM. A node that is still starting is killed, so it writes no class-data archive. */
   void stop() {
     List.copyOf(frozenBy).forEach(this::thaw);
@@ -168,7 +176,7 @@ final class SupervisedNode {
         running ->
             run.terminal()
                 .note(
-                    (cause == StopCause.KILLED ? "kill -9 " : "kill ")
+                    (cause != StopCause.PLANNED ? "kill -9 " : "kill ")
                         + running.pid()
                         + "   # "
                         + home.name()));
@@ -294,6 +302,7 @@ final class SupervisedNode {
     starts++;
     lastSigned.clear();
     Process started = launcher.start(home);
+    run.computers().plugIn(home.path(), started);
     process = Optional.of(started);
     enter(State.STARTING);
     if (isFrozen()) {

@@ -122,6 +122,7 @@ final class Supervisor implements AutoCloseable {
     } else {
       stopNodes();
       audit();
+      nodes.power().verifyBackups();
     }
     if (cause == EndCause.FINISHED && run.scenario().isLife()) {
       life.verifyJournals();

@@ -7,8 +7,8 @@ public enum Mode implements Labeled {
   /** Whole nodes, signers and commands on a simulated machine, in virtual time. */
   SIM,
   /**
-   * Only the consensus engine and the ledger, in virtual time. It has power cuts and a cluster's
-   * seat, which {@link #SIM} lacks.
+   * Only the consensus engine and the ledger, in virtual time. It has a cluster's seat, which
+   * {@link #SIM} lacks.
    */
   ENGINE,
   /** Real node processes on this machine. */

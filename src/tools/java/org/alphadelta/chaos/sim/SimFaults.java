@@ -113,7 +113,12 @@ final class SimFaults implements Machines {
         case FAILED_FSYNC -> fail(FaultyDisk.Fault.IO_ERROR, op -> op.startsWith("sync"));
         case SLOW_FSYNC -> slow(rule.arguments().duration("by").orElse(FSYNC_DELAY).toMillis());
         case TORN_WRITE -> tear();
-        case KILL_AT_SYNC, FAIL_AT_SYNC ->
+        case KILL_AT_SYNC,
+            FAIL_AT_SYNC,
+            POWER_LOSS_AT_SYNC,
+            SIGNER_POWER_LOSS_AT_SYNC,
+            COMMAND_POWER_LOSS,
+            BLACKOUT ->
             throw new IllegalStateException(fault.label() + " needs whole nodes");
         case FLIPPED_BIT -> node.process().interrupt(this::flip);
         case RESTORED_DISK -> backUp();

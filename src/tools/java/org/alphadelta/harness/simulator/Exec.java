@@ -42,6 +42,8 @@ final class Exec {
     OutputStream out = open(builder.redirectOutput());
     OutputStream err = builder.redirectErrorStream() ? out : open(builder.redirectError());
     SimulatedProcess process = Simulation.current().newProcess(environment, out, err);
+    SimulatedProcess parent = SimulatedProcess.current();
+    parent.computer.ifPresent(own -> own.forked(parent, process));
     List.of(out, err).forEach(stream -> process.open.put(stream, Path.of("")));
     switch (String.valueOf(Path.of(words.remove()).getFileName())) {
       case "adn" -> process.start(() -> runMain(Main.class.getName()));

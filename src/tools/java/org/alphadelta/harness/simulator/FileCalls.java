@@ -1,16 +1,27 @@
 package org.alphadelta.harness.simulator;
 
+import java.io.BufferedWriter;
+import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.CopyOption;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.store.disk.Volumes;
 import org.iq80.leveldb.DB;
@@ -23,43 +34,83 @@ import org.iq80.leveldb.WriteOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Files and LevelDB are real. These calls only tie them to their process, and let a sync take
- * virtual time.
+ * Files and LevelDB are real. These calls tie them to their process, let a sync take virtual time,
+ * and report each change to the {@link PageCache} of the process.
  */
 public final class FileCalls {
 
   private static final long DISK_BYTES = 1L << 40;
 
+  private static final PageCache NO_CACHE = new PageCache(path -> false);
+
   private FileCalls() {}
 
-  private static <T extends AutoCloseable> T owned(T resource, Path path) {
+  private static PageCache cache() {
+    return SimulatedProcess.current().computer.map(own -> own.cache).orElse(NO_CACHE);
+  }
+
+  private static void disown(Closeable resource) throws IOException {
+    SimulatedProcess.current().open.remove(resource);
+    cache().closed(resource);
+    resource.close();
+  }
+
+  private static <T extends AutoCloseable> T owned(T resource, Path path) throws IOException {
     SimulatedProcess.current().open.put(resource, path);
+    cache().opened(resource, path);
     return resource;
   }
 
   @Replaces(FileChannel.class)
   public static FileChannel open(Path file, OpenOption[] options) throws IOException {
-    return owned(FileChannel.open(file, options), file);
+    return open(file, Set.copyOf(List.of(options)), new FileAttribute<?>[0]);
   }
 
   @Replaces(FileChannel.class)
   public static FileChannel open(Path file, Set<OpenOption> options, FileAttribute<?>[] attributes)
       throws IOException {
-    return owned(FileChannel.open(file, options, attributes), file);
+    PageCache.Call<FileChannel> call = () -> FileChannel.open(file, options, attributes);
+    return owned(
+        options.contains(StandardOpenOption.TRUNCATE_EXISTING)
+            ? cache().writing(call, file)
+            : cache().naming(call, file),
+        file);
+  }
+
+  @Replaces(FileChannel.class)
+  public static int write(FileChannel self, ByteBuffer bytes) throws IOException {
+    cache().changing(self, self.position(), self.position() + bytes.remaining());
+    return self.write(bytes);
+  }
+
+  @Replaces(FileChannel.class)
+  public static int write(FileChannel self, ByteBuffer bytes, long position) throws IOException {
+    cache().changing(self, position, position + bytes.remaining());
+    return self.write(bytes, position);
+  }
+
+  @Replaces(FileChannel.class)
+  public static FileChannel truncate(FileChannel self, long size) throws IOException {
+    cache().changing(self, size, Long.MAX_VALUE);
+    return self.truncate(size);
   }
 
   @Replaces(FileChannel.class)
   public static void close(FileChannel self) throws IOException {
-    SimulatedProcess.current().open.remove(self);
-    self.close();
+    disown(self);
   }
 
   @Replaces(FileChannel.class)
   public static void force(FileChannel self, boolean metadata) throws IOException {
-    SimulatedProcess.current().sync(self);
+    SimulatedProcess process = SimulatedProcess.current();
+    process.reportSync(self);
+    process.awaitDisk();
     if (!self.isOpen()) {
       throw new ClosedChannelException();
     }
+    process.riskPowerCut(self, false);
+    cache().synced(self);
+    process.riskPowerCut(self, true);
   }
 
   @Replaces(FileChannel.class)
@@ -77,28 +128,166 @@ public final class FileCalls {
     }
   }
 
+  /** LevelDB turns the logs that it finds into tables, and syncs those and their directory. */
   @Replaces(DBFactory.class)
   public static DB open(DBFactory self, File directory, Options options) throws IOException {
-    return owned(self.open(directory, options), directory.toPath());
+    Path path = directory.toPath();
+    DB database = owned(cache().naming(() -> self.open(directory, options), path), path);
+    cache().syncedLog(database);
+    cache().synced(database);
+    return database;
   }
 
   @Replaces(DB.class)
   public static void close(DB self) throws IOException {
-    SimulatedProcess.current().open.remove(self);
-    self.close();
+    disown(self);
   }
 
   @Replaces(DB.class)
   public static Snapshot write(DB self, WriteBatch batch, WriteOptions options) {
-    Snapshot written = self.write(batch, new WriteOptions().snapshot(options.snapshot()));
-    try {
-      if (options.sync()) {
-        SimulatedProcess.current().sync(self);
+    return log(self, options, unsynced -> self.write(batch, unsynced));
+  }
+
+  @Replaces(DB.class)
+  public static void write(DB self, WriteBatch batch) {
+    write(self, batch, new WriteOptions());
+  }
+
+  @Replaces(DB.class)
+  public static Snapshot put(DB self, byte[] key, byte[] value, WriteOptions options) {
+    return log(self, options, unsynced -> self.put(key, value, unsynced));
+  }
+
+  @Replaces(DB.class)
+  public static void put(DB self, byte[] key, byte[] value) {
+    put(self, key, value, new WriteOptions());
+  }
+
+  /** The time of the sync passes first, because LevelDB shows readers no batch that awaits it. */
+  private static Snapshot log(
+      DB database, WriteOptions options, Function<WriteOptions, Snapshot> write) {
+    SimulatedProcess process = SimulatedProcess.current();
+    if (options.sync()) {
+      process.awaitDisk();
+    }
+    Snapshot written = write.apply(new WriteOptions().snapshot(options.snapshot()));
+    cache().logged(database);
+    if (options.sync()) {
+      process.riskPowerCut(database, false);
+      cache().syncedLog(database);
+      process.riskPowerCut(database, true);
+      try {
+        process.reportSync(database);
+      } catch (IOException e) {
+        throw new DBException(e.getMessage(), e);
       }
-    } catch (IOException e) {
-      throw new DBException(e.getMessage(), e);
     }
     return written;
+  }
+
+  @Replaces(Files.class)
+  public static Path createFile(Path file, FileAttribute<?>[] attributes) throws IOException {
+    return cache().naming(() -> Files.createFile(file, attributes), file);
+  }
+
+  @Replaces(Files.class)
+  public static Path createDirectory(Path directory, FileAttribute<?>[] attributes)
+      throws IOException {
+    return cache().naming(() -> Files.createDirectory(directory, attributes), directory);
+  }
+
+  @Replaces(Files.class)
+  public static Path createDirectories(Path directory, FileAttribute<?>[] attributes)
+      throws IOException {
+    Path parent = directory.getParent();
+    if (parent != null && Files.notExists(parent)) {
+      createDirectories(parent, attributes);
+    }
+    return cache().naming(() -> Files.createDirectories(directory, attributes), directory);
+  }
+
+  @Replaces(Files.class)
+  public static Path createTempFile(
+      Path parent, String prefix, String suffix, FileAttribute<?>[] attributes) throws IOException {
+    return cache().named(Files.createTempFile(parent, prefix, suffix, attributes));
+  }
+
+  @Replaces(Files.class)
+  public static Path createTempDirectory(Path parent, String prefix, FileAttribute<?>[] attributes)
+      throws IOException {
+    return cache().named(Files.createTempDirectory(parent, prefix, attributes));
+  }
+
+  @Replaces(Files.class)
+  public static Path createTempDirectory(String prefix, FileAttribute<?>[] attributes)
+      throws IOException {
+    Path directory = Files.createTempDirectory(prefix, attributes);
+    SimulatedProcess.current().computer.ifPresent(own -> own.temporary.add(directory));
+    return directory;
+  }
+
+  @Replaces(Files.class)
+  public static Path createLink(Path link, Path file) throws IOException {
+    return cache().naming(() -> Files.createLink(link, file), link);
+  }
+
+  @Replaces(Files.class)
+  public static Path move(Path from, Path to, CopyOption[] options) throws IOException {
+    return cache().naming(() -> Files.move(from, to, options), from, to);
+  }
+
+  @Replaces(Files.class)
+  public static void delete(Path path) throws IOException {
+    if (!deleteIfExists(path)) {
+      throw new NoSuchFileException(path.toString());
+    }
+  }
+
+  @Replaces(Files.class)
+  public static boolean deleteIfExists(Path path) throws IOException {
+    return cache().naming(() -> Files.deleteIfExists(path), path);
+  }
+
+  @Replaces(Files.class)
+  public static Path copy(Path from, Path to, CopyOption[] options) throws IOException {
+    return cache().writing(() -> Files.copy(from, to, options), to);
+  }
+
+  @Replaces(Files.class)
+  public static long copy(InputStream from, Path to, CopyOption[] options) throws IOException {
+    return cache().writing(() -> Files.copy(from, to, options), to);
+  }
+
+  @Replaces(Files.class)
+  public static OutputStream newOutputStream(Path file, OpenOption[] options) throws IOException {
+    return cache().writing(() -> Files.newOutputStream(file, options), file);
+  }
+
+  @Replaces(Files.class)
+  public static BufferedWriter newBufferedWriter(Path file, OpenOption[] options)
+      throws IOException {
+    return cache().writing(() -> Files.newBufferedWriter(file, options), file);
+  }
+
+  @Replaces(Files.class)
+  public static Path write(Path file, byte[] content, OpenOption[] options) throws IOException {
+    cache().writing(() -> Files.write(file, content, options), file);
+    if (List.of(options).contains(StandardOpenOption.DSYNC)
+        || List.of(options).contains(StandardOpenOption.SYNC)) {
+      FileChannel channel = owned(FileChannel.open(file), file);
+      try {
+        force(channel, false);
+      } finally {
+        disown(channel);
+      }
+    }
+    return file;
+  }
+
+  @Replaces(Files.class)
+  public static Path writeString(Path file, CharSequence text, OpenOption[] options)
+      throws IOException {
+    return write(file, text.toString().getBytes(StandardCharsets.UTF_8), options);
   }
 
   @Replaces(Files.class)

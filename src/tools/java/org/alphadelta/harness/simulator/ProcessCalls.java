@@ -61,7 +61,7 @@ public final class ProcessCalls {
     neverReturn();
   }
 
-  private static void neverReturn() {
+  static void neverReturn() {
     new WaitList().awaitUninterruptibly(WaitList.FOREVER, () -> false);
   }
 

@@ -33,7 +33,7 @@ public final class SimulatedProcess extends Process {
   private static final long MIN_SYNC_NANOS = 200_000;
   private static final long MAX_SYNC_NANOS = 2_000_000;
 
-  /** Learns of each sync, on the thread that asks for it. What was written before is on disk. */
+  /** Learns of each sync, on the thread that asks for it. A kill keeps what was written. */
   public interface SyncListener {
     /** May kill the process, or throw to make the sync fail. */
     void syncing(Path file) throws IOException;
@@ -56,6 +56,8 @@ public final class SimulatedProcess extends Process {
 
   Thread.UncaughtExceptionHandler uncaughtHandler =
       (thread, failure) -> failure.printStackTrace(ProcessCalls.err());
+
+  Optional<Computer> computer = Optional.empty();
 
   private final long pid;
   private final SplittableRandom timing;
@@ -161,11 +163,26 @@ public final class SimulatedProcess extends Process {
   }
 
   /**
-   * Takes the time of a sync, in which other threads run. No power is cut here, so the real disk is
-   * spared.
+   * Tells the listener of a sync. The thread gets no further if that kills or pauses the process.
    */
-  void sync(AutoCloseable file) throws IOException {
+  void reportSync(AutoCloseable file) throws IOException {
     syncListener.syncing(open.getOrDefault(file, Path.of("")));
+    if (isPaused || !isAlive()) {
+      awaitDisk();
+    }
+  }
+
+  /** Never returns if the power fails before or after this sync. */
+  void riskPowerCut(AutoCloseable file, boolean isSynced) {
+    if (computer.isPresent()
+        && computer.get().halts(this, open.getOrDefault(file, Path.of("")), isSynced)) {
+      pause(true);
+      ProcessCalls.neverReturn();
+    }
+  }
+
+  /** Takes the time of a sync, in which other threads run. The real disk is spared. */
+  void awaitDisk() {
     new WaitList()
         .awaitUninterruptibly(timing.nextLong(MIN_SYNC_NANOS, MAX_SYNC_NANOS), () -> false);
   }
@@ -192,6 +209,7 @@ public final class SimulatedProcess extends Process {
       exitCode = OptionalInt.of(code);
       for (AutoCloseable resource : List.copyOf(open.keySet())) {
         try {
+          computer.ifPresent(own -> own.cache.closed(resource));
           resource.close();
         } catch (Exception e) {
           simulation.fail(e);
