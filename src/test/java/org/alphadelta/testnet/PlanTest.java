@@ -2,14 +2,13 @@ package org.alphadelta.testnet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Set;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.ScenarioSource;
-import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.chaos.scenario.Stage;
-import org.alphadelta.core.Quorum;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
@@ -28,13 +27,12 @@ class PlanTest {
   void theStayersAreAsManyAsAskedFor(int members, int staying, int governors) {
     String options = "--validators " + members + " --stay " + staying;
     Scenario approved = scenario(options);
-    Stage after = approved.stageAfter(3);
+    Stage first = approved.firstStage();
+    List<String> yes = first.supporters(approved.life().get(1));
 
     assertThat(approved.network().governors()).hasSize(governors);
-    assertThat(after.pair()).isEqualTo(PairName.TARGET);
-    assertThat(after.stayers()).hasSize(staying);
-    assertThat(Quorum.agreement(after.signing().size(), after.committee().members().size()))
-        .isTrue();
+    assertThat(first.approves(yes)).isTrue();
+    assertThat(yes).hasSize(members - staying);
   }
 
   @ParameterizedTest

@@ -47,8 +47,11 @@ public final class Terminal {
 
     /** Returns a sentence with the command and its last line of error. */
     public String complaint() {
-      String said = (err.isBlank() ? out : err).strip().lines().reduce("", (one, later) -> later);
-      return "'" + line + "' exited with code " + exitCode + ": " + said;
+      return "'" + line + "' exited with code " + exitCode + ": " + lastLine();
+    }
+
+    public String lastLine() {
+      return (err.isBlank() ? out : err).strip().lines().reduce("", (one, later) -> later);
     }
 
     /** Returns this outcome, or throws {@link MissionFailed} if the exit code is not 0. */
@@ -191,7 +194,9 @@ public final class Terminal {
     append(typed);
     Outcome outcome = execute(typed, List.of("sh", "-ec", typed));
     echo.ended(outcome);
-    outcome.orThrow();
+    if (outcome.exitCode() != 0) {
+      throw new MissionFailed.InShell(outcome.complaint());
+    }
   }
 
   /** Appends settings to a node's configuration, where they override earlier lines. */

@@ -153,11 +153,7 @@ final class Mission implements Narrator {
       upgrade =
           Optional.of(
               new UpgradeChecks(
-                  inspector(scene),
-                  scene,
-                  scene.stage().proposing(operation),
-                  proposal,
-                  activation));
+                  inspector(scene), scene, scene.stage(), operation, proposal, activation));
       upgrade.get().submitted();
     }
   }

@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.OperationOutcome;
 import org.alphadelta.cli.Shell;
 
 /** Prints the progress of a run to stderr, and collects its inspections and exits. Thread-safe. */
@@ -72,7 +73,9 @@ final class RunLog {
         check(seen.check(), seen.ok(), seen.detail());
       }
     } else if (entry.event() instanceof Event.OperationEnded ended) {
-      ended.failure().ifPresent(why -> check(step, false, why));
+      if (ended.outcome() != OperationOutcome.DONE) {
+        check(step, false, ended.reason());
+      }
     } else if (entry.event() instanceof Event.NodeStopped exit) {
       exits.add(exit);
       if (exit.cause() == Event.StopCause.CRASHED) {

@@ -21,6 +21,7 @@ import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.chaos.real.Scene;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.ExitCode;
@@ -40,9 +41,10 @@ import org.alphadelta.store.disk.HomeLayout;
 /**
  * The checks of the mission's upgrade, in the order in which they run.
  *
- * @param voted the stage after the votes
+ * @param voted the stage in which the votes are cast
  */
-record UpgradeChecks(Inspector check, Scene scene, Stage voted, Hash proposal, long activation) {
+record UpgradeChecks(
+    Inspector check, Scene scene, Stage voted, Operation upgrade, Hash proposal, long activation) {
   /** The first validator proposes, and may have a cluster or a remote signer. */
   private static final String FIRST = "v1";
 
@@ -50,11 +52,11 @@ record UpgradeChecks(Inspector check, Scene scene, Stage voted, Hash proposal, l
   private static final long FURTHER = 2;
 
   List<String> yes() {
-    return voted.proposed().orElseThrow().yes();
+    return voted.supporters(upgrade);
   }
 
   private List<String> no() {
-    return voted.proposed().orElseThrow().operation().arguments().list("no");
+    return upgrade.arguments().list("no");
   }
 
   private boolean isHandover() {

@@ -9,21 +9,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.OperationOutcome;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.run.ChaosCatalog;
+import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Span;
+import org.alphadelta.core.Hash;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,7 +61,7 @@ class LifePropertiesTest {
     giveUp(life);
     assertThat(life.verdict(OPERATIONS)).isEqualTo(verdict);
     assertThat(life.result().operations())
-        .containsExactly(new Result.OperationResult(1, "rotate v1", 90_000, "failed"));
+        .containsExactly(new Result.OperationResult(1, "rotate v1", 90_000, "failed", "gave up"));
   }
 
   @ParameterizedTest
@@ -112,6 +119,8 @@ class LifePropertiesTest {
   void aLifeThatEndsWithoutAQuorumIsNotValid() {
     HandMadeRun life = new HandMadeRun(Mode.REAL);
     life.living(Operation.of(Operation.Kind.STOP, "v1"), Operation.of(Operation.Kind.STOP, "v2"));
+    life.add(new Event.OperationStarted(1));
+    life.add(new Event.OperationStarted(2));
     life.add(new Event.CalmStarted());
     assertThat(life.verdict("chains-go-on")).isEqualTo(Verdict.UNKNOWN);
   }
@@ -169,27 +178,34 @@ class LifePropertiesTest {
     }
   }
 
-  /** Gives v4 ten credits before the split and ten after it. The split is reported last. */
-  static HandMadeRun upgraded(String... liars) {
-    HandMadeRun life = life(new Operation(Operation.Kind.UPGRADE, Arguments.NONE), liars);
+  /** Proposes an upgrade for height 18, which the first so many validators support. */
+  private static Hash propose(HandMadeRun life, int votes) {
     ProposalTerms terms =
         Records.with(
             Pairs.terms(HandMadeRun.SOURCE, life.inheriting(), 18), "readinessRequired", false);
     terms = Records.with(terms, "deltaMinAlphaBlocks", HandMadeRun.GATE);
     life.grow(ALPHA, 3);
-    Payload yes =
-        new Payload.CastVote(
-            terms.id(HandMadeRun.SOURCE.alpha().header().chain(), key("v1"), 0), Ballot.YES);
-    Payload pay = new Payload.TransferPublic(key("v4"), 10);
+    Hash id = terms.id(HandMadeRun.SOURCE.alpha().header().chain(), key("v1"), 0);
     life.decide(
         ALPHA, life.next(ALPHA, life.transaction("v1", 0, new Payload.SubmitProposal(terms))));
     life.decide(
         ALPHA,
         life.next(
             ALPHA,
-            life.transaction("v1", 1, yes),
-            life.transaction("v2", 0, yes),
-            life.transaction("v3", 0, yes)));
+            IntStream.rangeClosed(1, votes)
+                .mapToObj(
+                    i ->
+                        life.transaction(
+                            "v" + i, i == 1 ? 1 : 0, new Payload.CastVote(id, Ballot.YES)))
+                .toArray(SignedTransaction[]::new)));
+    return id;
+  }
+
+  /** Gives v4 ten credits before the split and ten after it. The split is reported last. */
+  static HandMadeRun upgraded(String... liars) {
+    HandMadeRun life = life(new Operation(Operation.Kind.UPGRADE, Arguments.NONE), liars);
+    propose(life, 3);
+    Payload pay = new Payload.TransferPublic(key("v4"), 10);
     life.grow(ALPHA, 12);
     CertifiedBlock split =
         life.certify(ALPHA, life.next(ALPHA, life.transaction("v1", 2, pay)), 0, "v1", "v2", "v3");
@@ -292,15 +308,62 @@ class LifePropertiesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"LOSE_DISK, UNKNOWN", "MOVE, INVALID", "FOLLOW, INVALID"})
-  void aRunbookMayBeRefusedOnlyIfNobodyHasTheChains(Operation.Kind kind, Verdict verdict) {
-    Arguments.Words last = new Arguments.Words(List.of("v4"));
-    run.living(
-        new Operation(
-            Operation.Kind.UPGRADE, Arguments.NONE.with("absent", last).with("kept", last)),
-        Operation.of(kind, "v4"));
-    run.add(new Event.OperationEnded(2, Optional.of("refused")));
-    assertThat(run.verdict(OPERATIONS)).isEqualTo(verdict);
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      rotate, node = v1 | REFUSED | INVALID
+      rotate, node = v1 | LAPSED | INVALID
+      rotate, node = v1 | MISTAKEN | UNKNOWN
+      remove, node = v4 | REFUSED | INVALID
+      remove, node = v4 | EXPIRED | INVALID
+      role, node = v2 | REFUSED | VALID
+      role, node = v2 | DONE | INVALID
+      set-parameters, transfer-fee = 1000 | REFUSED | INVALID
+      set-parameters, transfer-fee = 1000000 | REFUSED | VALID
+      set-parameters, transfer-fee = 1000000 | DONE | INVALID
+      set-parameters, voting-period = 1 | REFUSED | VALID
+      upgrade, newcomers = [a] | REFUSED | INVALID
+      upgrade, newcomers = [a, b] | REFUSED | VALID
+      upgrade, min-governors = 5 | DONE | INVALID
+      follow, node = v1 | REFUSED | VALID
+      transfer, node = v1 | REFUSED | INVALID
+      """)
+  void anOutcomeMustFollowFromTheRules(String does, OperationOutcome outcome, Verdict verdict) {
+    var source = new ScenarioSource("life", "life = [{ does = " + does + " }]");
+    HandMadeRun life = life(ChaosCatalog.builtIn().read(source, Set.of()).life().getFirst());
+    life.add(new Event.OperationEnded(1, outcome, "no", Optional.of("v1"), Optional.empty()));
+    assertThat(life.verdict(OPERATIONS)).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"v4, UNKNOWN", "v2, INVALID"})
+  void onlyTheAwaitedNodeExcusesAFailureWhateverItsWords(String awaited, Verdict verdict) {
+    HandMadeRun life = life(Operation.of(Operation.Kind.ROTATE, "v1"), "v4");
+    life.add(
+        new Event.OperationEnded(
+            1, OperationOutcome.FAILED, "see v4", Optional.of(awaited), Optional.empty()));
+    assertThat(life.verdict(OPERATIONS)).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2, v3 v4, REJECTED, VALID",
+    "3, v4, REJECTED, INVALID",
+    "2, v4, REJECTED, INVALID",
+    "2, v3 v4, LAPSED, INVALID"
+  })
+  void anUpgradeFailsOnlyForLackOfItsOperatorsVotes(
+      int votes, String absent, OperationOutcome outcome, Verdict verdict) {
+    HandMadeRun life =
+        life(
+            new Operation(
+                Operation.Kind.UPGRADE,
+                Arguments.NONE.with(
+                    "absent", new Arguments.Words(List.of(absent.split(" ", -1))))));
+    Hash id = propose(life, votes);
+    life.add(new Event.OperationEnded(1, outcome, "", Optional.empty(), Optional.of(id)));
+    assertThat(life.verdict("governance-rules")).isEqualTo(verdict);
   }
 
   @ParameterizedTest

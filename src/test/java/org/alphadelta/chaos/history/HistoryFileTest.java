@@ -97,6 +97,7 @@ class HistoryFileTest {
             new Event.LedgerReconciled("v1", ALPHA, 1, key("j"), 7),
             new Event.NodeRebuilt("v1"),
             new Event.OperationStarted(1),
+            new Event.NodePlaced("v1", PairName.TARGET),
             new Event.OperationEnded(1, Optional.of("refused")),
             new Event.KeyAdded("v1", Roster.keysOf("v1 again").publicKey()),
             new Event.HealthReported("v1", List.of()),

@@ -53,7 +53,7 @@ final class AllCaughtUp extends NamedProperty {
 
   private void note(String node, ObservedChain chain, RunFacts run, PropertyFindings findings) {
 
-    Stage stage = run.scenario().stageAfter(run.scenario().life().size());
+    Stage stage = run.life().stage();
     boolean placed =
         stage.running().contains(node) && stage.places().get(node) == chain.name().pair();
     if (run.scenario().isLife()

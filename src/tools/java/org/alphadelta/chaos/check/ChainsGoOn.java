@@ -28,7 +28,7 @@ final class ChainsGoOn extends NamedProperty {
 
   @Override
   public void atEnd(RunFacts run, PropertyFindings findings) {
-    Stage stage = run.scenario().stageAfter(run.scenario().life().size());
+    Stage stage = run.life().stage();
     if (!heightsAtCalm.isEmpty() && !stage.hasQuorum()) {
       findings.unknown(
           "The life ends with too few running validators, so nothing shows that its nodes work; add a 'start' or a 'join' for the others.");

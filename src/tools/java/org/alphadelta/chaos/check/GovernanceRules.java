@@ -8,6 +8,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.OperationOutcome;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
@@ -26,10 +31,15 @@ import org.alphadelta.ledger.Transaction;
  */
 final class GovernanceRules extends NamedProperty {
   private static final int MAX_CHANGES = 3;
+
+  /** The operators vote one after the other, and each may need this many blocks. */
+  private static final int BLOCKS_PER_VOTE = 3;
+
   private static final int GOVERNANCE_PERCENT = 67;
 
   /** One proposal, with what the blocks say about it. */
   private record Count(
+      ChainName chain,
       ProposalTerms terms,
       long created,
       Committee voters,
@@ -49,7 +59,84 @@ final class GovernanceRules extends NamedProperty {
   GovernanceRules() {
     super(
         "governance-rules",
-        "No block holds a late vote, a change of a Yes, or a late or second readiness report. Honest validators report the proposed genesis, and an upgrade activates only with enough Yes votes and true reports.");
+        "No block holds a late vote, a change of a Yes, or a late or second readiness report. Honest validators report the proposed genesis, and their votes arrive in time unless a fault acts. An upgrade activates exactly if it has enough Yes votes and true reports, and no other change came first.");
+  }
+
+  @Override
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
+    if (event instanceof Event.OperationEnded ended && ended.failure().isEmpty()) {
+      ended.proposal().map(proposals::get).ifPresent(count -> judge(ended, count, run, findings));
+    }
+  }
+
+  private static void judge(
+      Event.OperationEnded ended, Count count, RunFacts run, PropertyFindings findings) {
+    findings.checked();
+    ObservedChain alpha = run.chain(count.chain());
+    long activation = count.terms().activationHeight();
+    // A change is approved ten blocks before its committee signs.
+    boolean overtaken =
+        alpha.changesCommittee(count.created(), activation + 9)
+            || count.chain().pair() != run.life().stage().pair();
+    Operation operation = run.scenario().life().get(ended.number() - 1);
+    String subject = "The upgrade of operation " + ended.number();
+    if (ended.outcome() == OperationOutcome.REJECTED && isApproved(count, count.voters())) {
+      findings.violation(
+          count.chain(),
+          activation,
+          subject + " was rejected, although it had enough Yes votes and true reports.");
+    } else if (ended.outcome() == OperationOutcome.LAPSED) {
+      if (!overtaken) {
+        findings.violation(
+            count.chain(),
+            activation,
+            subject + " lapsed, although nothing was approved before it.");
+      }
+    } else if (operation.kind().proposes() && ended.outcome() != OperationOutcome.STALLED) {
+      checkTurnout(operation, count, run, findings);
+    }
+  }
+
+  /**
+   * Checks that the blocks hold the vote of each honest operator, and the report that a Yes
+   * entails.
+   */
+  private static void checkTurnout(
+      Operation upgrade, Count count, RunFacts run, PropertyFindings findings) {
+    LifeFacts life = run.life();
+    ChainParameters periods = run.chain(count.chain()).parameters(count.created());
+    for (String node : life.before().signing()) {
+      PublicKey key = run.node(node).keyIn(count.voters());
+      boolean voted = count.ballots().containsKey(key);
+      long deadline =
+          voted
+              ? count.terms().activationHeight() - periods.freeze()
+              : count.created() + periods.votingPeriod();
+      if (life.isFaulty(node)
+          || !count.voters().contains(key)
+          || upgrade.arguments().list("absent").contains(node)) {
+        continue;
+      }
+      if (voted && count.hasYes(key) != life.before().supporters(upgrade).contains(node)) {
+        findings.violation(node + " has cast another vote than its operator.", node);
+      } else if ((!voted || count.hasYes(key) != count.isCommitted(key))
+          && !life.wasDisturbedAt(deadline)) {
+        findings.violationUnless(
+            Optional.of("the scenario's voting period is too short for its operators")
+                .filter(
+                    any -> periods.votingPeriod() < (long) BLOCKS_PER_VOTE * count.voters().size())
+                .or(
+                    () ->
+                        Optional.of("too many validators were faulty or stopped")
+                            .filter(any -> !life.canDecide(life.before().pair(), life.before()))),
+            "The %s of %s is in no block up to %s"
+                .formatted(
+                    voted ? "readiness report" : "vote",
+                    node,
+                    FindingPhrases.at(count.chain(), deadline)),
+            node);
+      }
+    }
   }
 
   @Override
@@ -85,7 +172,13 @@ final class GovernanceRules extends NamedProperty {
     if (transaction.payload() instanceof Payload.SubmitProposal(ProposalTerms terms)) {
       proposals.put(
           terms.id(transaction.chain(), sender, transaction.sequence()),
-          new Count(terms, block.height(), block.committee(), new HashMap<>(), new HashMap<>()));
+          new Count(
+              block.chain(),
+              terms,
+              block.height(),
+              block.committee(),
+              new HashMap<>(),
+              new HashMap<>()));
     } else if (transaction.payload() instanceof Payload.WithdrawProposal(Hash id)) {
       proposals.remove(id);
     } else if (transaction.payload() instanceof Payload.CastVote(Hash id, Ballot ballot)) {
@@ -131,10 +224,17 @@ final class GovernanceRules extends NamedProperty {
         : Optional.empty();
   }
 
-  /** Checks the thresholds that every proposal has. Its terms may demand more. */
   private static boolean isApproved(Count count, Committee voters) {
     Committee successor = count.terms().successor();
+    ToLongFunction<Role> committed =
+        role ->
+            voters.keys(role).stream()
+                .filter(successor::contains)
+                .filter(count::isCommitted)
+                .count();
     return areEnough(voters.keys(Role.GOVERNOR), count::hasYes)
+        && committed.applyAsLong(Role.GOVERNOR) >= count.terms().minGovernorValidators()
+        && committed.applyAsLong(Role.PUBLIC) >= count.terms().minPublicValidators()
         && areEnough(successor.keys(Role.GOVERNOR), count::isCommitted)
         && Thresholds.moreThanTwoThirds(
             successor.keys().stream().filter(count::isCommitted).count(), successor);

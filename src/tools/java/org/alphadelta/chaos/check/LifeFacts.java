@@ -1,12 +1,14 @@
 package org.alphadelta.chaos.check;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.ObservedLife;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Operation;
@@ -18,10 +20,21 @@ import org.alphadelta.core.chain.ChainKind;
 
 /** How far a life has come, and what would excuse it for going no further. */
 final class LifeFacts {
+  /** After a fault, the operators need this long to notice a lost vote and to cast the rest. */
+  private static final long RECOVERY_MILLIS = 40_000;
+
   private final RunFacts run;
   private final Scenario scenario;
   private final List<Result.OperationResult> ended = new ArrayList<>();
   private final Set<String> rulesOn = new HashSet<>();
+  private final ObservedLife observed;
+
+  /** The stage at the start of each operation that has begun. */
+  private final List<Stage> starts = new ArrayList<>();
+
+  private final Set<PairName> restarts = EnumSet.noneOf(PairName.class);
+  private long startHeight;
+  private long faultEndedMillis = Long.MIN_VALUE;
   private int begun;
   private long sinceMillis;
   private long lagMillis;
@@ -29,34 +42,70 @@ final class LifeFacts {
   LifeFacts(RunFacts run, Scenario scenario) {
     this.run = run;
     this.scenario = scenario;
+    this.observed = new ObservedLife(scenario);
+  }
+
+  /** Returns what the network looks like now. */
+  Stage stage() {
+    return observed.stage();
+  }
+
+  /** Returns what the network looked like when the present operation began. */
+  Stage before() {
+    return starts.isEmpty() ? stage() : starts.getLast();
+  }
+
+  /** Returns the Alpha chain on which the present operation began. */
+  ObservedChain alpha() {
+    return run.chain(ChainName.of(before().pair(), ChainKind.ALPHA));
+  }
+
+  /** Returns the first height of {@link #alpha} within the present operation. */
+  long startHeight() {
+    return startHeight;
+  }
+
+  void advance(FinalBlock block) {
+    observed.advance(block.chain(), block.copy().block());
   }
 
   void follow(Event event) {
+    Stage earlier = stage();
+    observed.follow(event);
+    if (stage().pair() != earlier.pair()) {
+      restarts.add(stage().pair());
+    }
+    if (event instanceof Event.OperationStarted) {
+      starts.add(earlier);
+      startHeight =
+          run.has(ChainName.of(earlier.pair(), ChainKind.ALPHA)) ? alpha().height() + 1 : 1;
+    }
     if (event instanceof Event.OperationStarted || event instanceof Event.CalmStarted) {
       begun = Math.min(begun + 1, scenario.life().size());
       sinceMillis = run.millis();
       lagMillis = 0;
     } else if (event instanceof Event.OperationEnded e && ended.size() < scenario.life().size()) {
-      ended.add(result(ended.size() + 1, e.failure().isEmpty() ? "done" : "failed"));
+      ended.add(result(ended.size() + 1, e.outcome().label(), e.reason()));
     } else if (event instanceof Event.RuleStarted e) {
       rulesOn.add(e.rule());
     } else if (event instanceof Event.RuleEnded e) {
+      faultEndedMillis = fault().isPresent() ? run.millis() : faultEndedMillis;
       rulesOn.remove(e.rule());
     } else if (event instanceof Event.Overloaded e) {
       lagMillis += e.lagMillis();
     }
   }
 
-  private Result.OperationResult result(int number, String outcome) {
+  private Result.OperationResult result(int number, String outcome, String reason) {
     long millis = number > begun ? 0 : run.millis() - sinceMillis;
     return new Result.OperationResult(
-        number, scenario.life().get(number - 1).describe(), millis, outcome);
+        number, scenario.life().get(number - 1).describe(), millis, outcome, reason);
   }
 
   List<Result.OperationResult> results() {
     List<Result.OperationResult> all = new ArrayList<>(ended);
     while (all.size() < scenario.life().size()) {
-      all.add(result(all.size() + 1, all.size() < begun ? "unfinished" : "not begun"));
+      all.add(result(all.size() + 1, all.size() < begun ? "unfinished" : "not begun", ""));
     }
     return all;
   }
@@ -65,31 +114,12 @@ final class LifeFacts {
    * Returns the chains on which a machine belongs, as far as their upgrades have been activated.
    */
   PairName place(String machine) {
-    // A late follower belongs on the old chains until its operator has got it across.
-    boolean crossing =
-        begun > 0
-            && scenario.life().get(begun - 1).kind() == Operation.Kind.FOLLOW
-            && (ended.size() < begun || ended.getLast().outcome().equals("failed"));
-    PairName place =
-        scenario
-            .stageAfter(crossing ? begun - 1 : begun)
-            .places()
-            .getOrDefault(scenario.nodeOf(machine), PairName.SOURCE);
-    return place
-        .previous()
-        .filter(old -> !isRestart(place))
-        .filter(old -> run.chain(ChainName.of(old, ChainKind.ALPHA)).split().isEmpty())
-        .orElse(place);
+    return stage().places().getOrDefault(scenario.nodeOf(machine), PairName.SOURCE);
   }
 
-  /** Returns whether a restart that has begun creates these chains. */
+  /** Returns whether a restart has created these chains. */
   boolean isRestart(PairName pair) {
-    return pair != PairName.SOURCE
-        && IntStream.rangeClosed(1, begun)
-            .anyMatch(
-                n ->
-                    scenario.life().get(n - 1).kind() == Operation.Kind.RESTART
-                        && scenario.stageAfter(n).pair() == pair);
+    return restarts.contains(pair);
   }
 
   /** Returns whether the restart that has created a pair has left a machine behind. */
@@ -99,14 +129,13 @@ final class LifeFacts {
 
   /** Returns an excuse for a joiner whose pins are older than the keys of a lying quorum. */
   Optional<String> deception(String node) {
-    return IntStream.range(0, begun)
+    return IntStream.range(0, starts.size())
         .boxed()
         .filter(
             i ->
                 scenario.life().get(i).kind() == Operation.Kind.JOIN
                     && scenario.life().get(i).node().equals(node))
-        .filter(
-            i -> trustsRetiredQuorum(scenario.life().get(i).pins(), scenario.stageAfter(i).pair()))
+        .filter(i -> trustsRetiredQuorum(scenario.life().get(i).pins(), starts.get(i).pair()))
         .findFirst()
         .map(any -> "a retired quorum lied, and " + node + " had no recent pin");
   }
@@ -129,10 +158,9 @@ final class LifeFacts {
         > 2L * stage.members(pair).size();
   }
 
-  /** Returns whether a machine is sound, and ends the life on chains that can decide. */
+  /** Returns whether a machine is sound, and is on chains that can decide. */
   boolean mustWork(String machine) {
-    return !isFaulty(machine)
-        && canDecide(place(machine), scenario.stageAfter(scenario.life().size()));
+    return !isFaulty(machine) && canDecide(place(machine), stage());
   }
 
   /**
@@ -146,12 +174,20 @@ final class LifeFacts {
         && !run.isSound(run.chain(name).committee(height));
   }
 
+  /** Returns whether a fault or an overload may have kept a vote from the block of its deadline. */
+  boolean wasDisturbedAt(long deadline) {
+    return hindrance().isPresent()
+        || faultEndedMillis
+            >= alpha().firstStoredMillis(deadline).orElse(run.millis()) - RECOVERY_MILLIS;
+  }
+
+  private Optional<String> fault() {
+    return scenario.faults().stream().map(Rule::id).filter(rulesOn::contains).findFirst();
+  }
+
   /** Returns what has hindered the present operation or the calm period. Liars are no excuse. */
   Optional<String> hindrance() {
-    return scenario.faults().stream()
-        .map(Rule::id)
-        .filter(rulesOn::contains)
-        .findFirst()
+    return fault()
         .map(id -> "the fault " + id + " was still on")
         .or(
             () ->

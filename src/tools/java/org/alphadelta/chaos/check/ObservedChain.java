@@ -106,6 +106,12 @@ public final class ObservedChain {
     return replay.activation();
   }
 
+  /** Returns whether a block in a range of heights names another committee or other parameters. */
+  boolean changesCommittee(long first, long last) {
+    return LongStream.rangeClosed(first, Math.min(last, height()))
+        .anyMatch(at -> !committee(at).equals(committee(at + 1)));
+  }
+
   /** Returns whether the keys that have left could certify a block of some earlier height. */
   boolean hasRetiredQuorum() {
     Committee now = committee(height() + 1);

@@ -1,14 +1,13 @@
 package org.alphadelta.chaos.check;
 
-import com.google.common.base.Splitter;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.OperationOutcome;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Stage;
-import org.alphadelta.core.Quorum;
 
 /** Judges the operations of a life: either the joins, or all others and the inspections. */
 final class OperationsSucceed extends NamedProperty {
@@ -23,7 +22,7 @@ final class OperationsSucceed extends NamedProperty {
     return new OperationsSucceed(
         false,
         "operations-succeed",
-        "Every operation of a life and every inspection succeeds. If a fault is still on, or too many validators are faulty or stopped, a failed operation makes the verdict unknown.");
+        "Every inspection succeeds, and so does every operation of a life, unless the rules give a reason to refuse it. If a fault is still on, or too many validators are faulty or stopped, a failed operation makes the verdict unknown.");
   }
 
   static Property ofJoiners() {
@@ -50,68 +49,103 @@ final class OperationsSucceed extends NamedProperty {
                 + ".",
             node);
       }
-    } else if (event instanceof Event.OperationEnded(int number, Optional<String> failure)) {
-      Operation operation = run.scenario().life().get(number - 1);
+    } else if (event instanceof Event.OperationEnded ended) {
+      Operation operation = run.scenario().life().get(ended.number() - 1);
       if (joins == (operation.kind() == Operation.Kind.JOIN)) {
         findings.checked();
-        failure.ifPresent(
-            why ->
-                findings.violationUnless(
-                    excuse(operation, number, why, run),
-                    "Operation %s (%s) failed: %s"
-                        .formatted(number, operation.describe(), FindingPhrases.clause(why))));
+        judge(operation, ended, run, findings);
+      }
+    }
+  }
+
+  /** {@link GovernanceRules} judges the decision on an upgrade. */
+  private static void judge(
+      Operation operation, Event.OperationEnded ended, RunFacts run, PropertyFindings findings) {
+    LifeFacts life = run.life();
+    RefusalGrounds grounds = new RefusalGrounds(operation, run);
+    String subject = "Operation %s (%s) ".formatted(ended.number(), operation.describe());
+    String reason = ": " + FindingPhrases.clause(ended.reason());
+    boolean overtaken = life.alpha().changesCommittee(life.startHeight(), Long.MAX_VALUE);
+    switch (ended.outcome()) {
+      case SKIPPED, STALLED -> {}
+      case MISTAKEN ->
+          findings.unknown(
+              subject
+                  + "met a mistake of the scenario file or the runner, not of a node"
+                  + reason
+                  + ".");
+      case FAILED ->
+          findings.violationUnless(excuse(operation, ended, run), subject + "failed" + reason);
+      case DONE ->
+          grounds
+              .binding()
+              .ifPresent(
+                  why -> findings.violation(subject + "was accepted, although " + why + "."));
+      case REFUSED -> {
+        if (!grounds.allowRefusalBy(ended.node().orElse(""))) {
+          findings.violationUnless(
+              reliance(ended.node().stream(), life),
+              subject + "was refused without a true reason" + reason,
+              ended.node().stream().toArray(String[]::new));
+        }
+      }
+      case LAPSED, REJECTED -> {
+        if (ended.proposal().isEmpty()
+            && !(overtaken && ended.outcome() == OperationOutcome.LAPSED)) {
+          findings.violation(subject + "ended against the votes" + reason + ".");
+        }
+      }
+      case EXPIRED -> {
+        if (!grounds.allowExpiry()) {
+          findings.violationUnless(
+              excuse(operation, ended, run), subject + "expired, although its voters ran" + reason);
+        }
       }
     }
   }
 
   private static Optional<String> excuse(
-      Operation operation, int number, String failure, RunFacts run) {
+      Operation operation, Event.OperationEnded ended, RunFacts run) {
     LifeFacts life = run.life();
-    Stage after = run.scenario().stageAfter(number);
-    Stage before =
-        operation.kind() == Operation.Kind.START || operation.kind() == Operation.Kind.FOLLOW
-            ? after
-            : run.scenario().stageAfter(number - 1);
-    if (!Stream.of(before, after).allMatch(one -> life.canDecide(one.pair(), one))
-        || needsFaultyVotes(operation, before, life)) {
+    Stage after = life.stage();
+    // Nobody waits for chains that the operators have stopped, so those excuse no local command.
+    boolean isLocal =
+        Set.of(
+                Operation.Kind.BACKUP,
+                Operation.Kind.STOP,
+                Operation.Kind.START,
+                Operation.Kind.FOLLOW,
+                Operation.Kind.MOVE)
+            .contains(operation.kind());
+    if ((!life.canDecide(after.pair(), after) && (after.hasQuorum() || !isLocal))
+        || needsFaultyVotes(life)) {
       return Optional.of("too many validators were faulty or stopped");
     }
-    if (operation.recoversReplacedKey(run.scenario().life().subList(0, number))) {
-      return Optional.of("a replaced key must not be recovered");
-    }
     String own = operation.node();
-    if (Set.of(Operation.Kind.LOSE_DISK, Operation.Kind.HIJACK).contains(operation.kind())
-        && !after.isClustered(own)
-        && after.running().stream()
-            .noneMatch(
-                other ->
-                    !other.equals(own)
-                        && !life.isFaulty(other)
-                        && after.place(other) == after.place(own))) {
-      return Optional.of("no other node had its chains, so it could not safely go on");
-    }
-    // Operators also type on a liar's node, and name the node for which they have waited.
-    List<String> words = Splitter.onPattern("[ ;:,]").splitToList(operation.node() + " " + failure);
-    return after.places().keySet().stream()
-        .filter(words::contains)
-        .filter(life::isFaulty)
-        .findFirst()
-        .map(node -> "it relied on " + node + ", which is faulty")
-        .or(() -> words.stream().flatMap(node -> life.deception(node).stream()).findFirst())
+
+    List<String> needed =
+        Stream.of(List.of(own), operation.arrivals(), ended.node().stream().toList())
+            .flatMap(List::stream)
+            .filter(after.places()::containsKey)
+            .toList();
+    return reliance(needed.stream(), life)
+        .or(() -> needed.stream().flatMap(node -> life.deception(node).stream()).findFirst())
         .or(life::hindrance);
   }
 
-  private static boolean needsFaultyVotes(Operation operation, Stage before, LifeFacts life) {
-    List<String> governors = before.committee().governors();
-    return (operation.kind().proposes() ? before.proposing(operation) : before)
-        .proposed()
-        .filter(upgrade -> upgrade.passes() && operation.node().isEmpty())
-        .filter(
-            upgrade ->
-                upgrade.yes().stream()
-                        .filter(node -> governors.contains(node) && !life.isFaulty(node))
-                        .count()
-                    < Quorum.governanceNeeded(governors.size()))
-        .isPresent();
+  private static Optional<String> reliance(Stream<String> nodes, LifeFacts life) {
+    return nodes
+        .filter(life::isFaulty)
+        .findFirst()
+        .map(node -> "it relied on " + node + ", which is faulty");
+  }
+
+  /** New chains need the closing of the old ones, and the attestations of their governors. */
+  private static boolean needsFaultyVotes(LifeFacts life) {
+    Stage now = life.stage();
+    return now.pair() != life.before().pair()
+        && !life.isRestart(now.pair())
+        && !(life.canDecide(life.before().pair(), life.before())
+            && now.approves(now.signing().stream().filter(node -> !life.isFaulty(node)).toList()));
   }
 }

@@ -44,7 +44,7 @@ final class RestartRules extends NamedProperty {
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.OperationStarted(int number)
         && run.scenario().life().get(number - 1).kind() == Operation.Kind.RESTART) {
-      Stage before = run.scenario().stageAfter(number - 1);
+      Stage before = run.life().before();
       survivors.put(
           before.pair(),
           before.survivors(run.scenario().life().get(number - 1)).stream()

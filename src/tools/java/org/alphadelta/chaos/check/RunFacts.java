@@ -30,11 +30,8 @@ import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.genesis.AccountsRoot;
-import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CommittedBlock;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.wire.PeerMessage;
 import org.jspecify.annotations.Nullable;
 
@@ -366,6 +363,7 @@ public final class RunFacts {
       case Event.UpgradeStepReached e -> {}
       case Event.OperationStarted e -> {}
       case Event.OperationEnded e -> {}
+      case Event.NodePlaced e -> {}
       case Event.HealthReported e -> {}
       case Event.Inspected e -> {}
       case Event.RuleStarted e -> {}
@@ -406,9 +404,10 @@ public final class RunFacts {
 
   private void create(Event.GenesisCreated created) {
     for (ChainKind kind : ChainKind.values()) {
-      chains.computeIfAbsent(
-          ChainName.of(created.pair(), kind),
-          name -> new ObservedChain(name, created.genesis().of(kind), verifier, laterKeys));
+      ChainName name = ChainName.of(created.pair(), kind);
+      if (!has(name) || chain(name).height() == 0) {
+        chains.put(name, new ObservedChain(name, created.genesis().of(kind), verifier, laterKeys));
+      }
     }
     payments.discountLost(this);
   }
@@ -513,14 +512,10 @@ public final class RunFacts {
 
   /** The operators of a life choose an activation height when they propose the next genesis. */
   private void findActivation(FinalBlock block) {
-    PairName pair = block.chain().pair();
-    for (SignedTransaction signed : block.copy().block().transactions()) {
-      if (signed.transaction().payload() instanceof Payload.SubmitProposal(ProposalTerms terms)
-          && chains().stream()
-              .anyMatch(one -> one.id().genesis().equals(terms.alphaExpectedHash()))) {
-        activations.putIfAbsent(pair, terms.activationHeight());
-      }
-    }
+    life.advance(block);
+    life.stage()
+        .proposed()
+        .ifPresent(next -> activations.put(life.stage().pair(), next.terms().activationHeight()));
   }
 
   /** Returns whether the scenario's thief has made a signature. No block has its mark as a hash. */

@@ -41,7 +41,10 @@ final class SplitRules extends NamedProperty {
   private record Suspicion(String node, OwnMessage message) {}
 
   private final Map<Hash, Set<PublicKey>> yes = new HashMap<>();
-  private final Set<Hash> passing = new HashSet<>();
+
+  /** The Alpha heights to which suspect blocks refer. A later proposal may clear them. */
+  private final Map<Hash, Long> passing = new HashMap<>();
+
   private final List<Suspicion> suspicions = new ArrayList<>();
   private final PairName pair;
   private final ChainName delta;
@@ -70,7 +73,7 @@ final class SplitRules extends NamedProperty {
       proposedHeader(sent.message(), run)
           .filter(
               header -> header.anchor().stream().anyMatch(a -> a.height() > run.activation(pair)))
-          .ifPresent(header -> passing.add(header.hash()));
+          .ifPresent(header -> passing.put(header.hash(), header.anchor().orElseThrow().height()));
     }
   }
 
@@ -95,7 +98,7 @@ final class SplitRules extends NamedProperty {
   public void onSignature(Sighting sighting, RunFacts run, PropertyFindings findings) {
     if (sighting.chain() == delta
         && sighting.shownBy().isPresent()
-        && sighting.value().filter(passing::contains).isPresent()) {
+        && sighting.value().filter(passing::containsKey).isPresent()) {
       suspicions.add(new Suspicion(sighting.shownBy().get(), sighting.message()));
       suspicions.removeIf(suspicion -> settle(suspicion, run, findings));
     }
@@ -107,7 +110,9 @@ final class SplitRules extends NamedProperty {
     if (alphaSeen < run.activation(pair) || deltaSeen < height - 1) {
       return false;
     }
-    if (mayPrecedeClosing(height, run)) {
+    if (mayPrecedeClosing(height, run)
+        && Signatures.value(suspicion.message()).map(passing::get).orElse(0L)
+            > run.activation(pair)) {
       String clause =
           "signed %s, although that block skips the activation height %s"
               .formatted(FindingPhrases.of(delta, suspicion.message()), run.activation(pair));

@@ -24,7 +24,10 @@ public sealed interface Event {
   /** The first event of every history. */
   record RunStarted(Mode mode, Roster roster) implements Event {}
 
-  /** The true genesis of a pair. It precedes all events about that pair. */
+  /**
+   * The true genesis of a pair. It precedes all events about that pair, and replaces the genesis of
+   * an upgrade that has failed.
+   */
   record GenesisCreated(PairName pair, GenesisPair genesis) implements Event {}
 
   /**
@@ -125,11 +128,38 @@ public sealed interface Event {
   record OperationStarted(int number) implements Event {}
 
   /**
-   * An operation is over. The run ends after one that has failed.
+   * An operation is over.
    *
-   * @param failure the command that was refused, or what did not happen in time
+   * @param reason why it was not done: a node's refusal, or what did not happen in time
+   * @param node the node that has refused, or for which the operators last waited
+   * @param proposal the upgrade proposal whose votes or decision the operation has awaited
    */
-  record OperationEnded(int number, Optional<String> failure) implements Event {}
+  record OperationEnded(
+      int number,
+      OperationOutcome outcome,
+      String reason,
+      Optional<String> node,
+      Optional<Hash> proposal)
+      implements Event {
+    public OperationEnded(int number, Optional<String> failure) {
+      this(
+          number,
+          failure.isEmpty() ? OperationOutcome.DONE : OperationOutcome.FAILED,
+          failure.orElse(""),
+          Optional.empty(),
+          Optional.empty());
+    }
+
+    /** Returns the reason if the life cannot go on. */
+    public Optional<String> failure() {
+      return Optional.of(reason)
+          .filter(
+              any -> outcome == OperationOutcome.FAILED || outcome == OperationOutcome.MISTAKEN);
+    }
+  }
+
+  /** An operator has taken a node to other chains, by following upgrades or with an old backup. */
+  record NodePlaced(String node, PairName pair) implements Event {}
 
   /**
    * A validator has asked on chain to rotate to a key that the roster lacks. See {@link

@@ -119,6 +119,10 @@ public final class HistoryJson {
     if (type == null) {
       throw new IllegalArgumentException("it names no known event");
     }
+    if (type == Event.OperationEnded.class && line.has("failure")) { // written by 0.2.0
+      return new Event.OperationEnded(
+          line.path("number").asInt(), Optional.ofNullable(line.path("failure").textValue()));
+    }
     try {
       return (Event) MAPPER.treeToValue(line, type);
     } catch (JsonProcessingException e) {

@@ -63,8 +63,14 @@ public record Result(
   /** How often a rule acted. */
   public record RuleCount(@JsonProperty("name") String id, String does, long fired) {}
 
-  /** One operation of a life. {@code outcome} is "done", "failed", "unfinished" or "not begun". */
-  public record OperationResult(int number, String name, long millis, String outcome) {}
+  /**
+   * One operation of a life.
+   *
+   * @param outcome the label of an {@link OperationOutcome}, or "unfinished" or "not begun"
+   * @param reason why it was not done, or ""
+   */
+  public record OperationResult(
+      int number, String name, long millis, String outcome, String reason) {}
 
   public Result(
       Verdict verdict, String summary, List<PropertyResult> properties, List<RuleCount> rules) {

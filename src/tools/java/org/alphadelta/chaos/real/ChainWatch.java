@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.real;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -8,11 +10,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.ObservedLife;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.Block;
@@ -33,15 +40,20 @@ final class ChainWatch {
   private final Map<ChainName, Long> heights = new EnumMap<>(ChainName.class);
   private final Map<ChainName, Long> changed = new EnumMap<>(ChainName.class);
   private final Map<Signer, Long> signed = new HashMap<>();
-  private final Map<PairName, Long> activatedMillis = new EnumMap<>(PairName.class);
+  private final Map<PairName, Header> activations = new EnumMap<>(PairName.class);
   private final List<Transaction> ofValidators = new ArrayList<>();
+
+  private final ListMultimap<PairName, Hash> changes = ArrayListMultimap.create();
+  private final ObservedLife life;
 
   ChainWatch(RunContext run) {
     this.run = run;
+    this.life = new ObservedLife(run.scenario());
     run.subscribe(this::follow);
   }
 
   private synchronized void follow(Event event) {
+    life.follow(event);
     Roster roster = run.homes().roster();
     if (event instanceof Event.OperationStarted) {
       forgetTransactions();
@@ -67,6 +79,8 @@ final class ChainWatch {
                   firsts.putIfAbsent(chain, certified);
                 });
         advance(chain, stored.block(), roster);
+        life.advance(chain, stored.block());
+        announceGenesis();
       }
     }
   }
@@ -74,20 +88,56 @@ final class ChainWatch {
   private void advance(ChainName chain, Block block, Roster roster) {
     Header header = block.header();
 
-    header
-        .upgrade()
-        .ifPresent(any -> activatedMillis.merge(chain.pair(), header.timeMillis(), Math::min));
+    if (header.upgrade().isPresent() && chain.kind() == ChainKind.ALPHA) {
+      activations.putIfAbsent(chain.pair(), header);
+    }
     if (!header.committee().equals(header.nextCommittee())) {
       changed.put(chain, header.anchor().map(Anchor::height).orElse(header.height()));
     }
     for (SignedTransaction included : block.transactions()) {
       Transaction sent = included.transaction();
       roster.find(sent.sender()).ifPresent(any -> ofValidators.add(sent));
+      if (sent.payload() instanceof Payload.ProposeChange(ValidatorChange change)) {
+        changes.put(chain.pair(), change.id(sent.chain(), sent.sender(), sent.sequence()));
+      }
       if (sent.payload() instanceof Payload.ProposeChange(ValidatorChange.Rotate rotate)
           && roster.find(rotate.application().key()).isEmpty()) {
         run.record(new Event.KeyAdded(roster.nameOf(sent.sender()), rotate.application().key()));
       }
     }
+  }
+
+  /** The history must know the genesis of the operators' proposal that is decided next. */
+  private void announceGenesis() {
+    stage()
+        .pair()
+        .next()
+        .ifPresent(
+            next ->
+                stage().open().stream()
+                    .flatMap(one -> run.homes().draft(one.terms().alphaExpectedHash()).stream())
+                    .findFirst()
+                    .filter(genesis -> !genesis.equals(run.homes().pairs().get(next)))
+                    .ifPresent(genesis -> run.record(new Event.GenesisCreated(next, genesis))));
+  }
+
+  synchronized Stage stage() {
+    return life.stage();
+  }
+
+  /** Returns the committee of the newest chains. */
+  synchronized Committee committee() {
+    return life.committee();
+  }
+
+  /** Returns the ids of all changes that were proposed on a pair. */
+  synchronized List<Hash> changes(PairName pair) {
+    return List.copyOf(changes.get(pair));
+  }
+
+  /** Returns the proposal that has upgraded a pair. */
+  synchronized Optional<Hash> approved(PairName pair) {
+    return Optional.ofNullable(activations.get(pair)).flatMap(Header::upgrade);
   }
 
   synchronized long height(ChainName chain) {
@@ -112,12 +162,12 @@ final class ChainWatch {
   }
 
   synchronized boolean isUpgraded(PairName pair) {
-    return activatedMillis.containsKey(pair);
+    return activations.containsKey(pair);
   }
 
   /** Returns whether a pair's activation block is dated before this time. */
   synchronized boolean wasUpgradedBefore(PairName pair, long timeMillis) {
-    return activatedMillis.getOrDefault(pair, Long.MAX_VALUE) < timeMillis;
+    return Stream.ofNullable(activations.get(pair)).anyMatch(one -> one.timeMillis() < timeMillis);
   }
 
   synchronized void forgetTransactions() {

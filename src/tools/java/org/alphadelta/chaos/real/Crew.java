@@ -12,15 +12,19 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.NodeApi.ConditionJson;
 import org.alphadelta.chaos.check.NoFalseAlarm;
 import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.OperationOutcome;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.condition.ConditionCode;
@@ -50,24 +54,28 @@ final class Crew {
    */
   private static final long RESEND_MILLIS = 30_000;
 
+  private static final long MAX_LAG_BLOCKS = 2;
+  private static final Duration REPORT_DELAY = Duration.ofSeconds(1);
+  private static final long STALL_MILLIS = 5_000;
   private static final String OPERATOR = "(operator)";
 
   private final RunContext run;
   private final Nodes nodes;
   private final Services services;
   private final ChainWatch chains;
-  private volatile Stage stage;
+
   private volatile long excusedMillis;
   private String lastRefusal = "";
   private long nextTryMillis;
   private int refusals;
+  private long stallMillis = Long.MAX_VALUE;
+  private Optional<String> awaited = Optional.empty();
 
   Crew(RunContext run, Nodes nodes, Services services) {
     this.run = run;
     this.nodes = nodes;
     this.services = services;
     this.chains = new ChainWatch(run);
-    this.stage = run.scenario().stageAfter(0);
   }
 
   ChainWatch chains() {
@@ -79,11 +87,42 @@ final class Crew {
   }
 
   Stage stage() {
-    return stage;
+    return chains.stage();
   }
 
-  void enter(Stage next) {
-    stage = next;
+  /** Returns the name for the chains of another upgrade or restart. */
+  PairName nextPair() {
+    return stage()
+        .pair()
+        .next()
+        .orElseThrow(
+            () ->
+                NotDone.mistake(
+                    "A life has at most three upgrades and restarts that succeed. Remove this one."));
+  }
+
+  /** Returns the address that a node has in the newest committee, or else that of its first key. */
+  Address addressOf(String node, NetworkId network) {
+    return new Address(
+        network, run.homes().roster().find(node).orElseThrow().keyIn(chains.committee()));
+  }
+
+  /** Returns the node on which the last wait has depended, if it was a single one. */
+  Optional<String> awaited() {
+    return awaited;
+  }
+
+  /**
+   * Does work that needs new blocks. It is tried without a running quorum too, but then soon ends
+   * as stalled.
+   */
+  void onChain(PairName pair, Runnable work) {
+    stallMillis = stage().hasQuorum(pair) ? Long.MAX_VALUE : run.loop().nowMillis() + STALL_MILLIS;
+    try {
+      work.run();
+    } finally {
+      stallMillis = Long.MAX_VALUE;
+    }
   }
 
   /** Lets the present wait begin anew. Any thread may call this. */
@@ -111,15 +150,63 @@ final class Crew {
     lastRefusal = "";
     nextTryMillis = 0;
     refusals = 0;
+    awaited = Optional.empty();
     while (!Waiting.until(POLL, POLL, condition)) {
       if (Thread.interrupted()) {
         throw new CancellationException();
+      }
+      if (run.loop().nowMillis() > stallMillis) {
+        throw NotDone.stalled();
       }
       if (run.loop().nowMillis() - excusedMillis > PATIENCE.toMillis()) {
         throw new MissionFailed(
             "gave up waiting for " + what + " after " + PATIENCE.toSeconds() + " s" + lastRefusal);
       }
     }
+  }
+
+  /** Waits for something that one node must do. */
+  void await(String node, String what, BooleanSupplier condition) {
+    await(
+        what,
+        () -> {
+          awaited = Optional.of(node);
+          return condition.getAsBoolean();
+        });
+  }
+
+  /**
+   * Types a command that a node may refuse for good, which ends the operation. The refusal of a
+   * node that is behind counts for nothing, because that node judges by an outdated state.
+   */
+  Terminal.Outcome ask(
+      String node, Predicate<Terminal.Outcome> isFinal, Supplier<Terminal.Outcome> command) {
+    awaited = Optional.of(node);
+    ChainName alpha = ChainName.of(place(node), ChainKind.ALPHA);
+    long height = Math.max(chains.lastChange(alpha), chains.height(alpha) - MAX_LAG_BLOCKS);
+    boolean isCurrent =
+        holder(node).member().status().stream()
+            .flatMap(status -> status.chains().stream())
+            .anyMatch(
+                chain ->
+                    chain.genesisHash().equals(run.homes().id(alpha).genesis())
+                        && chain.height() >= height);
+    Terminal.Outcome outcome = command.get();
+    if (isCurrent
+        && (outcome.exitCode() == ExitCode.NO || outcome.exitCode() == ExitCode.USAGE)
+        && isFinal.test(outcome)) {
+      // The history must have the blocks by which the node has judged.
+      Waiting.until(REPORT_DELAY, () -> false);
+      throw new NotDone(
+          OperationOutcome.REFUSED,
+          node + ": " + outcome.lastLine().replaceFirst("^adn: (refused by the node: )?", ""));
+    }
+    return outcome;
+  }
+
+  /** Tests for the stable codes with which a node begins its reasons. */
+  static Predicate<Terminal.Outcome> hasCode(String... codes) {
+    return outcome -> Stream.of(codes).anyMatch(code -> outcome.err().contains(" " + code + ": "));
   }
 
   /** Types a command until it succeeds. A fault may take its node or its peers away for a while. */
@@ -134,7 +221,15 @@ final class Crew {
     Terminal.Outcome outcome = command.get();
     if (outcome.exitCode() == ExitCode.FAILURE && outcome.err().contains("\tat ")) {
       // A second try would hide the bug.
-      throw new MissionFailed("'" + outcome.line() + "' crashed: " + outcome.err());
+      throw new MissionFailed(
+          "'"
+              + outcome.line()
+              + "' crashed: "
+              + outcome
+                  .err()
+                  .lines()
+                  .filter(line -> !line.startsWith("\t"))
+                  .collect(Collectors.joining(" ")));
     }
     boolean done = outcome.exitCode() == ExitCode.DONE;
     String refusal = done ? "" : "; " + outcome.complaint();
@@ -166,6 +261,7 @@ final class Crew {
    * the command names.
    */
   Terminal.Outcome type(String node, String line, Object... values) {
+    awaited = Optional.of(node);
     Object[] all = ObjectArrays.concat(values, (Object) holder(node).path());
     Set<String> approved = new HashSet<>();
     while (true) {
@@ -180,7 +276,7 @@ final class Crew {
   }
 
   List<NodeHome> machines(String node) {
-    return stage.deployment().machinesOf(node, stage.committee()).stream()
+    return stage().deployment().machinesOf(node, stage().committee()).stream()
         .map(run.homes()::node)
         .toList();
   }
@@ -196,7 +292,7 @@ final class Crew {
 
   /** Passes the seat to a machine, if it belongs to a cluster. */
   void seat(NodeHome machine) {
-    if (stage.isClustered(run.scenario().nodeOf(machine.name()))) {
+    if (stage().isClustered(run.scenario().nodeOf(machine.name()))) {
       bringAbout(
           "the seat on " + machine.name(),
           () -> Cluster.holdsSeat(machine),
@@ -208,7 +304,7 @@ final class Crew {
 
   /** Returns the honest running nodes of some chains that respond now, validators first. */
   Stream<NodeHome> witnesses(PairName pair) {
-    return stage.running().stream()
+    return stage().running().stream()
         .filter(node -> place(node) == pair && run.homes().roster().isHonest(node))
         .sorted(Comparator.comparing(node -> !isMember(node)))
         .map(this::holder)
@@ -223,19 +319,13 @@ final class Crew {
 
   /** Returns the chains on which a node belongs now. */
   PairName place(String node) {
-    return present().places().getOrDefault(node, stage.pair());
-  }
-
-  /** An upgrade may reach its activation height before its operation has begun. */
-  private Stage present() {
-    return stage.proposed().isPresent() && chains.isUpgraded(stage.pair())
-        ? stage.activated()
-        : stage;
+    return stage().place(node);
   }
 
   /** Returns whether a node is a validator of the chains on which it belongs. */
   boolean isMember(String node) {
-    return stage.committee().members().contains(node) || stage.stayers().contains(node);
+    Stage now = stage();
+    return now.members(now.place(node)).contains(node);
   }
 
   /** Acts on a machine's process, on the loop's thread. */
@@ -253,7 +343,7 @@ final class Crew {
 
   /** Restarts a machine, unless the life has stopped it. */
   void restart(NodeHome machine) {
-    if (!stage.stopped().contains(machine.name())) {
+    if (!stage().stopped().contains(machine.name())) {
       stop(machine);
       start(machine);
     }
@@ -287,7 +377,7 @@ final class Crew {
    * on the loop's thread.
    */
   boolean hasUnusedHome(NodeHome machine) {
-    return stage.stopped().contains(machine.name())
+    return stage().stopped().contains(machine.name())
         && nodes.get(machine.name()).record().heights().isEmpty();
   }
 
@@ -301,10 +391,18 @@ final class Crew {
                     .reduce(chains.signed(chain, node), Math::max));
   }
 
+  /** Waits for a height, unless an upgrade leaves the chain without a quorum first. */
   void awaitHeight(ChainName chain, long height) {
-    while (chains.height(chain) < height) {
+    BooleanSupplier hasEnded =
+        () ->
+            chains.isUpgraded(chain.pair())
+                && chain.kind() == ChainKind.ALPHA
+                && !canDecide(chain.pair(), "");
+    while (chains.height(chain) < height && !hasEnded.getAsBoolean()) {
       long next = chains.height(chain) + 1;
-      await(chain.words() + " block " + next, () -> chains.height(chain) >= next);
+      await(
+          chain.words() + " block " + next,
+          () -> chains.height(chain) >= next || hasEnded.getAsBoolean());
     }
   }
 
@@ -318,6 +416,7 @@ final class Crew {
     for (String node : some.stream().filter(run.homes().roster()::isHonest).toList()) {
       for (ChainKind kind : ChainKind.values()) {
         await(
+            node,
             node
                 + (isMember(node) ? " to sign" : " to follow")
                 + " new blocks of "
@@ -336,7 +435,7 @@ final class Crew {
    * count only on the newest chains.
    */
   boolean canDecide(PairName pair, String without) {
-    Stage now = present();
+    Stage now = stage();
     long running =
         now.signing(pair).stream()
             .filter(
@@ -349,7 +448,7 @@ final class Crew {
 
   private boolean works(String node, ChainName chain, long height) {
     // A chain that has no block yet may be waiting for any member's signer.
-    for (String one : chains.height(chain) == 0 ? stage.signing(chain.pair()) : List.of(node)) {
+    for (String one : chains.height(chain) == 0 ? stage().signing(chain.pair()) : List.of(node)) {
       services.signer(one).filter(any -> needsApproval(one)).ifPresent(SignerHost::approveAll);
     }
     return (!isMember(node) || chains.signed(chain, node) >= height)
@@ -379,7 +478,7 @@ final class Crew {
 
   /** Returns whether an honest node has a critical condition although its chains can decide. */
   boolean hasAlarm() {
-    return stage.running().stream()
+    return stage().running().stream()
         .filter(node -> run.homes().roster().isHonest(node) && canDecide(place(node), ""))
         .flatMap(node -> machines(node).stream())
         .flatMap(Crew::conditions)

@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.chaos.attack.Attacks;
 import org.alphadelta.chaos.behavior.Adversary;
 import org.alphadelta.chaos.history.Event;
@@ -60,6 +61,9 @@ final class Homes {
 
   private static final List<String> SNAPSHOTS = List.of("adn.state.snapshot-heights=25");
 
+  /** A genesis that the operators have created after the first. */
+  private record Draft(GenesisPair genesis, Path folder) {}
+
   private final Scenario scenario;
   private final Path directory;
   private final Relays relays;
@@ -69,6 +73,8 @@ final class Homes {
   private final Map<String, NodeHome> nodes = new ConcurrentHashMap<>();
   private final Map<PairName, GenesisPair> pairs = new ConcurrentSkipListMap<>();
   private final Set<String> rebuilt = ConcurrentHashMap.newKeySet();
+  private final Set<String> dialingSentries = ConcurrentHashMap.newKeySet();
+  private final Map<Hash, Draft> drafts = new ConcurrentHashMap<>();
   private final ScenarioGenesisFiles genesis;
   private final List<KeyPair> clients;
   private volatile Roster roster;
@@ -142,13 +148,7 @@ final class Homes {
 
   /** Returns the operation of the life that first starts a node. */
   private Optional<Operation> arrival(String name) {
-    return scenario.life().stream()
-        .filter(
-            one ->
-                one.kind() == Operation.Kind.JOIN
-                    ? one.node().equals(name)
-                    : !one.kind().proposes() && one.newcomers().contains(name))
-        .findFirst();
+    return scenario.life().stream().filter(one -> one.arrivals().contains(name)).findFirst();
   }
 
   /** Returns whether a node starts with the run. */
@@ -166,22 +166,23 @@ final class Homes {
     return arrival(name).filter(add -> add.arguments().flag("early")).isPresent();
   }
 
-  /** Returns the network for which a node's home is made: that of its pin file. */
-  private NetworkId firstNetwork(String name) {
-    Optional<Operation> arrival = arrival(name);
-    Stage then = scenario.stageAfter(arrival.map(scenario.life()::indexOf).orElse(0));
-    return then.network(
-        arrival
-            .filter(one -> one.kind() == Operation.Kind.JOIN)
-            .map(then::pinned)
-            .orElse(then.pair()));
+  /** Prepares a new node's home for the network as it is now. */
+  void prepare(String name, NetworkId network, Stage now) {
+    if (network != scenario.deployment().startsAs()) {
+      terminal.configure(node(name).path(), List.of("adn.network=" + network.label()));
+    }
+    if (!now.signing().isEmpty()
+        && now.deployment().sentries().keySet().containsAll(now.signing())) {
+      dialingSentries.add(name);
+      terminal.configure(node(name).path(), List.of("adn.p2p.peers=" + Json.tree(peers(name))));
+    }
   }
 
   /**
    * A scenario that the simulator can run too has the simulator's keys, and so the same proposers.
    */
   private void create(String name) {
-    init(name, firstNetwork(name), List.of());
+    init(name, scenario.deployment().startsAs(), List.of());
     HomeLayout home = new HomeLayout(directory.resolve(name));
     KeyPair derived = Roster.keysOf(original(name));
     if (part(name) != Roster.Part.JOINER
@@ -287,25 +288,16 @@ final class Homes {
       case GOVERNOR, VALIDATOR, NEWCOMER ->
           !scenario.nodeOf(original(from)).equals(scenario.nodeOf(original(to)));
       case OUTSIDER -> part(from) == Roster.Part.JOINER;
-      case JOINER -> scenario.deployment().allSentries().contains(to) && findsAllPrivate(from);
+      case JOINER ->
+          scenario.deployment().allSentries().contains(to) && dialingSentries.contains(from);
     };
   }
 
   /** Returns whether a node arrives in a restart or after one. */
   private boolean comesWithRestart(String name) {
-    return arrival(name)
-        .filter(
-            one ->
-                scenario.stageAfter(scenario.life().indexOf(one) + 1).founding() != PairName.SOURCE)
-        .isPresent();
-  }
-
-  /** Returns whether all running validators are behind sentries when a node arrives. */
-  private boolean findsAllPrivate(String name) {
-    return arrival(name)
-        .map(one -> scenario.stageAfter(scenario.life().indexOf(one)).signing())
-        .filter(scenario.deployment().sentries().keySet()::containsAll)
-        .isPresent();
+    return scenario.life().stream()
+        .dropWhile(one -> one.kind() != Operation.Kind.RESTART)
+        .anyMatch(one -> one.arrivals().contains(name));
   }
 
   private List<String> settings(String name) {
@@ -338,7 +330,7 @@ final class Homes {
    * may hold instead.
    */
   boolean ownsSigningState(String name) {
-    Stage first = scenario.stageAfter(0);
+    Stage first = scenario.firstStage();
     return !first.hasSigner(scenario.nodeOf(name)) && !first.isClustered(scenario.nodeOf(name));
   }
 
@@ -380,7 +372,21 @@ final class Homes {
   }
 
   Path pins(PairName pair) {
-    return genesis.folder(pair).resolve("pins.json");
+    return Optional.ofNullable(drafts.get(pair(pair).alpha()))
+        .map(Draft::folder)
+        .orElse(genesis.folder(pair))
+        .resolve("pins.json");
+  }
+
+  /** Reads a new genesis, and remembers its folder. */
+  GenesisPair drafted(Path folder) {
+    GenesisPair read = ScenarioGenesisFiles.read(folder);
+    drafts.put(read.alpha().hash(), new Draft(read, folder));
+    return read;
+  }
+
+  Optional<GenesisPair> draft(Hash alpha) {
+    return Optional.ofNullable(drafts.get(alpha)).map(Draft::genesis);
   }
 
   /** Learns the keys and the chains that appear during the run. */
@@ -423,11 +429,6 @@ final class Homes {
 
   NodeHome node(String name) {
     return Objects.requireNonNull(nodes.get(name), name);
-  }
-
-  /** Returns the address of a validator's newest key. */
-  Address addressOf(String name, NetworkId network) {
-    return new Address(network, roster.find(name).orElseThrow().keys().getLast());
   }
 
   /** Returns the id of a chain. The run must have that chain. */

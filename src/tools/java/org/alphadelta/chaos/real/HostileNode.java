@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -85,7 +86,7 @@ record HostileNode(RunContext run, Crew crew, NodeHome node) {
 
   private void attack(SignerConnection signer, PublicKey key, ChainName chain, Draws draws)
       throws IOException {
-    GenesisPair pair = run.homes().genesis().read(chain.pair());
+    GenesisPair pair = Objects.requireNonNull(run.homes().pairs().get(chain.pair()));
     GenesisHeader genesis = pair.of(chain.kind()).header();
     Function<Optional<OwnMessage>, SignerMessage> recall =
         seen -> new SignerMessage.Recall(genesis, pair.committee(), List.of(), seen);

@@ -3,12 +3,16 @@ package org.alphadelta.chaos.real;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.check.NoFalseAlarm;
 import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.OperationOutcome;
+import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Draws;
@@ -40,8 +44,8 @@ final class Life {
 
   private static final Duration ALARM_DELAY = Duration.ofSeconds(8);
   private static final Duration ALARM_POLL = Duration.ofSeconds(1);
+  private static final int TRACE_FRAMES = 3;
   private static final long WAIT_BLOCKS = 10;
-  private static final long TRANSFER_CREDITS = 500;
 
   /** The number of the operation is added, so that the fee differs from the one in force. */
   private static final long RIVAL_FEE = 20;
@@ -54,6 +58,12 @@ final class Life {
   private final Clients clients;
   private final Trading trading;
   private final Restart restart;
+  private final List<Operation> done = new ArrayList<>();
+
+  /** The stage for which the operators have last done the work that follows an upgrade. */
+  private Stage attended;
+
+  private volatile boolean cancelled;
 
   Life(RunContext run, Crew crew, Clients clients, Narrator narrator) {
     this.run = run;
@@ -64,25 +74,25 @@ final class Life {
     this.trading = new Trading(run, crew);
     this.restart = new Restart(run, crew, clients);
     this.narrator = narrator;
+    this.attended = crew.stage();
   }
 
   /**
-   * Returns whether all operations have succeeded, and all nodes have worked in the calm period,
-   * which {@code calm} begins.
+   * Returns whether no operation has failed, and all nodes have worked in the calm period, which
+   * {@code calm} begins.
    */
   boolean live(Runnable calm) {
     try (trading) {
       for (int number = 1; number <= run.scenario().life().size(); number++) {
-        int next = number;
-        Optional<String> failure = failure(() -> operate(next));
-        crew.record(new Event.OperationEnded(number, failure));
-        if (failure.isPresent()) {
+        Event.OperationEnded ended = operate(number);
+        crew.record(ended);
+        if (ended.failure().isPresent()) {
           return false;
         }
       }
     }
     run.loop().execute(calm);
-    return failure(this::watchCalm).isEmpty();
+    return attempt(0, this::watchCalm).failure().isEmpty();
   }
 
   /**
@@ -97,41 +107,105 @@ final class Life {
     Waiting.until(NoFalseAlarm.PATIENCE.plus(ALARM_DELAY), ALARM_POLL, () -> !crew.hasAlarm());
   }
 
-  private Optional<String> failure(Runnable work) {
+  /** Only a {@link MissionFailed} of a command or a wait can be a node's fault. */
+  private Event.OperationEnded attempt(int number, Runnable work) {
+    OperationOutcome outcome = OperationOutcome.DONE;
+    String reason = "";
     try {
       work.run();
-      return Optional.empty();
-    } catch (MissionFailed failed) {
-      run.say(String.valueOf(failed.getMessage()));
-      return Optional.of(String.valueOf(failed.getMessage()));
+    } catch (RuntimeException e) {
+      if (e instanceof CancellationException || cancelled) {
+        throw new CancellationException();
+      }
+      outcome =
+          switch (e) {
+            case NotDone end -> end.outcome();
+            case MissionFailed.InShell shell -> OperationOutcome.MISTAKEN;
+            case MissionFailed failed -> OperationOutcome.FAILED;
+            default -> OperationOutcome.MISTAKEN;
+          };
+      reason =
+          e instanceof NotDone || e instanceof MissionFailed
+              ? String.valueOf(e.getMessage())
+              : e + " at " + Stream.of(e.getStackTrace()).limit(TRACE_FRAMES).toList();
+      run.say(outcome.label() + ": " + reason);
     }
+    return new Event.OperationEnded(
+        number, outcome, reason, crew.awaited(), governance.takeSubject());
   }
 
-  private void operate(int number) {
+  /** Call this before interrupting the life, so that an interrupted command is not blamed. */
+  void cancel() {
+    cancelled = true;
+  }
+
+  /** Whatever the chains have decided, the nodes must work afterwards. */
+  private Event.OperationEnded operate(int number) {
+    Operation operation = run.scenario().life().get(number - 1);
+    Event.OperationEnded ended = attempt(number, () -> begin(operation, number));
+    if (ended.failure().isPresent()) {
+      return ended;
+    }
+    Event.OperationEnded checked = attempt(number, () -> attend(operation));
+    return checked.failure().isPresent() ? checked : ended;
+  }
+
+  private void begin(Operation operation, int number) {
     if (number == 1) {
       crew.stage().running().forEach(this::start);
       crew.awaitWorking(crew.stage().running());
     }
-    Operation operation = run.scenario().life().get(number - 1);
     narrator.before(operation, scene);
     run.say(number + "/" + run.scenario().life().size() + " " + operation.describe());
     run.terminal().comment(operation.describe());
+    Optional<String> obstacle = crew.stage().obstacle(operation);
     crew.record(new Event.OperationStarted(number));
-    Stage before = crew.stage();
-    perform(operation, number);
-    crew.enter(run.scenario().stageAfter(number));
-    if (crew.stage().pair() != before.pair()) {
-      crew.stage().signing().stream()
+    if (obstacle.isPresent()) {
+      throw new NotDone(OperationOutcome.SKIPPED, obstacle.get());
+    }
+    if (operation.recoversReplacedKey(done)) {
+      throw NotDone.mistake(
+          "A replaced key must not be recovered. Name the node that has taken its place.");
+    }
+    switch (operation.kind()) {
+      case ADD,
+          REMOVE,
+          REPLACE,
+          ROLE,
+          ROTATE,
+          LEAVE,
+          SET_PARAMETERS,
+          UPGRADE,
+          PROPOSE,
+          ACTIVATE,
+          WAIT,
+          PAY,
+          EXCHANGE,
+          SETTLE ->
+          crew.onChain(crew.stage().pair(), () -> perform(operation, number));
+      default -> perform(operation, number);
+    }
+    done.add(operation);
+  }
+
+  /** An upgrade may activate or fail during any operation. */
+  private void attend(Operation operation) {
+    governance.catchUp();
+    Stage before = attended;
+    attended = crew.stage();
+    if (attended.pair() != before.pair()) {
+      attended.signing().stream()
           .filter(before.signing()::contains)
           .forEach(
               node ->
                   maintenance(node)
                       .recoverIfBarred(
                           before.pair(),
-                          crew.stage().pair(),
+                          attended.pair(),
                           before.committee().members().size() == 1));
     }
     new Sentries(run).handOver(crew);
+    new Sentries(run).holdBack(crew);
     if (operation.kind() != Operation.Kind.PROPOSE
         && operation.kind() != Operation.Kind.BACKUP
         && !operation.kind().needsSettling()
@@ -142,6 +216,7 @@ final class Life {
               .filter(
                   node ->
                       operation.node().isEmpty()
+                          || attended.pair() != before.pair()
                           || operation.node().equals(node)
                           || operation.newcomers().contains(node))
               .toList());
@@ -159,10 +234,7 @@ final class Life {
               operation.races() ? OptionalLong.of(RIVAL_FEE + number) : OptionalLong.empty());
       case SET_PARAMETERS -> governance.setParameters(operation.arguments());
       case RESTART -> restart.perform(operation, number);
-      case UPGRADE -> {
-        governance.propose(operation, 0);
-        governance.activate();
-      }
+      case UPGRADE -> governance.upgrade(operation);
       case PROPOSE ->
           governance.propose(
               operation,
@@ -184,13 +256,13 @@ final class Life {
         if (operation.arguments().flag("stays")) {
           maintenance(node).listArchives();
         }
-        join(node, pins(operation));
+        join(node, crew.stage().pinned(operation), pins(operation));
         if (crew.stage().joinsBehind(operation)) {
           crew.awaitLeftBehind(node);
-          maintenance(node).follow(crew.stage().after(operation));
+          maintenance(node).cross();
         }
       }
-      case TRANSFER -> transfer(operation);
+      case TRANSFER -> crew.onChain(crew.place(node), () -> transfer(operation));
       case LAG -> trading.lag(node);
       case PAY -> trading.pay(node, number);
       case EXCHANGE -> trading.exchange(node, number);
@@ -211,10 +283,7 @@ final class Life {
       }
       case LOSE_DISK -> maintenance(node).loseDisk();
       case LOSE_SIGNER -> maintenance(node).loseSigner();
-      case FOLLOW -> {
-        maintenance(node).recoverIfBarred(crew.stage().place(node), crew.stage().pair(), false);
-        maintenance(node).follow(crew.stage().after(operation));
-      }
+      case FOLLOW -> maintenance(node).follow();
       case HIJACK -> {
         new HostileNode(run, crew, run.homes().node(node))
             .attack(new Draws(run.scenario().seed()).of(number));
@@ -222,7 +291,12 @@ final class Life {
       }
       case MOVE -> maintenance(node).move();
       case DROP_CHAINS -> maintenance(node).drop();
-      case FAIL_OVER -> new FailOver(run, crew, node).perform(operation);
+      case FAIL_OVER -> {
+        if (!crew.stage().hasQuorum(crew.place(node))) {
+          throw NotDone.stalled();
+        }
+        new FailOver(run, crew, node).perform(operation);
+      }
       case STOP ->
           crew.machines(node)
               .reversed()
@@ -258,18 +332,16 @@ final class Life {
         .newcomer()
         .ifPresent(
             node -> {
-              join(node, run.homes().pins(crew.stage().pair()));
+              join(node, crew.place(node), run.homes().pins(crew.place(node)));
               if (!run.homes().isFirst(node)) {
                 crew.awaitWorking(List.of(node));
               }
             });
     governance.change(change, rivalFee);
-    if (change.kind() == Change.Kind.ROTATE) {
-      maintenance(change.node()).saveKeys();
-    }
   }
 
-  private void join(String node, Path pins) {
+  private void join(String node, PairName pinned, Path pins) {
+    run.homes().prepare(node, crew.stage().network(pinned), crew.stage());
     run.homes().pin(run.homes().node(node), pins);
     start(node);
   }
@@ -294,24 +366,29 @@ final class Life {
 
   private void transfer(Operation transfer) {
     String node = transfer.node();
-    NetworkId network = crew.stage().network();
+    NetworkId network = crew.stage().network(crew.place(node));
     Address from = new Address(network, run.homes().node(node).node().key());
     Address to =
         transfer
             .arguments()
             .text("to")
-            .map(name -> run.homes().addressOf(name, network))
+            .map(name -> crew.addressOf(name, network))
             .orElse(new Address(network, Scene.payee(node)));
     crew.send(
         node,
         Payload.TransferPublic.class,
         () ->
-            crew.type(
+            crew.ask(
                 node,
-                "tx transfer --after-split --chain alpha --from %s --to %s --amount %s",
-                from,
-                to,
-                TRANSFER_CREDITS));
+                Crew.hasCode("insufficient-balance")
+                    .or(any -> run.homes().node(node).node().part() == Roster.Part.JOINER),
+                () ->
+                    crew.type(
+                        node,
+                        "tx transfer --after-split --chain alpha --from %s --to %s --amount %s",
+                        from,
+                        to,
+                        Operation.TRANSFER_CREDITS)));
   }
 
   /** Verifies the honest nodes' homes and archives, on the loop's thread and after the life. */

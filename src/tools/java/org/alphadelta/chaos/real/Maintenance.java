@@ -80,7 +80,16 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
   }
 
   void restore() {
+    // Without a witness on its own chains, the runbook lets a late follower name the newest ones.
+    boolean crosses = isLastCopy() && Files.exists(followed()) && place() != crew.stage().pair();
+    if (!crosses) {
+      requireOtherCopy();
+    }
     restore(node.beside("backup"));
+    if (crosses) {
+      crew.record(new Event.NodePlaced(node.name(), crew.stage().pair()));
+      new Sentries(run).replace(node.name(), crew);
+    }
     // The nodes of mainnet serve nothing from before the upgrade that led to it.
     if (crew.stage().network(crew.stage().place(node.name())) == NetworkId.MAINNET
         && crew.stage().older().size() > 1
@@ -99,6 +108,23 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
         && (Files.exists(followed()) || (signer().isPresent() && blocksSoon(now)) || isCutOff)) {
       crew.bringAbout(
           node.name() + " to follow again", () -> isOn(now.pair()), () -> typeFollow(now));
+    }
+  }
+
+  private boolean isLastCopy() {
+    return crew.isMember(node.name())
+        && !isClustered()
+        && crew.stage().running().stream()
+            .noneMatch(other -> !other.equals(node.name()) && crew.place(other) == place());
+  }
+
+  /** A validator that lost the only copy of its chains would have to sign their heights again. */
+  private void requireOtherCopy() {
+    if (isLastCopy()) {
+      throw NotDone.mistake(
+          "No other node runs the chains of "
+              + node.name()
+              + ", so their blocks would be lost for good. Let an observer join them first.");
     }
   }
 
@@ -172,13 +198,26 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
   }
 
   /** Follows docs/runbooks/left-behind.md. */
-  void follow(Stage next) {
-    if (isClustered() && !next.isClustered(node.name())) {
+  void follow() {
+    if (place() == crew.stage().pair()) {
+      crew.insist(
+          node.name() + " to follow",
+          () -> crew.ask(node.name(), any -> true, () -> typeFollow(crew.stage())));
+    } else {
+      recoverIfBarred(place(), crew.stage().pair(), false);
+      cross();
+    }
+  }
+
+  /** Takes a node that runs older chains to the newest ones. */
+  void cross() {
+    Stage next = crew.stage();
+    if (isClustered() && next.network() == NetworkId.MAINNET) {
       endCluster();
     }
     run.terminal().shell("touch %s", followed());
     crew.insist(node.name() + " to follow", () -> typeFollow(next));
-    crew.enter(next);
+    crew.record(new Event.NodePlaced(node.name(), next.pair()));
     new Sentries(run).replace(node.name(), crew);
     if (next.network() == NetworkId.MAINNET && signer().isPresent()) {
       // The mainnet build opens no port before its signer has attested the genesis.
@@ -229,7 +268,8 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
   }
 
   void rebuild() {
-    replaceHome(pins());
+    requireOtherCopy();
+    replaceHome();
     resume();
   }
 
@@ -238,7 +278,7 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
   }
 
   /** Gives the node a new home, and leaves it stopped. */
-  void replaceHome(Path pins) {
+  void replaceHome() {
     crew.wipe(node);
     signer().filter(SignerHost::isLocal).ifPresent(this::recover);
     if (isClustered()) {
@@ -248,7 +288,8 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
           "a new home for " + node.name(),
           () -> crew.services().cluster(node.name()).add(node, other));
     } else {
-      init(pins);
+      Stage now = crew.stage();
+      init(run.homes().pins(now.place(node.name())), now.network(now.place(node.name())));
     }
     // Sentries and their validator know each other by their node keys.
     if (new Sentries(run).configure(node.name(), crew.stage()) || ownsSigningState()) {
@@ -281,7 +322,7 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
         .ifPresent(host::approveCertificate);
   }
 
-  private void init(Path pins) {
+  private void init(Path pins, NetworkId network) {
     List<String> options = new ArrayList<>(List.of("--pins", pins.toString()));
     signer()
         .ifPresent(
@@ -303,7 +344,7 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
           .forEach(
               sentry -> options.addAll(List.of("--peer", run.homes().address(sentry).toString())));
     }
-    run.homes().init(node.name(), crew.stage().network(crew.stage().place(node.name())), options);
+    run.homes().init(node.name(), network, options);
   }
 
   /** Follows docs/runbooks/full-disk.md. A node that still needs its old chains runs on first. */

@@ -78,7 +78,7 @@ public final class RealRun {
 
     for (Rule rule : scenario.faults()) {
       Labeled.of(HostFault.class, rule.does())
-          .flatMap(fault -> ofFault(fault, rule.node().orElse(""), scenario.stageAfter(0)))
+          .flatMap(fault -> ofFault(fault, rule.node().orElse(""), scenario.firstStage()))
           .ifPresent(why -> refusals.add("'" + rule.id() + "' " + why));
     }
 
@@ -98,7 +98,7 @@ public final class RealRun {
 
   private static List<String> ofDeployment(Scenario scenario) {
     List<String> refusals = new ArrayList<>();
-    Stage first = scenario.stageAfter(0);
+    Stage first = scenario.firstStage();
     Predicate<String> deployed = node -> first.hasSigner(node) || first.isClustered(node);
     if (!scenario.isLife()
         && (scenario.validators().stream().anyMatch(deployed)

@@ -81,11 +81,23 @@ final class Restart {
     List<String> survivors =
         before.survivors(restart).stream().filter(run.homes().roster()::isHonest).toList();
     if (survivors.size() < restart.newcomers().size()) {
-      throw new MissionFailed("fewer honest validators survive than there are founders");
+      throw NotDone.mistake(
+          "Each founder needs an honest survivor's copy of the chains. Shorten 'founders'.");
     }
+    if (Quorum.agreement(before.survivors(restart).size(), before.committee().members().size())) {
+      throw NotDone.mistake("The survivors are still a quorum. Add to 'lost'.");
+    }
+    if (!restart.arguments().text("behind").stream()
+        .allMatch(before.survivors(restart)::contains)) {
+      throw NotDone.mistake("Only a survivor can be 'behind'.");
+    }
+    PairName next = crew.nextPair();
+    restart.newcomers().forEach(node -> run.homes().prepare(node, before.network(), before));
     List<Bill> paid = bills("before-" + number);
     List<Bill> underWay = bills("during-" + number);
-    paid.forEach(bill -> insist(bill, survivors));
+    if (before.hasQuorum()) {
+      paid.forEach(bill -> insist(bill, survivors));
+    }
     Draws draws = new Draws(run.scenario().seed()).of(number);
     Optional<String> behind = restart.arguments().text("behind");
     clients.surge();
@@ -101,8 +113,11 @@ final class Restart {
             .map(bill -> run.loop().inBackground("payer", () -> pay(bill, server)))
             .toList();
     strike(lost, draws);
+    if (crew.stage().pair() != before.pair()) {
+      throw NotDone.mistake("An upgrade has overtaken the restart. Put 'activate' before it.");
+    }
 
-    Founding founding = new Founding(before.after(restart).pair(), restart.newcomers(), survivors);
+    Founding founding = new Founding(next, restart.newcomers(), survivors);
     List<String> reporting =
         before.running().stream()
             .filter(
@@ -122,7 +137,7 @@ final class Restart {
       lost.forEach(node -> crew.machines(node).forEach(crew::start));
     }
     founding.begin();
-    crew.enter(before.after(restart));
+
     crew.awaitWorking(restart.newcomers());
     Stream.concat(paid.stream(), underWay.stream())
         .forEach(bill -> insist(bill, restart.newcomers()));
@@ -278,7 +293,7 @@ final class Restart {
                     applications,
                     reports.stream().map(one -> "--stopped=" + one).toList(),
                     path(survivors.get(i)),
-                    run.homes().genesis().folder(crew.stage().pair()).resolve("pins.json"),
+                    run.homes().pins(crew.stage().pair()),
                     path(founder),
                     folder.resolve(founder)));
         if (outcome.exitCode() == ExitCode.DONE) {
@@ -295,9 +310,9 @@ final class Restart {
     /** Compares the hashes, and starts the founders. */
     void begin() {
       String first = founders.getFirst();
-      run.terminal()
-          .shell("cp -R %s %s", folder.resolve(first), run.homes().genesis().folder(pair));
-      GenesisPair genesis = run.homes().genesis().read(pair);
+      Path copy = run.homes().genesis().folderAfter(crew.stage().pair());
+      run.terminal().shell("cp -R %s %s", folder.resolve(first), copy);
+      GenesisPair genesis = run.homes().drafted(copy);
       crew.record(new Event.GenesisCreated(pair, genesis));
       for (JsonNode end : Objects.requireNonNull(results.get(first)).path("restart")) {
         record(first, end);
@@ -327,7 +342,7 @@ final class Restart {
     private void record(String founder, JsonNode end) {
       ChainName old =
           ChainName.of(
-              crew.stage().pair(),
+              pair.previous().orElseThrow(),
               Labeled.of(ChainKind.class, end.path("chain").asText()).orElseThrow());
       end.path("later_blocks")
           .forEach(

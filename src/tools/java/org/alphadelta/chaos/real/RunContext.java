@@ -1,7 +1,6 @@
 package org.alphadelta.chaos.real;
 
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.RunHistory;
@@ -43,8 +42,10 @@ record RunContext(
     } else if (event
         instanceof Event.Inspected(String node, String check, boolean ok, String detail)) {
       history.record(new Event.Inspected(node, check, ok, relative(detail)));
-    } else if (event instanceof Event.OperationEnded(int number, Optional<String> failure)) {
-      history.record(new Event.OperationEnded(number, failure.map(this::relative)));
+    } else if (event instanceof Event.OperationEnded e) {
+      history.record(
+          new Event.OperationEnded(
+              e.number(), e.outcome(), relative(e.reason()), e.node(), e.proposal()));
     } else {
       history.record(event);
     }

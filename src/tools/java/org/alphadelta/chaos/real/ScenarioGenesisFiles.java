@@ -3,6 +3,7 @@ package org.alphadelta.chaos.real;
 import com.google.common.collect.Streams;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,16 @@ record ScenarioGenesisFiles(
 
   Path folder(PairName pair) {
     return directory.resolveSibling("genesis" + List.of(PairName.values()).indexOf(pair));
+  }
+
+  /** Returns an unused folder for a genesis that is to follow a pair. */
+  Path folderAfter(PairName pair) {
+    String name = "genesis" + (List.of(PairName.values()).indexOf(pair) + 1);
+    return Stream.iterate(1, n -> n + 1)
+        .map(n -> directory.resolveSibling(n == 1 ? name : name + "-" + n))
+        .filter(Files::notExists)
+        .findFirst()
+        .orElseThrow();
   }
 
   /** Returns the number of blocks between the end of voting and the activation. */
@@ -89,7 +100,7 @@ record ScenarioGenesisFiles(
             new Generation(network, 0),
             Optional.empty(),
             options(network));
-    return read(PairName.SOURCE);
+    return read(folder(PairName.SOURCE));
   }
 
   private List<String> options(NetworkId network) {
@@ -107,9 +118,9 @@ record ScenarioGenesisFiles(
     return options;
   }
 
-  GenesisPair read(PairName pair) {
+  static GenesisPair read(Path folder) {
     try {
-      return InputFile.read(folder(pair).resolve("genesis.pair"), GenesisPair.CODEC);
+      return InputFile.read(folder.resolve("genesis.pair"), GenesisPair.CODEC);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -2,6 +2,7 @@ package org.alphadelta.chaos.real;
 
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.api.json.Json;
@@ -9,6 +10,9 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.config.ConfigKeys;
+import org.alphadelta.config.ConfigLoader;
+import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.NetworkId;
@@ -28,7 +32,7 @@ record Sentries(RunContext run) {
 
   /** Gives each private validator and its sentries each other's node keys. */
   void configure() {
-    Stage first = run.scenario().stageAfter(0);
+    Stage first = run.scenario().firstStage();
     first.running().forEach(node -> configure(node, first));
   }
 
@@ -51,6 +55,9 @@ record Sentries(RunContext run) {
           run.terminal()
               .configure(
                   sentry.path(), List.of("adn.network=" + network, "adn.genesis.follow=chain"));
+        } else {
+          run.terminal()
+              .configure(run.homes().node(node).path(), List.of("adn.genesis.follow=succession"));
         }
         return true;
       }
@@ -59,19 +66,25 @@ record Sentries(RunContext run) {
   }
 
   private static boolean stays(String validator, Stage stage) {
-    return (stage.proposed().isPresent() ? stage.activated() : stage).stayers().contains(validator);
+    return stage.stayers().contains(validator)
+        || (stage.committee().members().contains(validator)
+            && stage.proposed().filter(one -> !one.yes().contains(validator)).isPresent());
   }
 
   /**
-   * Keeps the sentries on the old chains if their validator has not voted Yes on the proposed
-   * upgrade.
+   * Keeps sentries on the old chains while their validator has not voted Yes on the proposed
+   * upgrade, and releases them if that upgrade fails.
    */
   void holdBack(Crew crew) {
-    for (String validator : validators()) {
-      if (stays(validator, crew.stage())) {
-        for (String sentry : of(validator)) {
-          configure(sentry, crew.stage());
-          crew.restart(run.homes().node(sentry));
+    Stage stage = crew.stage();
+    for (String validator : stage.deployment().sentries().keySet()) {
+      for (NodeHome sentry : of(validator).stream().map(run.homes()::node).toList()) {
+        boolean isHeld =
+            ConfigLoader.peek(sentry.layout(), Map.of(), ConfigKeys.GENESIS_FOLLOW)
+                == NodeConfig.Follow.CHAIN;
+        if (isHeld != stays(validator, stage)) {
+          configure(sentry.name(), stage);
+          crew.restart(sentry);
         }
       }
     }
@@ -84,7 +97,7 @@ record Sentries(RunContext run) {
   void replace(String validator, Crew crew) {
     for (String name : of(validator)) {
       NodeHome sentry = run.homes().node(name);
-      new Maintenance(run, crew, sentry).replaceHome(run.homes().pins(crew.place(validator)));
+      new Maintenance(run, crew, sentry).replaceHome();
       crew.restart(sentry);
     }
   }
@@ -108,7 +121,10 @@ record Sentries(RunContext run) {
             .toList();
     due.forEach(
         node ->
-            crew.await("the handover of " + node.name(), () -> node.build() == NetworkId.MAINNET));
+            crew.await(
+                node.name(),
+                "the handover of " + node.name(),
+                () -> node.build() == NetworkId.MAINNET));
     due.forEach(node -> replace(node.name(), crew));
     List<String> open =
         stage.signing().stream()

@@ -45,7 +45,7 @@ final class Services implements AutoCloseable {
 
   /** Gives the founders their signers and clusters, before any node starts. */
   void deploy() throws IOException {
-    Stage first = run.scenario().stageAfter(0);
+    Stage first = run.scenario().firstStage();
     for (String node : first.committee().members()) {
       if (first.hasSigner(node)) {
         signers.put(node, new SignerHost(run, run.homes().node(node)));

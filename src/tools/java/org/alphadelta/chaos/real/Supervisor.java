@@ -161,6 +161,7 @@ final class Supervisor implements AutoCloseable {
         diagnosis = run.logbook().diagnosis(loop.nowMillis());
         run.logbook().log(MergedLog.PHASE + "The shutdown and the audit");
       } finally {
+        life.cancel();
         operators.interrupt();
       }
       loop.runUntil(STOP_PATIENCE, () -> !operators.isAlive());

@@ -8,8 +8,10 @@ import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
 
 /**
  * Takes a cluster of three machines through an upgrade. The machine that has voted is killed before
@@ -21,6 +23,17 @@ record SwapFailover(Crew crew, GovernanceOperations governance, Clients clients,
   private static final long SLOW_BLOCKS = 5;
 
   void run(Maintenance first) {
+    Stage stage = crew.stage();
+    if (stage.pair() != PairName.SOURCE
+        || stage.proposed().stream()
+            .noneMatch(
+                one ->
+                    one.yes().contains(node)
+                        && stage.approves(one.yes())
+                        && one.terms().targetNetwork() != NetworkId.MAINNET)) {
+      throw NotDone.mistake(
+          "'fails-over' needs a cluster that moves in the first upgrade, which must not be a handover.");
+    }
     NodeHome voter = first.node();
     crew.seat(voter);
     crew.kill(voter);
@@ -71,7 +84,7 @@ record SwapFailover(Crew crew, GovernanceOperations governance, Clients clients,
 
   /** The machine before this one may still have signed the next height. */
   private void awaitSignatures(String check, NodeHome machine) {
-    PairName target = crew.stage().pair().next().orElseThrow();
+    PairName target = PairName.TARGET;
     Map<ChainName, Long> before =
         Maps.toMap(
             List.of(ChainName.of(target, ChainKind.ALPHA), ChainName.of(target, ChainKind.DELTA)),

@@ -19,6 +19,7 @@ import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.Waiting;
 
 /**
@@ -130,14 +131,21 @@ final class Trading implements AutoCloseable {
    * Returns whether a node keeps all blocks, and runs the newest chains at the next {@code settle}.
    */
   private boolean willProve(String node, int number) {
-    long between =
-        run.scenario().life().stream()
+    Stage now = crew.stage();
+    return now.running().contains(node)
+        && now.place(node) == now.pair()
+        && now.proposed().stream()
+            .allMatch(one -> one.yes().contains(node) || now.observers().contains(node))
+        && run.scenario().life().stream()
             .skip(number)
             .takeWhile(later -> later.kind() != Operation.Kind.SETTLE)
-            .count();
-    Stage then = run.scenario().stageAfter(number + (int) between);
-    return then.running().contains(node)
-        && then.places().get(node) == then.pair()
+            .noneMatch(
+                later ->
+                    (later.kind() == Operation.Kind.STOP && later.node().equals(node))
+                        || (later.kind().proposes()
+                            && !now.supporters(later).contains(node)
+                            && (!now.observers().contains(node)
+                                || later.target().equals(Optional.of(NetworkId.MAINNET)))))
         && !run.homes().isPruned(node);
   }
 

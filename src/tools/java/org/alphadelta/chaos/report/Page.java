@@ -231,7 +231,11 @@ final class Page {
       Operation operation = scenario.life().get(one.number() - 1);
       Element row = rows.add("tr");
       row.add("th").text(one.number() + ". " + one.name());
-      describe(row.add("td").text(operation.kind().entry().description()), operation.arguments());
+      Element what = row.add("td").text(operation.kind().entry().description());
+      describe(what, operation.arguments());
+      if (!one.reason().isEmpty()) {
+        what.add("p").add("strong").text(one.reason());
+      }
       row.add("td", one.outcome().equals("failed") ? "when invalid" : "when").text(one.outcome());
       row.add("td", "count").text(Words.seconds(one.millis()));
     }

@@ -136,6 +136,7 @@ final class RunTimeline implements Consumer<Entry> {
       case Event.DiskDamaged e ->
           notes.add(new Note(now, e.node(), "has its disk damaged or rolled back"));
       case Event.GenesisCreated e -> {}
+      case Event.NodePlaced e -> {}
       case Event.MessageSent e -> {}
       case Event.MessageDelivered e -> {}
       case Event.MessageLost e -> {}

@@ -141,6 +141,11 @@ public final class ResultText {
   private static void operation(JsonNode one, Table table) {
     String time = String.format(Locale.ROOT, "%.1f s, ", one.path("millis").asLong() / 1_000.0);
     table.row("", one.path("number").asText(), name(one), time + one.path("outcome").asText());
+    one.path("reason")
+        .asText()
+        .lines()
+        .limit(1)
+        .forEach(reason -> table.row("", "", "  " + reason));
   }
 
   private static void rule(JsonNode rule, JsonNode run, Table table) {

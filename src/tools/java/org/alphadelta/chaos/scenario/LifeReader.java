@@ -1,21 +1,30 @@
 package org.alphadelta.chaos.scenario;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Reads the list {@code life}, and checks each operation against the {@link Stage} before it. */
+/**
+ * Reads the list {@code life}. It refuses only operations that are wrong whatever the chains
+ * decide.
+ */
 final class LifeReader {
 
   private final NetworkReader nodes;
   private final List<Operation> life = new ArrayList<>();
-  private Stage stage;
+  private final Stage first;
+
+  /** The nodes that have been started since the last restart. */
+  private final Set<String> present;
 
   LifeReader(NetworkReader nodes, Stage first) {
     this.nodes = nodes;
-    this.stage = first;
+    this.first = first;
+    this.present = new LinkedHashSet<>(first.running());
   }
 
   List<Operation> readAll(ScenarioKey root) {
@@ -27,7 +36,7 @@ final class LifeReader {
       list.refuse("A life may have at most " + ScenarioLimits.OPERATIONS + " operations.");
       return List.of();
     }
-    if (stage.committee().deltaGate().isEmpty()) {
+    if (first.committee().deltaGate().isEmpty()) {
       list.refuse("A life begins when Delta has started. Remove 'never'.");
     }
     Stream.of(root.get("joiners"), root.get("calm"), root.get("end").get("height"))
@@ -62,53 +71,6 @@ final class LifeReader {
     return List.copyOf(life);
   }
 
-  /** On halted chains, nothing would show whether an operation has worked. */
-  private Optional<String> quorumProblem(Operation operation) {
-    boolean local =
-        Set.of(
-                Operation.Kind.STOP,
-                Operation.Kind.START,
-                Operation.Kind.FOLLOW,
-                Operation.Kind.BACKUP)
-            .contains(operation.kind());
-    return Optional.of(
-            "Too few validators run at this point, so the chains stand still. Put a 'start' before this.")
-        .filter(
-            any ->
-                !local
-                    && !stage.hasQuorum()
-                    && !(operation.kind() == Operation.Kind.JOIN
-                        && stage.after(operation).hasQuorum()));
-  }
-
-  /** The checker would blame the nodes for an upgrade that its own terms defeat. */
-  private Optional<String> termsProblem(Operation upgrade) {
-    if (!upgrade.kind().proposes()) {
-      return Optional.empty();
-    }
-    if (!upgrade.inherits()
-        && upgrade.target().orElse(stage.network()) != stage.network()
-        && life.stream().anyMatch(one -> one.kind().needsSettling())) {
-      return Optional.of(
-          "The payers' idempotency keys do not hold on another network with new accounts. Remove 'accounts'.");
-    }
-    Stage.Proposal proposal = stage.proposing(upgrade).proposed().orElseThrow();
-    if (!stage.proposing(upgrade).activated().hasQuorum()) {
-      return Optional.of(
-          "The Yes voters must be more than two thirds of the new committee. Shorten 'newcomers' or 'kept'.");
-    }
-    long governors =
-        proposal.yes().stream().filter(stage.committee().governors()::contains).count();
-    long others = proposal.yes().size() - governors;
-    long least = upgrade.arguments().number("min-governors").orElse(1);
-    boolean met =
-        least <= governors && upgrade.arguments().number("min-public").orElse(0) <= others;
-    return Optional.of(
-            "With these Yes voters, 'min-governors' must be from 1 to %s, and 'min-public' at most %s."
-                .formatted(Math.max(1, governors), others))
-        .filter(any -> least < 1 || (proposal.passes() && !met));
-  }
-
   private void read(Operation.Kind kind, ScenarioKey field) {
     Arguments arguments =
         new ArgumentReader(nodes.nodes()).read(field, kind.entry(), List.of("does"));
@@ -118,14 +80,107 @@ final class LifeReader {
     }
     Operation operation = new Operation(kind, arguments);
     operation.newcomers().forEach(name -> nodes.add(name, field));
-    if (kind == Operation.Kind.JOIN && !stage.committee().members().contains(operation.node())) {
+    if (kind == Operation.Kind.JOIN && !isAwaited(operation.node())) {
       nodes.add(operation.node(), field);
     }
+    absence(operation).or(() -> mistake(operation)).ifPresent(field::refuse);
     life.add(operation);
-    stage
-        .problem(operation)
-        .or(() -> quorumProblem(operation))
-        .or(() -> termsProblem(operation))
-        .ifPresentOrElse(field::refuse, () -> stage = stage.after(operation));
+    if (kind == Operation.Kind.RESTART) {
+      present.clear();
+    }
+    present.addAll(operation.arrivals());
+  }
+
+  /** Returns whether an upgrade has listed a node that has yet to join. */
+  private boolean isAwaited(String node) {
+    return earlier(one -> one.newcomers().contains(node))
+        && !earlier(one -> one.arrivals().contains(node));
+  }
+
+  private boolean earlier(Predicate<Operation> wanted) {
+    return life.stream().anyMatch(wanted);
+  }
+
+  private Optional<String> absence(Operation operation) {
+    String node = operation.node();
+    boolean isVotedOn = operation.change().filter(one -> !one.kind().isRequest()).isPresent();
+    return unless(
+        node.isEmpty()
+            || present.contains(node)
+            || operation.arrivals().contains(node)
+            || (isVotedOn && isAwaited(node)),
+        "%s has not joined the present network, or is one machine of a cluster. Choose from %s."
+            .formatted(node, String.join(", ", present)));
+  }
+
+  private Optional<String> mistake(Operation operation) {
+    String node = operation.node();
+    Arguments given = operation.arguments();
+    Deployment deployment = first.deployment();
+    return switch (operation.kind()) {
+      case ADD ->
+          unless(
+              !given.flag("early")
+                  || !earlier(one -> one.kind().proposes() || one.kind() == Operation.Kind.RESTART),
+              "A node that starts with the founders would miss the upgrade. Remove 'early'.");
+      case SET_PARAMETERS ->
+          unless(!given.values().isEmpty(), "Name a new value, as in 'transfer-fee = 5'.");
+      case UPGRADE, PROPOSE ->
+          unless(
+              operation.inherits()
+                  || operation.target().stream().allMatch(first.network()::equals)
+                  || !earlier(one -> one.kind().needsSettling()),
+              "The payers' idempotency keys do not hold on another network with new accounts. Remove 'accounts'.");
+      case ACTIVATE ->
+          unless(
+              given.text("fails-over").stream()
+                  .allMatch(one -> first.isClustered(one) && deployment.machines() >= 3),
+              "'fails-over' needs a cluster with 'machines = 3'.");
+      case JOIN ->
+          unless(
+              !isAwaited(node) || !given.flag("stays") || !operation.pins().equals("first"),
+              node + " is to be a validator of newer chains. Remove 'stays'.");
+      case FOLLOW ->
+          unless(
+              !deployment.allSentries().contains(node),
+              "A sentry goes with its validator. Let that one follow.");
+      case LAG ->
+          unless(
+              deployment.relays(),
+              "Only an observer behind relays can lag. Remove 'network.relays'.");
+      case BACKUP ->
+          unless(
+              !operation.isCopy() || !(first.hasSigner(node) || first.isClustered(node)),
+              node + " has no signing state in its home. Remove 'copy'.");
+      case RESTORE ->
+          unless(
+              earlier(
+                  one ->
+                      one.kind() == Operation.Kind.BACKUP
+                          && one.backup().equals(operation.backup())),
+              node + " has no backup. Put a 'backup' before this.");
+      case HIJACK ->
+          unless(
+              first.committee().hasSigner(node),
+              node + " has no remote signer. Add it to 'network.remote-signers'.");
+      case LOSE_SIGNER ->
+          unless(
+              first.hasSigner(node), node + " has no signer. Add it to 'network.remote-signers'.");
+      case FAIL_OVER ->
+          unless(
+                  first.isClustered(node),
+                  node + " is not clustered. Add it to 'network.clustered'.")
+              .or(
+                  () ->
+                      unless(
+                          deployment.relays()
+                              || !operation.fault().equals(Optional.of(ClusterFault.PEERS_CUT)),
+                          "Only relays can cut a machine off from its peers. Remove 'network.relays'."));
+      default -> Optional.empty();
+    };
+  }
+
+  private static Optional<String> unless(boolean holds, String sentence) {
+    return holds ? Optional.empty() : Optional.of(sentence);
   }
 }

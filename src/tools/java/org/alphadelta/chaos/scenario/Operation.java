@@ -15,6 +15,9 @@ import org.alphadelta.core.chain.Role;
  */
 public record Operation(Kind kind, Arguments arguments) {
 
+  /** The credits that a {@code transfer} sends. */
+  public static final long TRANSFER_CREDITS = 500;
+
   /** The operations, each with the parameters that it accepts. */
   public enum Kind implements Labeled {
     ADD(
@@ -264,6 +267,14 @@ public record Operation(Kind kind, Arguments arguments) {
         .orElse(arguments.list(kind == Kind.RESTART ? "founders" : "newcomers"));
   }
 
+  /** Returns the nodes that this operation starts for the first time. */
+  public List<String> arrivals() {
+    if (kind == Kind.JOIN) {
+      return List.of(node());
+    }
+    return kind.proposes() ? List.of() : newcomers();
+  }
+
   /** Returns whether a change of the committee races a vote on new parameters. */
   public boolean races() {
     return arguments.flag("races");
@@ -276,6 +287,11 @@ public record Operation(Kind kind, Arguments arguments) {
   /** Returns whether a backup or a restore is about a plain copy of the home. */
   public boolean isCopy() {
     return arguments.flag("copy");
+  }
+
+  /** Returns the name of the backup that this operation makes or restores. */
+  public String backup() {
+    return node() + (isCopy() ? ".copy" : "");
   }
 
   /** Returns the fault of a {@code fail-over}, and empty for any other operation. */

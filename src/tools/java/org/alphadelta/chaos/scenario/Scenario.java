@@ -183,13 +183,9 @@ public record Scenario(
                     || kind.needsSettling());
   }
 
-  /** Returns the network after the first so many operations of its life. */
-  public Stage stageAfter(int operations) {
-    Stage stage = Stage.first(network, deployment);
-    for (Operation operation : life.subList(0, operations)) {
-      stage = stage.after(operation);
-    }
-    return stage;
+  /** Returns the network as it starts. */
+  public Stage firstStage() {
+    return Stage.first(network, deployment);
   }
 
   /**

@@ -22,6 +22,7 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.consensus.round.Timeouts;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.BlockTree;
@@ -35,7 +36,6 @@ import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.Transaction;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.StoredBlocks;
 import org.alphadelta.store.disk.FileDisk;
@@ -54,7 +54,7 @@ final class NodeHost implements ProcessHost {
   private final Map<PairName, GenesisPair> pairs = new EnumMap<>(PairName.class);
   private final Map<ChainName, CommitteeHistory> committees = new EnumMap<>(ChainName.class);
   private final List<ValidatorChange> proposed = new ArrayList<>();
-  private final SetMultimap<PairName, PublicKey> yes = LinkedHashMultimap.create();
+  private final SetMultimap<Hash, PublicKey> yes = LinkedHashMultimap.create();
   private final ValidatorKeys keys;
   private Consumer<Transmission> watcher = sent -> {};
   private Roster roster = new Roster(List.of());
@@ -75,7 +75,7 @@ final class NodeHost implements ProcessHost {
       KeyFiles.find(home(), key).ifPresent(keys::add);
     } else if (event instanceof Event.BlockStored stored) {
       proposed.addAll(changesIn(stored.block().block()));
-      yes.putAll(stored.chain().pair(), yesVotersIn(stored.block().block()));
+      yes.putAll(yesVotersIn(stored.block().block()));
       follow(stored.chain(), stored.block().block().header());
     }
   }
@@ -85,7 +85,7 @@ final class NodeHost implements ProcessHost {
     CommitteeHistory known = committees(chain).orElseThrow();
     Committee now = known.current();
     Stream.concat(
-            Stream.of(now.without(yes.get(chain.pair()))),
+            header.upgrade().map(id -> now.without(yes.get(id))).stream(),
             proposed.stream()
                 .filter(change -> change.member().stream().allMatch(now::contains))
                 .filter(
@@ -252,12 +252,15 @@ final class NodeHost implements ProcessHost {
     scheduler.after(0, action);
   }
 
-  static List<PublicKey> yesVotersIn(Block block) {
-    return block.transactions().stream()
-        .map(SignedTransaction::transaction)
-        .filter(
-            sent -> sent.payload() instanceof Payload.CastVote vote && vote.ballot() == Ballot.YES)
-        .map(Transaction::sender)
-        .toList();
+  /** Returns the Yes voters in a block, by their proposal. */
+  static SetMultimap<Hash, PublicKey> yesVotersIn(Block block) {
+    SetMultimap<Hash, PublicKey> voters = LinkedHashMultimap.create();
+    for (SignedTransaction signed : block.transactions()) {
+      if (signed.transaction().payload() instanceof Payload.CastVote vote
+          && vote.ballot() == Ballot.YES) {
+        voters.put(vote.proposal(), signed.transaction().sender());
+      }
+    }
+    return voters;
   }
 }

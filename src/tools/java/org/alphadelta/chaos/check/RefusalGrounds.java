@@ -1,0 +1,218 @@
+package org.alphadelta.chaos.check;
+
+import com.google.common.math.LongMath;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongBinaryOperator;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Change;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Role;
+
+/**
+ * Works out from the history whether the rules of docs/reference/governance.md let an operation
+ * through. It shares no rule with the node, and does not read the node's reason.
+ */
+record RefusalGrounds(Operation operation, RunFacts run) {
+  private static final long DAY_SECONDS = 86_400;
+  private static final List<NetworkId> NETWORKS =
+      List.of(NetworkId.DEVNET, NetworkId.TESTNET, NetworkId.MAINNET);
+
+  /** Returns why every node had to refuse the operation. */
+  Optional<String> binding() {
+    Stage before = run.life().before();
+    if (operation.kind() == Operation.Kind.SET_PARAMETERS) {
+      return unless(
+          allowsParameters(before.committee().members().size()),
+          "its values are out of bounds or already in force");
+    }
+    return operation.kind().proposes()
+        ? ofUpgrade(before)
+        : operation.change().flatMap(change -> ofChange(change, before));
+  }
+
+  /** Returns whether a node had to refuse the operation, or was free to at that moment. */
+  boolean allowRefusalBy(String node) {
+    Stage now = run.life().stage();
+    boolean hasSplit = now.pair() != run.life().before().pair();
+    return binding().isPresent()
+        || switch (operation.kind()) {
+          case UPGRADE, PROPOSE ->
+              hasSplit || now.open().stream().anyMatch(one -> one.proposer().equals(node));
+          case ADD, REMOVE, REPLACE, ROLE, ROTATE, LEAVE, SET_PARAMETERS ->
+              hasSplit
+                  || isFrozen(now)
+                  || operation.change().filter(change -> !now.runsQuorumOf(change)).isPresent()
+                  || (needsVotes() && !now.committee().governors().contains(node));
+          case FOLLOW -> run.life().before().place(node) == run.life().before().pair();
+          case TRANSFER -> lacksCredits(node);
+          default -> false;
+        };
+  }
+
+  /** Returns whether a change may have missed its votes. */
+  boolean allowExpiry() {
+    LifeFacts life = run.life();
+    return needsVotes()
+        && (!life.before()
+                .approves(
+                    life.before().signing().stream().filter(node -> !life.isFaulty(node)).toList())
+            || isFrozen(life.stage())
+            || life.wasDisturbedAt(life.alpha().height()));
+  }
+
+  private boolean needsVotes() {
+    return operation.races()
+        || operation.change().filter(change -> change.kind().isRequest()).isEmpty();
+  }
+
+  /** Returns whether an upgrade with the governors' votes has reached its freeze height. */
+  private boolean isFrozen(Stage now) {
+    return now.open().stream()
+        .anyMatch(
+            one ->
+                now.approves(one.yes())
+                    && run.life().alpha().height()
+                        >= one.terms().activationHeight() - inForce().freeze());
+  }
+
+  private ChainParameters inForce() {
+    return run.life().alpha().parameters(run.life().startHeight());
+  }
+
+  private boolean lacksCredits(String node) {
+    ObservedChain alpha = run.chain(ChainName.of(run.life().place(node), ChainKind.ALPHA));
+    ChainParameters fees = alpha.parameters(alpha.height() + 1);
+    return run.node(node).part() == Roster.Part.JOINER
+        || alpha.state().stream()
+            .allMatch(
+                state ->
+                    state.account(run.node(node).key()).balance()
+                        < Operation.TRANSFER_CREDITS + fees.transferFee() + fees.newAccountFee());
+  }
+
+  private static Optional<String> ofChange(Change change, Stage stage) {
+    String node = change.node();
+    Scenario.Network committee = stage.committee();
+    return unless(
+            change.kind() == Change.Kind.ADD || committee.members().contains(node),
+            node + " was no validator")
+        .or(
+            () ->
+                unless(
+                    !change.kind().isRequest() || stage.place(node) == stage.pair(),
+                    node + " was on chains that have been upgraded"))
+        .or(
+            () ->
+                unless(
+                    change.kind() != Change.Kind.ROLE
+                        || committee.governors().contains(node) != (change.role() == Role.GOVERNOR),
+                    node + " already had this role"))
+        .or(
+            () ->
+                unless(!change.applyTo(committee).governors().isEmpty(), "it leaves no governor"));
+  }
+
+  private Optional<String> ofUpgrade(Stage stage) {
+    NetworkId target = operation.target().orElse(stage.network());
+    List<String> listed = stage.listed(operation);
+    long governors = listed.stream().filter(stage.committee().governors()::contains).count();
+    long least = operation.arguments().number("min-governors").orElse(1);
+    return unless(
+            stage.network() != NetworkId.MAINNET
+                && NETWORKS.indexOf(target) >= NETWORKS.indexOf(stage.network()),
+            "no upgrade leads from " + stage.network() + " to " + target)
+        .or(
+            () ->
+                unless(
+                    least >= 1
+                        && least <= governors
+                        && operation.arguments().number("min-public").orElse(0)
+                            <= listed.size() - governors
+                        && listed.size() > 2 * operation.newcomers().size(),
+                    "no votes could meet its terms"));
+  }
+
+  /** A parameter in force, and the value that the operation asks for. */
+  private record Step(long from, long to) {
+    /** A value outside its bounds may stay, or move towards them. */
+    boolean isWithin(long least, long most) {
+      return to >= Math.min(least, from) && to <= Math.max(most, from);
+    }
+
+    Step with(Step other, LongBinaryOperator formula) {
+      return new Step(formula.applyAsLong(from, other.from), formula.applyAsLong(to, other.to));
+    }
+
+    Step seconds(Step interval) {
+      return with(interval, (blocks, millis) -> LongMath.saturatedMultiply(blocks, millis) / 1_000);
+    }
+
+    boolean isFee(long least) {
+      return isWithin(least, Math.max(1_000, LongMath.saturatedMultiply(100, from)));
+    }
+  }
+
+  private Step step(String name, long from) {
+    return new Step(from, operation.arguments().number(name).orElse(from));
+  }
+
+  private boolean allowsParameters(int members) {
+    ChainParameters old = inForce();
+    Step interval = step("block-interval-ms", old.blockIntervalMillis());
+    // A minimum of 95 % keeps that share unless it is given.
+    long minimum = old.minBlockIntervalMillis();
+    Step pace =
+        new Step(
+            minimum,
+            step(
+                    "min-block-interval-ms",
+                    minimum == interval.from - interval.from / 20
+                        ? interval.to - interval.to / 20
+                        : minimum)
+                .to);
+    if (!interval.isWithin(100, 60_000) || pace.to > interval.to) {
+      return false;
+    }
+    Step percent = pace.with(interval, (least, whole) -> 100 * least / whole);
+    Step voting = step("voting-period", old.votingPeriod());
+    Step notice = step("notice", old.notice());
+    Step freeze = step("freeze", old.freeze());
+    Step horizon = step("horizon", old.horizon());
+    Step bytes = step("max-block-bytes", old.maxBlockBytes());
+    Step fee = step("transfer-fee", old.transferFee());
+    Step memo = step("memo-byte-fee", old.memoByteFee());
+    Step account = step("new-account-fee", old.newAccountFee());
+    boolean isPaced = percent.to >= 90;
+    Predicate<Step> isPeriod =
+        one ->
+            one.isWithin(isPaced ? 100 : Long.MAX_VALUE, 2_000_000)
+                && one.seconds(interval)
+                    .isWithin(isPaced ? 3_600 : Long.MAX_VALUE, 30 * DAY_SECONDS);
+    return Stream.of(interval, pace, voting, notice, freeze, horizon, bytes, fee, memo, account)
+            .anyMatch(one -> one.from != one.to)
+        && percent.isWithin(90, 100)
+        && Stream.of(voting, notice, step("resubmission-pause", old.resubmissionPause()))
+            .allMatch(isPeriod)
+        && freeze.to >= 1
+        && notice.with(freeze, (whole, part) -> whole - part).isWithin(members, Long.MAX_VALUE)
+        && horizon.to >= voting.to + notice.to
+        && horizon.seconds(interval).isWithin(0, 365 * DAY_SECONDS)
+        && bytes.isWithin(64 << 10, 2 << 20)
+        && fee.isFee(1)
+        && memo.isFee(0)
+        && account.isFee(1);
+  }
+
+  private static Optional<String> unless(boolean holds, String clause) {
+    return holds ? Optional.empty() : Optional.of(clause);
+  }
+}
