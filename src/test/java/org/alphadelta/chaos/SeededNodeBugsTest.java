@@ -62,6 +62,11 @@ class SeededNodeBugsTest {
         "listener = Optional.of(listen.listener());",
         "",
         life(ALONE + "joiners = [j1]")),
+    VOTES_LEFT_OUT(
+        "ledger.Execution",
+        "if (bytes + size >",
+        "if (candidate.transaction().payload() instanceof Payload.CastVote || bytes + size >",
+        life(ALONE + "life = [{ does = upgrade }]")),
     SELF_TRANSFER_MINTS(
         "ledger.WorkingState",
         "? paid :",

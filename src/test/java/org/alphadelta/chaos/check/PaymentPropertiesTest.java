@@ -126,6 +126,17 @@ class PaymentPropertiesTest {
   }
 
   @Test
+  void aSkippedPartOfTheFeedExcusesOnlyItsOwnDeposits() {
+    transfer();
+    reconcile(ALPHA, 1, 1_010);
+    succeed(transfer());
+    run.add(new Event.FeedSkipped(ALPHA, 2));
+    transfer();
+    reconcile(ALPHA, 3, 1_030);
+    assertThat(run.violatedAt(CREDITED)).containsExactly(1L, 3L);
+  }
+
+  @Test
   void theLedgerMustEqualTheChain() {
     credit(transfer(), 10);
     reconcile(ALPHA, 1, 1_020);

@@ -122,6 +122,7 @@ class HistoryFileTest {
                 1, "v1", ALPHA, run.transaction("v1", 0, new Payload.TransferPublic(key("j"), 1))),
             new Event.ClientInformed(
                 1, Event.ClientInformed.Reply.AFTER_SPLIT, "", OptionalLong.of(2)),
+            new Event.FeedSkipped(ALPHA, 1),
             new Event.SupplyServed("v1", ALPHA, 1, 4, 7),
             new Event.ClientAnswered(1, OptionalLong.of(2), "final"),
             new Event.ClientAnswered(2, OptionalLong.empty(), "refused"))

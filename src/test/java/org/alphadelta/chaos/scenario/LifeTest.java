@@ -49,7 +49,6 @@ class LifeTest {
       life = [{ does = upgrade }], network.parameters { notice = 20, horizon = 60 } | at least 70
       life = [{ does = wait }], network.settings = [fast] | KEY=VALUE
       life = [{ does = pay, node = v1 }] | Add { does = settle }
-      life = [{ does = pay, node = v1 }, { does = upgrade, target = testnet, accounts = listed }, { does = settle }] | Remove 'accounts'
       network.tokens = [v1] | Add 'life
       """)
   void anImpossibleLifeIsRefusedInOneLine(String text, String advice) {

@@ -1,12 +1,16 @@
 package org.alphadelta.chaos.check;
 
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.check.PaymentFacts.Terms;
 import org.alphadelta.chaos.check.PaymentFacts.Transfer;
 import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 
@@ -16,6 +20,8 @@ import org.alphadelta.core.chain.ChainKind;
 final class CreditedOnce extends NamedProperty {
   private final Map<Hash, Event.DepositCredited> credited = new LinkedHashMap<>();
   private final Map<ChainKind, Event.LedgerReconciled> reconciled = new EnumMap<>(ChainKind.class);
+
+  private final List<Predicate<Transfer>> gaps = new ArrayList<>();
 
   CreditedOnce() {
     super(
@@ -32,6 +38,12 @@ final class CreditedOnce extends NamedProperty {
           credit.node());
     } else if (event instanceof Event.LedgerReconciled ledger) {
       reconciled.put(ledger.chain().kind(), ledger);
+    } else if (event instanceof Event.FeedSkipped(ChainName chain, long height)) {
+      Event.LedgerReconciled last = reconciled.get(chain.kind());
+      gaps.add(
+          one ->
+              isUpTo(one, chain, height)
+                  && (last == null || !isUpTo(one, last.chain(), last.height())));
     }
   }
 
@@ -43,10 +55,11 @@ final class CreditedOnce extends NamedProperty {
     PaymentFacts facts = run.payments();
     for (Event.DepositCredited credit : credited.values()) {
       findings.checked();
-      if (facts
-          .counting(credit.transaction())
-          .filter(one -> isDeposit(one) && one.terms().credits() == credit.credits())
-          .isEmpty()) {
+      if (!facts.isLost(credit.transaction())
+          && facts
+              .counting(credit.transaction())
+              .filter(one -> isDeposit(one) && one.terms().credits() == credit.credits())
+              .isEmpty()) {
         findings.violation(
             "The exchange has credited %s credits for %s, but no block that counts holds such a deposit."
                 .formatted(credit.credits(), credit.transaction().brief()),
@@ -58,6 +71,7 @@ final class CreditedOnce extends NamedProperty {
             facts.transfers().filter(this::isReconciled),
             facts.commands().flatMap(one -> facts.paid(one).stream()))
         .filter(one -> isDeposit(one) && !credited.containsKey(one.id()))
+        .filter(one -> gaps.stream().noneMatch(gap -> gap.test(one)))
         .forEach(
             missed ->
                 findings.violation(
@@ -79,9 +93,12 @@ final class CreditedOnce extends NamedProperty {
 
   private boolean isReconciled(Transfer transfer) {
     Event.LedgerReconciled last = reconciled.get(transfer.chain().kind());
-    return last != null
-        && (transfer.chain() == last.chain()
-            ? transfer.height() <= last.height()
-            : transfer.chain().compareTo(last.chain()) < 0);
+    return last != null && isUpTo(transfer, last.chain(), last.height());
+  }
+
+  private static boolean isUpTo(Transfer transfer, ChainName chain, long height) {
+    return transfer.chain() == chain
+        ? transfer.height() <= height
+        : transfer.chain().kind() == chain.kind() && transfer.chain().compareTo(chain) < 0;
   }
 }

@@ -79,7 +79,7 @@ final class PaidOnce extends NamedProperty {
       Optional<Transfer> paid = facts.paid(command);
       boolean isOwn =
           paid.isPresent() && (command.terms().key().isPresent() || claimed.add(paid.get()));
-      if (facts.exitedWith(command, ExitCode.DONE) && !isOwn) {
+      if (facts.exitedWith(command, ExitCode.DONE) && !isOwn && !facts.isLost(command)) {
         findings.violation(
             "Payment %s through %s exited with 0, but %s."
                 .formatted(

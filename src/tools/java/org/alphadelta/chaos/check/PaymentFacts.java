@@ -56,6 +56,7 @@ final class PaymentFacts {
   private final Map<Long, Event.PaymentEnded> ends = new HashMap<>();
   private final Map<Hash, Transfer> transfers = new LinkedHashMap<>();
   private final Map<Terms, Transfer> newest = new HashMap<>();
+  private final Set<Hash> counted = new HashSet<>();
   private final Set<Command> lagged = new HashSet<>();
   private final Set<Command> killed = new HashSet<>();
 
@@ -102,6 +103,7 @@ final class PaymentFacts {
         transfers.put(transfer.id(), transfer);
         if (counts) {
           newest.put(terms, transfer);
+          counted.add(transfer.id());
         }
       }
     }
@@ -141,6 +143,15 @@ final class PaymentFacts {
   /** Returns the transfer with this id, if it counts. */
   Optional<Transfer> counting(Hash id) {
     return Optional.ofNullable(transfers.get(id)).filter(Transfer::counts);
+  }
+
+  /** Returns whether a transfer was final, but a restart has begun from an earlier block. */
+  boolean isLost(Hash id) {
+    return counted.contains(id) && counting(id).isEmpty();
+  }
+
+  boolean isLost(Command command) {
+    return end(command).flatMap(Event.PaymentEnded::transaction).filter(this::isLost).isPresent();
   }
 
   boolean exitedWith(Command command, int exitCode) {

@@ -378,6 +378,7 @@ public final class RunFacts {
       case Event.PaymentEnded e -> {}
       case Event.DepositCredited e -> {}
       case Event.FeedRefused e -> {}
+      case Event.FeedSkipped e -> {}
       case Event.LedgerReconciled e -> {}
       case Event.LineAltered e -> {}
       case Event.LineUnreadable e -> {}

@@ -80,11 +80,12 @@ final class TrueAnswers extends NamedProperty {
     if (!isTrue(claim, books, run)) {
       List<String> defects =
           books.defects(sent.transaction(), claim.height()).stream().map(Defect::label).toList();
+      long pending = new View(claim, books, claim.height(), run).pending().distinct().count();
       findings.blame(
           sent.node(),
           sent.chain(),
           claim.height(),
-          "answered '%s' for transfer %s at %s, but by the blocks it is %s"
+          "answered '%s' for transfer %s at %s, but by the blocks it is %s%s"
               .formatted(
                   (claim.told().reply().label() + " " + claim.told().reason()).strip(),
                   sent.transaction().id().brief(),
@@ -99,7 +100,8 @@ final class TrueAnswers extends NamedProperty {
                       .orElse(
                           defects.isEmpty()
                               ? "valid"
-                              : "invalid (" + String.join(", ", defects) + ")")));
+                              : "invalid (" + String.join(", ", defects) + ")"),
+                  pending == 0 ? "" : ", with up to " + pending + " more of its sender pending"));
     }
     return true;
   }

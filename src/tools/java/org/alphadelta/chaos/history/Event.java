@@ -280,6 +280,11 @@ public sealed interface Event {
    */
   record FeedRefused(String node, String detail) implements Event {}
 
+  /**
+   * No working node keeps the exchange's deposits from its last reconciliation up to this block.
+   */
+  record FeedSkipped(ChainName chain, long height) implements Event {}
+
   /** The exchange has read its feed past a block, after which its own ledger has these credits. */
   record LedgerReconciled(String node, ChainName chain, long height, PublicKey owner, long credits)
       implements Event {}

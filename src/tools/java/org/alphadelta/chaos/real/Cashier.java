@@ -1,6 +1,7 @@
 package org.alphadelta.chaos.real;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Comparators;
 import java.io.StringWriter;
 import java.net.URI;
 import java.nio.file.Path;
@@ -10,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.PaymentOrder;
@@ -20,6 +20,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.ledger.Mappings;
 
@@ -40,36 +41,51 @@ final class Cashier {
 
   private final RunContext run;
   private final Crew crew;
-  private final Supplier<PairName> pinned;
+  private final Keepers keepers;
   private final AtomicLong payments = new AtomicLong();
   private final Map<ChainName, Long> paidUpTo = new ConcurrentHashMap<>();
 
-  /** {@code pinned} gives the chains whose pin file the payers have. Their keys are no older. */
-  Cashier(RunContext run, Crew crew, Supplier<PairName> pinned) {
-    this.pinned = pinned;
+  /** The chains on which each idempotency key was first used. */
+  private final Map<String, PairName> keysSince = new ConcurrentHashMap<>();
+
+  Cashier(RunContext run, Crew crew, Keepers keepers) {
     this.run = run;
     this.crew = crew;
+    this.keepers = keepers;
   }
 
   /**
    * Pays through a node, and returns the exit code. {@code err} receives the command's notes as
-   * they come.
+   * they come. An idempotency key is not repeated on chains where the guide says that it would pay
+   * again.
    */
   int pay(Bill bill, String node, Duration timeout, StringWriter err) {
+    PairName pair = crew.place(node);
+    PairName first =
+        bill.key().map(key -> keysSince.merge(key, pair, Comparators::min)).orElse(pair);
+    return keepers.inherits(pair, first) || keepers.pinned(pair) == keepers.pinned(first)
+        ? pay(bill, node, pair, keepers.pinned(pair), timeout, err)
+        : ExitCode.CANNOT_TELL;
+  }
+
+  /** Pays on a pair with the pin file of {@code pinned}. The bill's key is no older than that. */
+  int pay(
+      Bill bill, String node, PairName pair, PairName pinned, Duration timeout, StringWriter err) {
     long id = payments.incrementAndGet();
+    NetworkId network = run.homes().pair(pair).network();
     List<String> words =
         Terminal.words(
             TRANSFER,
             keyFile(bill.from()),
             url(node),
-            pins(),
+            run.homes().pins(pinned),
             bill.chain().label(),
-            address(bill.to(), node),
+            new Address(network, bill.to().key()),
             bill.credits(),
             timeout.toSeconds() + "s");
     bill.key().ifPresent(key -> words.addAll(Terminal.words(KEY, key)));
-    int since = run.homes().pair(pinned.get()).generation();
-    if (since > 0) {
+    int since = run.homes().pair(pinned).generation();
+    if (since > 0 && run.homes().pair(pinned).network() == network) {
       words.addAll(Terminal.words("--key-since %s", since));
     }
     record(
@@ -120,18 +136,19 @@ final class Cashier {
                     address(Trader.EXCHANGE, node)));
   }
 
-  Terminal.Outcome history(String node, Optional<String> cursor) {
+  Terminal.Outcome history(String node, PairName pinned, Optional<String> cursor) {
     return run.terminal()
         .type(
             HISTORY + " %s",
             address(Trader.EXCHANGE, node),
             url(node),
-            pins(),
+            run.homes().pins(pinned),
             cursor.map(at -> Terminal.words(CURSOR, at)).orElse(List.of()));
   }
 
-  Terminal.Outcome balance(String node) {
-    return run.terminal().type(BALANCE, address(Trader.EXCHANGE, node), url(node), pins());
+  Terminal.Outcome balance(String node, PairName pinned) {
+    return run.terminal()
+        .type(BALANCE, address(Trader.EXCHANGE, node), url(node), run.homes().pins(pinned));
   }
 
   /** Returns the newest block of a chain that a successful payment has named, or 0. */
@@ -158,9 +175,5 @@ final class Cashier {
 
   private URI url(String node) {
     return run.homes().node(node).rest();
-  }
-
-  private Path pins() {
-    return run.homes().pins(pinned.get());
   }
 }

@@ -72,7 +72,7 @@ final class Life {
     this.scene = new Scene(run, crew);
     this.clients = clients;
     this.trading = new Trading(run, crew);
-    this.restart = new Restart(run, crew, clients);
+    this.restart = new Restart(run, crew, clients, trading.cashier());
     this.narrator = narrator;
     this.attended = crew.stage();
   }
@@ -227,6 +227,7 @@ final class Life {
 
   private void perform(Operation operation, int number) {
     String node = operation.node();
+    trading.prepareFor(operation);
     switch (operation.kind()) {
       case ADD, REMOVE, REPLACE, ROLE, ROTATE, LEAVE ->
           change(

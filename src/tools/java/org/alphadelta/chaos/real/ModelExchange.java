@@ -1,20 +1,23 @@
 package org.alphadelta.chaos.real;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Comparators;
 import com.google.common.collect.Iterables;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.real.Cashier.Bill;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Terminal;
@@ -28,10 +31,12 @@ final class ModelExchange {
 
   private final Crew crew;
   private final Cashier cashier;
+  private final Keepers keepers;
   private final ExchangeLedger ledger;
   private volatile String ownNode = "";
 
-  ModelExchange(Crew crew, Cashier cashier) {
+  ModelExchange(Crew crew, Cashier cashier, Keepers keepers) {
+    this.keepers = keepers;
     this.crew = crew;
     this.cashier = cashier;
     this.ledger = new ExchangeLedger(cashier);
@@ -43,7 +48,7 @@ final class ModelExchange {
   }
 
   private List<String> nodes() {
-    return crew.stage().places().keySet().stream()
+    return crew.stage().running().stream()
         .sorted(Comparator.comparing(ownNode::equals).reversed())
         .toList();
   }
@@ -53,13 +58,47 @@ final class ModelExchange {
     return nodes().stream().anyMatch(this::read);
   }
 
+  /** Like {@link #creditDeposits}, but begins a new feed if no node can continue the old one. */
+  boolean open() {
+    return creditDeposits() || reopen();
+  }
+
+  /** The pin file is renewed once the feed has passed an upgrade. */
+  private PairName pins() {
+    return Comparators.min(ledger.pair(), crew.stage().pair());
+  }
+
+  /**
+   * Begins a new feed, unless a node owes the rest of the old one. It must not repeat a deposit.
+   */
+  private synchronized boolean reopen() {
+    PairName newest = crew.stage().pair();
+    if (ledger.pair().compareTo(newest) > 0 || !keepers.since(ledger.pair()).isEmpty()) {
+      return false;
+    }
+    for (String node : Iterables.concat(keepers.since(newest), keepers.current())) {
+      if (!prove(node, newest, ledger::height).isEmpty()) {
+        boolean isWhole = ledger.pair() != newest && keepers.since(newest).contains(node);
+        Terminal.Outcome feed =
+            cashier.history(node, newest, Optional.of(isWhole ? "genesis" : "now"));
+        if (feed.exitCode() == ExitCode.DONE) {
+          ledger.reopen();
+          feed.out().lines().forEach(line -> ledger.apply(Json.parse(line), node));
+          return true;
+        }
+        cashier.record(new Event.FeedRefused(node, feed.err().strip()));
+      }
+    }
+    return false;
+  }
+
   private synchronized boolean read(String node) {
-    Terminal.Outcome outcome = cashier.history(node, ledger.cursor());
+    Terminal.Outcome outcome = cashier.history(node, pins(), ledger.cursor());
     long lines = outcome.out().lines().count();
     if (lines > 2) {
       // A crash loses the second half.
       outcome.out().lines().limit(lines / 2).forEach(line -> ledger.apply(Json.parse(line), node));
-      outcome = cashier.history(node, ledger.cursor());
+      outcome = cashier.history(node, pins(), ledger.cursor());
     }
     outcome.out().lines().forEach(line -> ledger.apply(Json.parse(line), node));
     if (outcome.exitCode() != ExitCode.DONE) {
@@ -72,15 +111,15 @@ final class ModelExchange {
   void withdraw(ChainKind chain, long credits, String key, BooleanSupplier pause) {
     Bill withdrawal = new Bill(chain, Trader.EXCHANGE, Trader.PLAIN, credits, Optional.of(key));
     Bill cancellation = new Bill(chain, Trader.EXCHANGE, Trader.EXCHANGE, 1, Optional.of(key));
-    Iterator<String> nodes = Iterables.cycle(nodes()).iterator();
-    int results = 0;
-    do {
-      int exitCode = pay(withdrawal, nodes.next());
+    // A crash loses the first result.
+    for (int tries = 0, results = 0; results < 2 && (tries == 0 || pause.getAsBoolean()); tries++) {
+      List<String> nodes = nodes();
+      int exitCode =
+          nodes.isEmpty() ? ExitCode.UNREACHABLE : pay(withdrawal, nodes.get(tries % nodes.size()));
       if (exitCode == ExitCode.DONE || (exitCode == ExitCode.NO && cancel(cancellation))) {
         results++;
       }
-      // A crash loses the first result.
-    } while (results < 2 && pause.getAsBoolean());
+    }
   }
 
   private boolean cancel(Bill cancellation) {
@@ -92,32 +131,55 @@ final class ModelExchange {
   }
 
   /** Compares the ledger with proven balances. Returns false if no node has all payments yet. */
-  boolean reconcile() {
-    return nodes().stream().anyMatch(this::reconcile);
+  synchronized boolean reconcile() {
+    boolean isRefused = false;
+    for (String node : nodes()) {
+      Map<ChainName, JsonNode> proven =
+          prove(
+              node,
+              crew.stage().pair(),
+              chain -> Math.max(cashier.paidUpTo(chain), ledger.height(chain)));
+      if (!proven.isEmpty() && read(node)) {
+        proven.forEach((chain, account) -> compare(node, chain, account));
+        return true;
+      }
+      isRefused |= !proven.isEmpty();
+    }
+    if (isRefused) {
+      reopen();
+    }
+    return false;
   }
 
-  private synchronized boolean reconcile(String node) {
-    Terminal.Outcome shown = cashier.balance(node);
+  /** Records that the deposits so far cannot be reconciled, because no node works. */
+  void giveUp() {
+    Stream.of(ChainName.values())
+        .filter(chain -> cashier.paidUpTo(chain) > 0)
+        .forEach(chain -> cashier.record(new Event.FeedSkipped(chain, cashier.paidUpTo(chain))));
+  }
+
+  /**
+   * Returns the proven accounts on both chains of a pair, or nothing if the node is behind. The
+   * least heights stand in for {@code --max-age}, which would depend on the speed of the machine.
+   */
+  private Map<ChainName, JsonNode> prove(
+      String node, PairName pair, ToLongFunction<ChainName> leastHeight) {
+    Terminal.Outcome shown = cashier.balance(node, pair);
     if (shown.exitCode() != ExitCode.DONE) {
-      return false;
+      return Map.of();
     }
     JsonNode report = Json.parse(shown.out());
     Map<ChainName, JsonNode> proven = new EnumMap<>(ChainName.class);
     for (ChainKind kind : ChainKind.values()) {
-      proven.put(cashier.chain(report.at("/pair/" + kind.label())), report.path(kind.label()));
+      ChainName chain = cashier.chain(report.at("/pair/" + kind.label()));
+      JsonNode account = report.path(kind.label());
+      if (chain.pair() != pair
+          || account.path("height").asLong() < leastHeight.applyAsLong(chain)) {
+        return Map.of();
+      }
+      proven.put(chain, account);
     }
-    if (!proven.entrySet().stream().allMatch(one -> isRecent(one.getKey(), one.getValue()))
-        || !read(node)) {
-      return false;
-    }
-    proven.forEach((chain, account) -> compare(node, chain, account));
-    return true;
-  }
-
-  /** Stands in for {@code --max-age}, which would depend on the speed of the machine. */
-  private boolean isRecent(ChainName chain, JsonNode account) {
-    return chain.pair() == crew.stage().pair()
-        && account.path("height").asLong() >= cashier.paidUpTo(chain);
+    return proven;
   }
 
   private void compare(String node, ChainName chain, JsonNode account) {

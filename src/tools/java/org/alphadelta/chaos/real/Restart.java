@@ -66,11 +66,11 @@ final class Restart {
   private final Clients clients;
   private final Cashier cashier;
 
-  Restart(RunContext run, Crew crew, Clients clients) {
+  Restart(RunContext run, Crew crew, Clients clients, Cashier cashier) {
     this.run = run;
     this.crew = crew;
     this.clients = clients;
-    this.cashier = new Cashier(run, crew, () -> crew.stage().pair());
+    this.cashier = cashier;
   }
 
   /** Returns when the new network works, and all old nodes are stopped. */
@@ -168,7 +168,8 @@ final class Restart {
 
   private int pay(Bill bill, String node) {
     StringWriter err = new StringWriter();
-    int exitCode = cashier.pay(bill, node, PAYMENT_TIMEOUT, err);
+    int exitCode =
+        cashier.pay(bill, node, crew.place(node), crew.stage().pair(), PAYMENT_TIMEOUT, err);
     if (exitCode == ExitCode.FAILURE && err.toString().contains("\tat ")) {
       // A second try would hide the bug.
       throw new MissionFailed("a payment crashed: " + err);

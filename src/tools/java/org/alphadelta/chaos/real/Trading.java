@@ -4,22 +4,22 @@ import com.google.common.collect.Iterables;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.Collection;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.real.Cashier.Bill;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
-import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.Waiting;
 
 /**
@@ -29,29 +29,44 @@ import org.alphadelta.harness.Waiting;
  */
 final class Trading implements AutoCloseable {
   private static final long CREDITS = 250;
-  private static final Duration PAUSE = Duration.ofMillis(500);
+  private static final Duration PAUSE = Duration.ofSeconds(1);
 
-  /** The timeout of a payment whose node must come to prove it. The operators give up sooner. */
+  /** The timeout of a payment whose node may come to prove it. The operators give up sooner. */
   private static final Duration PATIENT = Duration.ofHours(1);
 
   /** The timeout of a payment whose node may never have the proof. */
   private static final Duration BRIEF = Duration.ofSeconds(2);
 
+  /** How long the operators wait for commands to which no node owes a result. */
+  private static final Duration GRACE = Duration.ofSeconds(15);
+
+  /** Work in the background, which must come to its end while {@code isOwed} holds. */
+  private record Job(Thread thread, BooleanSupplier isOwed) {
+    boolean isOver() {
+      return !thread.isAlive();
+    }
+  }
+
   private final RunContext run;
   private final Crew crew;
+  private final Keepers keepers;
   private final Cashier cashier;
   private final ModelExchange exchange;
-  private final Set<String> lagging = new HashSet<>();
+  private final Set<String> lagging = ConcurrentHashMap.newKeySet();
   private final List<Bill> keyed = new ArrayList<>();
-  private final List<Thread> threads = new ArrayList<>();
+  private final List<Job> jobs = new CopyOnWriteArrayList<>();
   private final Set<Trader> repeating = ConcurrentHashMap.newKeySet();
-  private volatile boolean closed;
 
   Trading(RunContext run, Crew crew) {
     this.run = run;
     this.crew = crew;
-    this.cashier = new Cashier(run, crew, () -> PairName.SOURCE);
-    this.exchange = new ModelExchange(crew, cashier);
+    this.keepers = new Keepers(run, crew);
+    this.cashier = new Cashier(run, crew, keepers);
+    this.exchange = new ModelExchange(crew, cashier, keepers);
+  }
+
+  Cashier cashier() {
+    return cashier;
   }
 
   boolean lags(String node) {
@@ -65,31 +80,63 @@ final class Trading implements AutoCloseable {
     }
   }
 
+  private void reconnect(String node) {
+    if (lagging.remove(node)) {
+      crew.tell(run.homes().node(node), process -> process.cutOff(false));
+    }
+  }
+
+  /**
+   * Closes all business before a restart, as its runbook says. A lagging node gets its peers back
+   * if an operation needs them.
+   */
+  void prepareFor(Operation operation) {
+    Operation.Kind kind = operation.kind();
+    if (kind == Operation.Kind.RESTART && !(jobs.isEmpty() && lagging.isEmpty())) {
+      conclude();
+    } else if (!kind.needsSettling()
+        && kind != Operation.Kind.STOP
+        && kind != Operation.Kind.START) {
+      reconnect(operation.node());
+      operation.newcomers().forEach(this::reconnect);
+    }
+  }
+
   /**
    * Returns when each command has ended, or has sent its transfer to a lagging node. {@code number}
    * is that of the operation.
    */
   void pay(String node, int number) {
-    crew.stage().signing().stream()
-        .filter(one -> willProve(one, number))
-        .findFirst()
-        .ifPresent(this::paySteadily);
-    Duration timeout = willProve(node, number) ? PATIENT : BRIEF;
-    Map<Thread, StringWriter> commands = new HashMap<>();
+    paySteadily();
+    PairName pair = crew.place(node);
+    boolean isPatient =
+        pair == crew.stage().pair()
+            && run.homes().roster().isHonest(node)
+            && !run.homes().isPruned(node);
+    // A lagging node may still run older chains.
+    PairName first = lags(node) ? PairName.SOURCE : pair;
+    BooleanSupplier isOwed = () -> !lags(node) && keepers.since(first).contains(node);
+    Map<Job, StringWriter> commands = new LinkedHashMap<>();
     for (Bill bill : bills(number)) {
       StringWriter err = new StringWriter();
-      commands.put(start(() -> cashier.pay(bill, node, timeout, err)), err);
+      commands.put(
+          start(() -> cashier.pay(bill, node, isPatient ? PATIENT : BRIEF, err), isOwed), err);
     }
-    if (crew.stage().stayers().contains(node) && crew.canDecide(crew.place(node), "")) {
+    if (crew.stage().stayers().contains(node)
+        && run.homes().roster().isHonest(node)
+        && crew.canDecide(pair, "")) {
       Stream.of(ChainKind.values()).forEach(kind -> cashier.payAfterSplit(node, kind));
     }
-    commands.forEach(
-        (thread, err) ->
-            crew.await(
-                "a payment through " + node,
-                () ->
-                    !thread.isAlive()
-                        || (lags(node) && err.toString().contains("sent transaction"))));
+    await("a payment through " + node, commands.keySet());
+    Waiting.until(
+        GRACE,
+        () ->
+            commands.entrySet().stream()
+                .allMatch(
+                    one ->
+                        one.getKey().isOver()
+                            || (lags(node)
+                                && one.getValue().toString().contains("sent transaction"))));
     Stream.of(ChainName.values())
         .forEach(chain -> crew.awaitHeight(chain, cashier.paidUpTo(chain)));
   }
@@ -115,58 +162,68 @@ final class Trading implements AutoCloseable {
     return new Bill(chain, from, Trader.EXCHANGE, credits, key);
   }
 
-  private void paySteadily(String node) {
+  private void paySteadily() {
     Iterator<ChainKind> chains = Iterables.cycle(ChainKind.values()).iterator();
     repeat(
         Trader.STEADY,
         () ->
-            cashier.pay(
-                deposit(chains.next(), Trader.STEADY, CREDITS, Optional.empty()),
-                node,
-                PATIENT,
-                new StringWriter()));
-  }
-
-  /**
-   * Returns whether a node keeps all blocks, and runs the newest chains at the next {@code settle}.
-   */
-  private boolean willProve(String node, int number) {
-    Stage now = crew.stage();
-    return now.running().contains(node)
-        && now.place(node) == now.pair()
-        && now.proposed().stream()
-            .allMatch(one -> one.yes().contains(node) || now.observers().contains(node))
-        && run.scenario().life().stream()
-            .skip(number)
-            .takeWhile(later -> later.kind() != Operation.Kind.SETTLE)
-            .noneMatch(
-                later ->
-                    (later.kind() == Operation.Kind.STOP && later.node().equals(node))
-                        || (later.kind().proposes()
-                            && !now.supporters(later).contains(node)
-                            && (!now.observers().contains(node)
-                                || later.target().equals(Optional.of(NetworkId.MAINNET)))))
-        && !run.homes().isPruned(node);
+            keepers.current().stream()
+                .filter(crew::isMember)
+                .findFirst()
+                .ifPresent(
+                    node ->
+                        cashier.pay(
+                            deposit(chains.next(), Trader.STEADY, CREDITS, Optional.empty()),
+                            node,
+                            GRACE,
+                            new StringWriter())));
   }
 
   /** Returns when the exchange has read its feed once, and has begun its withdrawals. */
   void exchange(String node, int number) {
     exchange.use(node);
-    crew.await("the exchange's feed", exchange::creditDeposits);
+    crew.await("the exchange's feed", () -> exchange.open() || !lagging.isEmpty());
     repeat(Trader.EXCHANGE, exchange::creditDeposits);
     String key = "withdrawal-" + number;
-    start(() -> exchange.withdraw(ChainKind.ALPHA, CREDITS, key + "a", this::pause));
-    start(() -> exchange.withdraw(ChainKind.DELTA, CREDITS, key + "b", this::pause));
-    start(() -> exchange.withdraw(ChainKind.ALPHA, Cashier.TOO_MUCH, key + "c", this::pause));
+    PairName pinned = keepers.pinned(crew.place(node));
+    BooleanSupplier isOwed = () -> !keepers.since(pinned).isEmpty();
+    start(() -> exchange.withdraw(ChainKind.ALPHA, CREDITS, key + "a", this::pause), isOwed);
+    start(() -> exchange.withdraw(ChainKind.DELTA, CREDITS, key + "b", this::pause), isOwed);
+    start(
+        () -> exchange.withdraw(ChainKind.ALPHA, Cashier.TOO_MUCH, key + "c", this::pause), isOwed);
   }
 
   void settle() {
-    lagging.forEach(node -> crew.tell(run.homes().node(node), process -> process.cutOff(false)));
-    lagging.clear();
+    if (!conclude()) {
+      throw NotDone.stalled();
+    }
+  }
+
+  /** Ends all business, and returns whether the chains have worked, so that it is reconciled. */
+  private boolean conclude() {
+    lagging.stream().sorted().toList().forEach(this::reconnect);
     repeating.clear();
-    threads.forEach(thread -> crew.await("the end of all payments", () -> !thread.isAlive()));
-    threads.clear();
+    if (keepers.current().isEmpty()) {
+      abandon();
+      exchange.giveUp();
+      return false;
+    }
+    await("the end of all payments", jobs);
+    Waiting.until(GRACE, () -> jobs.stream().allMatch(Job::isOver));
+    abandon();
     crew.await("the exchange's reconciliation", exchange::reconcile);
+    return true;
+  }
+
+  private void await(String what, Collection<Job> some) {
+    some.forEach(job -> crew.await(what, () -> job.isOver() || !job.isOwed().getAsBoolean()));
+  }
+
+  /** Interrupts the remaining commands, as a user would. Each may still pay, but only once. */
+  private void abandon() {
+    List<Job> left = List.copyOf(jobs);
+    close();
+    Waiting.until(GRACE, () -> left.stream().allMatch(Job::isOver));
   }
 
   /** Repeats a trader's step until {@link #settle}, unless that is being done already. */
@@ -177,23 +234,26 @@ final class Trading implements AutoCloseable {
             while (pause() && repeating.contains(trader)) {
               step.run();
             }
-          });
+          },
+          () -> false);
     }
   }
 
-  /** Waits between two commands, and returns whether the life goes on. */
+  /** Waits between two commands, and returns whether the calling job goes on. */
   private boolean pause() {
-    return !Waiting.until(PAUSE, () -> closed) && !closed;
+    Waiting.until(PAUSE, PAUSE.dividedBy(4), () -> false);
+    return jobs.stream().anyMatch(job -> job.thread().equals(Thread.currentThread()));
   }
 
-  private Thread start(Runnable work) {
-    threads.add(run.loop().inBackground("trader", work));
-    return threads.getLast();
+  private Job start(Runnable work, BooleanSupplier isOwed) {
+    jobs.add(new Job(run.loop().inBackground("trader", work), isOwed));
+    return jobs.getLast();
   }
 
   @Override
   public void close() {
-    closed = true;
-    threads.forEach(Thread::interrupt);
+    List<Job> left = List.copyOf(jobs);
+    jobs.clear();
+    left.forEach(job -> job.thread().interrupt());
   }
 }

@@ -155,6 +155,7 @@ final class RunTimeline implements Consumer<Entry> {
       case Event.PaymentEnded e -> {}
       case Event.DepositCredited e -> {}
       case Event.FeedRefused e -> {}
+      case Event.FeedSkipped e -> {}
       case Event.LedgerReconciled e -> {}
       case Event.RunEnded e -> {}
       case Event.LineAltered e -> {}

@@ -63,11 +63,6 @@ final class LifeReader {
       list.refuse(
           "'lag', 'pay' and 'exchange' go on until 'settle'. Add { does = settle } after them.");
     }
-    if (life.stream().anyMatch(one -> one.kind() == Operation.Kind.RESTART)
-        && life.stream().anyMatch(one -> one.kind() == Operation.Kind.SETTLE)) {
-      list.refuse(
-          "A restart makes its own payments. Remove 'lag', 'pay', 'exchange' and 'settle'.");
-    }
     return List.copyOf(life);
   }
 
@@ -125,12 +120,6 @@ final class LifeReader {
               "A node that starts with the founders would miss the upgrade. Remove 'early'.");
       case SET_PARAMETERS ->
           unless(!given.values().isEmpty(), "Name a new value, as in 'transfer-fee = 5'.");
-      case UPGRADE, PROPOSE ->
-          unless(
-              operation.inherits()
-                  || operation.target().stream().allMatch(first.network()::equals)
-                  || !earlier(one -> one.kind().needsSettling()),
-              "The payers' idempotency keys do not hold on another network with new accounts. Remove 'accounts'.");
       case ACTIVATE ->
           unless(
               given.text("fails-over").stream()
