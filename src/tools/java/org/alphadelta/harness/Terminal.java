@@ -67,6 +67,9 @@ public final class Terminal {
   public interface Echo {
     void typed(String command);
 
+    /** An adn command is about to run. {@code err} fills up while it does. */
+    default void running(StringWriter err) {}
+
     default void ended(Outcome outcome) {}
   }
 
@@ -144,6 +147,7 @@ public final class Terminal {
   public Outcome type(List<String> words, StringWriter err) {
     String typed = typed("adn " + SystemCommand.quoted(words));
     echo.typed(typed);
+    echo.running(err);
     Outcome outcome =
         host.run(
             this,

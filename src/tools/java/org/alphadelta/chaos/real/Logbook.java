@@ -3,6 +3,7 @@ package org.alphadelta.chaos.real;
 import com.google.common.base.Ascii;
 import com.google.common.collect.Maps;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,13 +17,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.NodeApi.ConditionJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.chaos.history.Diagnosis;
+import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.MergedLog;
+import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.history.Scheduler;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -38,11 +42,14 @@ final class Logbook implements Terminal.Echo {
   /** The thread that carries out the operations. Payers type their commands on other threads. */
   static final String OPERATORS = "operators";
 
+  private static final String RUNNING = "still running";
   private static final int MAX_OUTPUT_LINES = 30;
   private static final int MAX_LINE_LENGTH = 1_000;
 
   /** A running node is asked for its status about once a second. */
   private static final long SILENT_MILLIS = 3_000;
+
+  private record Typed(long millis, String line, String ending, Supplier<List<String>> output) {}
 
   private record Answer(long millis, StatusJson status) {}
 
@@ -55,9 +62,13 @@ final class Logbook implements Terminal.Echo {
   /** Every machine that has run, with a phrase if it is down. */
   private final Map<String, Optional<String>> outages = new TreeMap<>();
 
+  /** The state at the end of each operation, by the index of that entry of the history. */
+  private final Map<Long, Diagnosis> afterOperations = new HashMap<>();
+
+  private Optional<Diagnosis> atEnd = Optional.empty();
   private Roster roster = new Roster(List.of());
   private int operation;
-  private Optional<Diagnosis.Command> command = Optional.empty();
+  private Optional<Typed> command = Optional.empty();
   private boolean haveOperatorsTyped;
 
   Logbook(Scenario scenario, Path directory, Scheduler clock, Narrator narrator) {
@@ -67,7 +78,8 @@ final class Logbook implements Terminal.Echo {
     this.narrator = narrator;
   }
 
-  synchronized void follow(Event event) {
+  synchronized void follow(Entry entry) {
+    Event event = entry.event();
     if (event instanceof Event.RunStarted e) {
       roster = e.roster();
     } else if (event instanceof Event.KeyAdded e) {
@@ -76,6 +88,8 @@ final class Logbook implements Terminal.Echo {
       begin(
           e.number(),
           "Operation " + e.number() + ": " + scenario.life().get(e.number() - 1).describe());
+    } else if (event instanceof Event.OperationEnded) {
+      afterOperations.put(entry.index(), diagnosis(entry.millis()));
     } else if (event instanceof Event.CalmStarted) {
       begin(0, "The calm period");
     } else if (event instanceof Event.RuleStarted e) {
@@ -112,7 +126,13 @@ final class Logbook implements Terminal.Echo {
   public void typed(String line) {
     narrator.typed(line);
     log("command.typed " + line);
-    remember(line, "still running", List.of());
+    remember(line, RUNNING, List::of);
+  }
+
+  @Override
+  public synchronized void running(StringWriter err) {
+    command.ifPresent(
+        last -> remember(last.line(), RUNNING, () -> excerpt(err.toString()).toList()));
   }
 
   @Override
@@ -126,7 +146,8 @@ final class Logbook implements Terminal.Echo {
       lines.add("command.failed " + ending + ": " + outcome.line());
     }
     write(isDone ? "INFO" : "WARN", lines);
-    remember(outcome.line(), outcome.line().endsWith("&") ? "in the background" : ending, output);
+    remember(
+        outcome.line(), outcome.line().endsWith("&") ? "in the background" : ending, () -> output);
   }
 
   private Stream<String> excerpt(String output) {
@@ -140,12 +161,11 @@ final class Logbook implements Terminal.Echo {
   }
 
   /** A command of another thread does not displace one of the operators. */
-  private synchronized void remember(String line, String ending, List<String> output) {
+  private synchronized void remember(String line, String ending, Supplier<List<String>> output) {
     boolean isOperator = Thread.currentThread().getName().equals(OPERATORS);
     haveOperatorsTyped |= isOperator;
     if (operation > 0 && (isOperator || !haveOperatorsTyped)) {
-      command =
-          Optional.of(new Diagnosis.Command(clock.nowMillis(), relative(line), ending, output));
+      command = Optional.of(new Typed(clock.nowMillis(), relative(line), ending, output));
     }
   }
 
@@ -173,10 +193,34 @@ final class Logbook implements Terminal.Echo {
     return text.replace(directory + "/", "");
   }
 
+  /** Notes that the scenario is over. Call it before the nodes are stopped. */
+  synchronized void end() {
+    atEnd = Optional.of(diagnosis(clock.nowMillis()));
+    begin(0, "The shutdown and the audit");
+  }
+
+  /** Adds the state after the operation that has decided the verdict, or else at the end. */
+  synchronized Result explain(Result result) {
+    return result.with(
+        result.properties().stream()
+            .filter(property -> property.verdict() == result.verdict())
+            .flatMap(property -> property.findings().stream())
+            .findFirst()
+            .map(finding -> afterOperations.get(finding.entry()))
+            .or(() -> atEnd));
+  }
+
   synchronized Diagnosis diagnosis(long millis) {
     List<Diagnosis.Node> nodes = new ArrayList<>();
     outages.forEach((name, outage) -> nodes.add(node(name, outage, millis)));
-    return new Diagnosis(millis, operation, command, nodes);
+    return new Diagnosis(
+        millis,
+        operation,
+        command.map(
+            last ->
+                new Diagnosis.Command(
+                    last.millis(), last.line(), last.ending(), last.output().get())),
+        nodes);
   }
 
   /** Calls the validators in a condition by their names in the scenario. */
@@ -212,7 +256,13 @@ final class Logbook implements Terminal.Echo {
             .collect(Collectors.joining(", "));
     return new Diagnosis.Node(
         name,
-        outage.or(() -> silence).map(why -> why + "; before that ").orElse("")
+        outage
+                .or(() -> silence)
+                .map(why -> why + "; before that ")
+                .orElse(
+                    millis > answer.millis()
+                        ? "as of " + Diagnosis.moment(answer.millis()) + ": "
+                        : "")
             + (chains.isEmpty() ? status.phase() : chains),
         status.conditions().stream()
             .map(

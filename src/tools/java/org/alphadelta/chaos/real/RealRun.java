@@ -10,13 +10,14 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.check.RunFacts;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
-import org.alphadelta.chaos.history.Diagnosis;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.EndCause;
+import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.RunHistory;
 import org.alphadelta.chaos.scenario.ClusterFault;
 import org.alphadelta.chaos.scenario.Deployment;
@@ -160,17 +161,17 @@ public final class RealRun {
   /**
    * Runs the scenario on the calling thread, which also calls the history's readers.
    *
-   * @return the state of the network when the scenario ended, unless the thread was interrupted
+   * @return a function that adds a diagnosis to the checker's result
    * @throws OperatorError if the scenario has {@link #refusals}, or a node does not start
    */
-  public static Optional<Diagnosis> run(Scenario scenario, RunHistory history, Options options) {
+  public static UnaryOperator<Result> run(Scenario scenario, RunHistory history, Options options) {
     List<String> reasons =
         Stream.concat(refusals(scenario).stream(), lacks(scenario).stream()).toList();
     if (!reasons.isEmpty()) {
       throw new OperatorError(ExitCode.USAGE, reasons);
     }
     try {
-      return Optional.of(supervise(scenario, history, options));
+      return supervise(scenario, history, options)::explain;
     } catch (MissionFailed e) {
       throw new OperatorError(ExitCode.CANNOT_TELL, "Cannot set the network up: " + e.getMessage());
     } catch (IOException e) {
@@ -178,11 +179,11 @@ public final class RealRun {
     } catch (InterruptedException e) {
       history.record(new Event.RunEnded(EndCause.INTERRUPTED));
       Thread.currentThread().interrupt();
-      return Optional.empty();
+      return UnaryOperator.identity();
     }
   }
 
-  private static Diagnosis supervise(Scenario scenario, RunHistory history, Options options)
+  private static Logbook supervise(Scenario scenario, RunHistory history, Options options)
       throws IOException, InterruptedException {
     Path directory = options.directory().toAbsolutePath();
     EventLoop loop = new EventLoop();
@@ -207,7 +208,7 @@ public final class RealRun {
       RunContext run =
           new RunContext(
               scenario, homes, loop, history, options.progress(), processes, logbook, computers);
-      run.subscribe(logbook::follow);
+      history.subscribe(logbook::follow);
       run.subscribe(homes::follow);
       new Sentries(run).configure();
       try (Services services = new Services(run)) {
@@ -224,7 +225,8 @@ public final class RealRun {
           relays.serve(
               relayed.parallelStream().map(name -> homes.node(name).backend()).toList(),
               supervisor.traffic());
-          return supervisor.run(options.stop());
+          supervisor.run(options.stop());
+          return logbook;
         }
       }
     }

@@ -10,7 +10,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.alphadelta.chaos.check.RunFacts;
 import org.alphadelta.chaos.fault.FaultPlan;
-import org.alphadelta.chaos.history.Diagnosis;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.EndCause;
 import org.alphadelta.chaos.history.MergedLog;
@@ -89,11 +88,8 @@ final class Supervisor implements AutoCloseable {
     return traffic;
   }
 
-  /**
-   * Runs the scenario to its end, or until {@code stop} becomes true, and returns the state at that
-   * moment.
-   */
-  Diagnosis run(BooleanSupplier stop) throws InterruptedException {
+  /** Runs the scenario to its end, or until {@code stop} becomes true. */
+  void run(BooleanSupplier stop) throws InterruptedException {
     narrator.prepared(scene);
 
     run.record(
@@ -102,7 +98,11 @@ final class Supervisor implements AutoCloseable {
         .pairs()
         .forEach((pair, genesis) -> run.record(new Event.GenesisCreated(pair, genesis)));
     startNodes(stop);
-    Diagnosis diagnosis = stop.getAsBoolean() ? run.logbook().diagnosis(0) : play(stop);
+    if (stop.getAsBoolean()) {
+      run.logbook().end();
+    } else {
+      play(stop);
+    }
     EndCause cause = end.orElse(EndCause.VIOLATION);
     end = Optional.of(cause);
     traffic.end();
@@ -129,7 +129,6 @@ final class Supervisor implements AutoCloseable {
       narrate(narrator::finished);
     }
     run.record(new Event.RunEnded(cause));
-    return diagnosis;
   }
 
   private void narrate(Consumer<Scene> part) throws InterruptedException {
@@ -143,7 +142,7 @@ final class Supervisor implements AutoCloseable {
     loop.runUntil(told::get);
   }
 
-  private Diagnosis play(BooleanSupplier stop) throws InterruptedException {
+  private void play(BooleanSupplier stop) throws InterruptedException {
     try (clients) {
       loop.startClock();
       narrator.started(scene);
@@ -155,17 +154,14 @@ final class Supervisor implements AutoCloseable {
       clients.begin();
       tick();
       Thread operators = loop.inBackground(Logbook.OPERATORS, this::operate);
-      Diagnosis diagnosis;
       try {
         loop.runUntil(() -> end.isPresent() || stop.getAsBoolean());
-        diagnosis = run.logbook().diagnosis(loop.nowMillis());
-        run.logbook().log(MergedLog.PHASE + "The shutdown and the audit");
+        run.logbook().end();
       } finally {
         life.cancel();
         operators.interrupt();
       }
       loop.runUntil(STOP_PATIENCE, () -> !operators.isAlive());
-      return diagnosis;
     }
   }
 

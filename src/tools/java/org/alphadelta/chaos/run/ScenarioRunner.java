@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.alphadelta.chaos.check.Checker;
-import org.alphadelta.chaos.history.Diagnosis;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.HistoryFile;
@@ -140,7 +140,7 @@ public record ScenarioRunner(
         () -> (checker.violated() && !narrator.persists()) || interrupted.getAsBoolean();
     RunHistory history = new RunHistory();
     history.subscribe(reader.andThen(checker));
-    Optional<Diagnosis> diagnosis =
+    UnaryOperator<Result> explained =
         RealRun.run(
             scenario,
             history,
@@ -152,7 +152,7 @@ public record ScenarioRunner(
                 narrator,
                 checker.facts(),
                 catalog.workload(scenario.workload())));
-    return checker.result().with(diagnosis);
+    return explained.apply(checker.result());
   }
 
   /** An engine takes every request to stop for a violation. Only this class knows the cause. */
