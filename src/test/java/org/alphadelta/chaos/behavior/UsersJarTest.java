@@ -10,7 +10,11 @@ import java.nio.file.Path;
 import java.util.List;
 import javax.tools.ToolProvider;
 import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.real.CustomOperation;
+import org.alphadelta.chaos.real.Operator;
 import org.alphadelta.chaos.run.ChaosRun;
+import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.core.OperatorError;
@@ -46,6 +50,7 @@ class UsersJarTest {
                     classes,
                     EXAMPLE.resolve("LatePrecommits.java").toString(),
                     EXAMPLE.resolve("HotAccount.java").toString(),
+                    EXAMPLE.resolve("Reconfigure.java").toString(),
                     EXAMPLE.resolve("FewRounds.java").toString()))
         .isZero();
     Path jar = directory.resolve("late.jar");
@@ -87,6 +92,36 @@ class UsersJarTest {
             .assertValid()
             .transfers();
     assertThat(transfers.finalized()).isGreaterThan(10).isEqualTo(transfers.sent());
+  }
+
+  @Test
+  @Tag("full")
+  @ResourceLock(Simulated.SANDBOX)
+  void theExampleOperationRunsBesideALiarAndAWrongSettingIsNotTheNodesFault() {
+    Path jar = exampleJar(directory);
+    Result right = ChaosRun.file(EXAMPLE.resolve("reconfigure.conf")).withJar(jar).assertValid();
+    Result wrong =
+        ChaosRun.text("life = [{ does = reconfigure, node = v1, setting = \"adn.typo = 1\" }]")
+            .withJar(jar)
+            .assertVerdict(Verdict.UNKNOWN);
+
+    assertThat(right.operations()).map(Result.OperationResult::outcome).containsExactly("done");
+    assertThat(wrong.operations()).map(Result.OperationResult::outcome).containsExactly("mistaken");
+  }
+
+  /** It is not public, so that no other test finds it among the test classes. */
+  private record Named(String name) implements CustomOperation {
+    @Override
+    public void perform(Operator operator, Arguments arguments) {}
+  }
+
+  @Test
+  void refusesAnOperationWhoseNameIsTakenOrMalformed() {
+    for (String name : List.of("rotate", "Two Words")) {
+      assertThatThrownBy(() -> ChaosRun.text("").performing(() -> new Named(name)).assertValid())
+          .isInstanceOf(OperatorError.class)
+          .hasMessageContaining(name);
+    }
   }
 
   /** Users' jars find it through a services file. */

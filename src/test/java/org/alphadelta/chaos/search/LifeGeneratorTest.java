@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.alphadelta.ShortRun;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
@@ -88,7 +87,7 @@ class LifeGeneratorTest {
         .flatMap(Scenario::life)
         .map(Operation::kind)
         .containsAll(
-            Stream.of(Operation.Kind.values())
+            Operation.Kind.builtIn().stream()
                 .filter(kind -> !kind.needsSettling() && kind != Operation.Kind.SETTLE)
                 .toList());
   }

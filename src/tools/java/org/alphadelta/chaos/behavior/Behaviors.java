@@ -15,7 +15,8 @@ import org.alphadelta.core.OperatorError;
 public final class Behaviors {
   public static final Behaviors NONE = new Behaviors(Map.of());
 
-  private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*(-[a-z0-9]+)*");
+  /** The form of a name that scenarios use. */
+  public static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*(-[a-z0-9]+)*");
 
   private record Kind(CatalogEntry entry, String type, Supplier<? extends Behavior> factory) {}
 

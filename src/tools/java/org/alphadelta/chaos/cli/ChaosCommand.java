@@ -17,7 +17,8 @@ public abstract class ChaosCommand extends ToolCommand {
   @Option(
       names = "--with",
       paramLabel = "JAR",
-      description = "Jar or class directory with your own behaviours and properties. Repeatable.")
+      description =
+          "Jar or class directory with your own behaviours, operations, workloads and properties. Repeatable.")
   private List<Path> jars = new ArrayList<>();
 
   protected final ChaosCatalog catalog() {

@@ -123,7 +123,10 @@ final class Entries {
           case "start" -> "{ does = stop, node = v3 }, ";
           default -> "";
         };
-    boolean settles = Labeled.of(Operation.Kind.class, entry.name()).orElseThrow().needsSettling();
+    boolean settles =
+        Labeled.of(Operation.Kind.class, entry.name())
+            .filter(Operation.Kind::needsSettling)
+            .isPresent();
     String life = "life = [" + before + operation + (settles ? ", { does = settle }]" : "]");
     return switch (entry.name()) {
       case "lose-signer", "hijack" -> List.of("network.remote-signers = [v3]", life);

@@ -308,6 +308,7 @@ final class Life {
         }
         crew.machines(node).forEach(crew::start);
       }
+      case CUSTOM -> new Operator(run, crew).perform(operation, run.jars());
       case WAIT -> {
         operation.arguments().number("before-activation").ifPresent(governance::approach);
         ChainName alpha = ChainName.of(crew.stage().pair(), ChainKind.ALPHA);

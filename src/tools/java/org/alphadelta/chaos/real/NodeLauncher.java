@@ -35,7 +35,7 @@ final class NodeLauncher implements AutoCloseable {
   /** The node that writes the class-data archive when it exits, which speeds up later runs. */
   private final Optional<NodeHome> archiveWriter;
 
-  NodeLauncher(RunContext run, List<Path> jars) {
+  NodeLauncher(RunContext run) {
     this.run = run;
     List<NodeHome> nodes = run.homes().nodes();
     List<ProcessHost.Contact> contacts = nodes.stream().map(NodeHome::contact).toList();
@@ -44,7 +44,7 @@ final class NodeLauncher implements AutoCloseable {
         NodeAgent agent =
             NodeAgent.open(
                 new ChaosNodeSetup(
-                    node.name(), node.member().home(), run.scenario(), contacts, jars),
+                    node.name(), node.member().home(), run.scenario(), contacts, run.jars()),
                 event -> run.loop().execute(() -> run.record(event)));
         agents.put(node.name(), agent);
         run.subscribe(agent::follow);

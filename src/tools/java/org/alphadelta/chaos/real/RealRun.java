@@ -207,13 +207,21 @@ public final class RealRun {
               scenario, Files.createDirectories(directory.resolve("homes")), relays, terminal);
       RunContext run =
           new RunContext(
-              scenario, homes, loop, history, options.progress(), processes, logbook, computers);
+              scenario,
+              homes,
+              loop,
+              history,
+              options.progress(),
+              processes,
+              logbook,
+              computers,
+              options.jars());
       history.subscribe(logbook::follow);
       run.subscribe(homes::follow);
       new Sentries(run).configure();
       try (Services services = new Services(run)) {
         services.deploy();
-        try (NodeLauncher launcher = new NodeLauncher(run, options.jars());
+        try (NodeLauncher launcher = new NodeLauncher(run);
             Supervisor supervisor =
                 new Supervisor(
                     run,

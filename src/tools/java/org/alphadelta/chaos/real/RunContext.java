@@ -1,6 +1,7 @@
 package org.alphadelta.chaos.real;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.RunHistory;
@@ -12,6 +13,7 @@ import org.alphadelta.harness.Terminal;
  * The things that all parts of a real run share.
  *
  * @param progress receives lines for the user
+ * @param jars the user's jars
  */
 record RunContext(
     Scenario scenario,
@@ -21,7 +23,8 @@ record RunContext(
     Consumer<String> progress,
     Processes processes,
     Logbook logbook,
-    Computers computers) {
+    Computers computers,
+    List<Path> jars) {
 
   Terminal terminal() {
     return homes.terminal();

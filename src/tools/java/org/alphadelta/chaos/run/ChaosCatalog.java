@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -13,6 +14,7 @@ import org.alphadelta.chaos.behavior.Behavior;
 import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.check.Checker;
 import org.alphadelta.chaos.check.Property;
+import org.alphadelta.chaos.real.CustomOperation;
 import org.alphadelta.chaos.real.RealRun;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
@@ -35,22 +37,25 @@ import org.alphadelta.crypto.Ed25519;
  *
  * @param properties creates the user's properties, a new instance for each run
  * @param workloads creates the user's workloads
+ * @param operations describes the user's operations
  * @param jars the absolute paths of the jars or class directories with the user's classes
  */
 public record ChaosCatalog(
     Behaviors behaviors,
     List<Supplier<? extends Property>> properties,
     List<Supplier<Workload>> workloads,
+    List<CatalogEntry> operations,
     List<Path> jars) {
   public ChaosCatalog {
     properties = List.copyOf(properties);
     workloads = List.copyOf(workloads);
+    operations = List.copyOf(operations);
     jars = List.copyOf(jars);
   }
 
   public ChaosCatalog(
       Behaviors behaviors, List<Supplier<? extends Property>> properties, List<Path> jars) {
-    this(behaviors, properties, List.of(), jars);
+    this(behaviors, properties, List.of(), List.of(), jars);
   }
 
   public static ChaosCatalog builtIn() {
@@ -69,12 +74,14 @@ public record ChaosCatalog(
     ChaosCatalog found = in(more);
     if (found.behaviors.entries().isEmpty()
         && found.properties.isEmpty()
-        && found.workloads.isEmpty()) {
+        && found.workloads.isEmpty()
+        && found.operations.isEmpty()) {
       throw OperatorError.usage(
-          "No class in %s implements %s, %s or %s. Check that it is the right jar."
+          "No class in %s implements %s, %s, %s or %s. Check that it is the right jar."
               .formatted(
                   String.join(" or ", more.stream().map(Path::toString).toList()),
                   Behavior.class.getName(),
+                  CustomOperation.class.getName(),
                   Workload.class.getName(),
                   Property.class.getName()));
     }
@@ -88,7 +95,23 @@ public record ChaosCatalog(
         Behaviors.load(extensions),
         List.copyOf(extensions.find(Property.class)),
         extensions.find(Workload.class),
+        extensions.find(CustomOperation.class).stream().map(one -> entry(one.get())).toList(),
         jars);
+  }
+
+  static CatalogEntry entry(CustomOperation operation) {
+    try {
+      return new CatalogEntry(
+          Objects.requireNonNull(operation.name(), "name() returned null"),
+          CatalogEntry.Category.OPERATION,
+          Objects.requireNonNull(operation.description(), "description() returned null"),
+          "",
+          CatalogEntry.ON_NODES,
+          operation.parameters(),
+          Set.of());
+    } catch (RuntimeException | LinkageError e) {
+      throw Extensions.failure("operation", operation.getClass(), "while it described itself", e);
+    }
   }
 
   ChaosCatalog and(ChaosCatalog other) {
@@ -96,6 +119,7 @@ public record ChaosCatalog(
         behaviors.and(other.behaviors),
         Stream.concat(properties.stream(), other.properties.stream()).toList(),
         Stream.concat(workloads.stream(), other.workloads.stream()).toList(),
+        Stream.concat(operations.stream(), other.operations.stream()).toList(),
         Stream.concat(jars.stream(), other.jars.stream())
             .map(jar -> jar.toAbsolutePath().normalize())
             .distinct()
@@ -120,6 +144,15 @@ public record ChaosCatalog(
               CatalogEntry.ON_NODES,
               List.of(),
               Set.of()));
+    }
+    for (CatalogEntry one : operations) {
+      if (new Catalog(entries).find(one.name()).isPresent()
+          || !Behaviors.NAME.matcher(one.name()).matches()) {
+        throw OperatorError.usage(
+            "The name '%s' of your operation is taken or malformed. Rename the class, or let name() return lower-case words with hyphens."
+                .formatted(one.name()));
+      }
+      entries.add(one);
     }
     return new Catalog(entries);
   }

@@ -14,6 +14,7 @@ import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.check.Property;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.real.CustomOperation;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.OperatorError;
@@ -82,6 +83,18 @@ public final class ChaosRun {
   /** Adds a property that is checked like the built-in ones. */
   public ChaosRun checking(Supplier<? extends Property> property) {
     return and(new ChaosCatalog(Behaviors.NONE, List.of(property), origin(property.get())));
+  }
+
+  /** Adds an operation that a life can name. The run creates its own instances of the class. */
+  public ChaosRun performing(Supplier<? extends CustomOperation> operation) {
+    CustomOperation sample = operation.get();
+    return and(
+        new ChaosCatalog(
+            Behaviors.NONE,
+            List.of(),
+            List.of(),
+            List.of(ChaosCatalog.entry(sample)),
+            origin(sample)));
   }
 
   /** Adds all behaviours and properties of a jar, as {@code --with} does. */

@@ -1,8 +1,10 @@
 package org.alphadelta.chaos.scenario;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -15,13 +17,16 @@ import java.util.stream.Stream;
 final class LifeReader {
 
   private final NetworkReader nodes;
+  private final Map<String, CatalogEntry> known = new LinkedHashMap<>();
   private final List<Operation> life = new ArrayList<>();
   private final Stage first;
 
   /** The nodes that have been started since the last restart. */
   private final Set<String> present;
 
-  LifeReader(NetworkReader nodes, Stage first) {
+  LifeReader(NetworkReader nodes, Stage first, Catalog catalog) {
+    Operation.Kind.builtIn().forEach(kind -> known.put(kind.label(), kind.entry()));
+    catalog.of(CatalogEntry.Category.OPERATION).forEach(entry -> known.put(entry.name(), entry));
     this.nodes = nodes;
     this.first = first;
     this.present = new LinkedHashSet<>(first.running());
@@ -53,8 +58,9 @@ final class LifeReader {
       }
       field
           .get("does")
-          .label("operation", List.of(Operation.Kind.values()))
-          .ifPresent(kind -> read(kind, field));
+          .oneOf("operation", known.keySet())
+          .map(known::get)
+          .ifPresent(entry -> read(entry, field));
     }
     if (life.reversed().stream()
         .map(Operation::kind)
@@ -66,14 +72,14 @@ final class LifeReader {
     return List.copyOf(life);
   }
 
-  private void read(Operation.Kind kind, ScenarioKey field) {
-    Arguments arguments =
-        new ArgumentReader(nodes.nodes()).read(field, kind.entry(), List.of("does"));
-    if (kind.entry().parameters().stream()
+  private void read(CatalogEntry entry, ScenarioKey field) {
+    Arguments arguments = new ArgumentReader(nodes.nodes()).read(field, entry, List.of("does"));
+    if (entry.parameters().stream()
         .anyMatch(one -> one.required() && !arguments.values().containsKey(one.name()))) {
       return;
     }
-    Operation operation = new Operation(kind, arguments);
+    Operation operation = Operation.of(entry, arguments);
+    Operation.Kind kind = operation.kind();
     operation.newcomers().forEach(name -> nodes.add(name, field));
     if (kind == Operation.Kind.JOIN && !isAwaited(operation.node())) {
       nodes.add(operation.node(), field);

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.scenario;
 
+import com.google.common.collect.Maps;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,8 +13,13 @@ import org.alphadelta.core.chain.Role;
 
 /**
  * One thing that the operators do in a network's life. It begins when the one before it is over.
+ *
+ * @param arguments the settings that adn understands. Of a user's operation, that is only its node.
+ * @param custom present for {@link Kind#CUSTOM}
  */
-public record Operation(Kind kind, Arguments arguments) {
+public record Operation(Kind kind, Arguments arguments, Optional<Custom> custom) {
+  /** A user's operation. Its settings are kept apart, so that they can have any name. */
+  public record Custom(CatalogEntry entry, Arguments arguments) {}
 
   /** The credits that a {@code transfer} sends. */
   public static final long TRANSFER_CREDITS = 500;
@@ -120,6 +126,7 @@ public record Operation(Kind kind, Arguments arguments) {
         "Lets an exchange credit deposits from a node until 'settle', and orders withdrawals there. It turns to other nodes after an error.",
         node()),
     SETTLE("Ends all lags, waits for all payments, and lets the exchange reconcile its ledger."),
+    CUSTOM("Stands for every operation from a user's jar."),
     WAIT(
         "Lets the chains run.",
         Parameter.optional("blocks", Type.NUMBER, "The number of Alpha blocks. The default is 10."),
@@ -141,6 +148,11 @@ public record Operation(Kind kind, Arguments arguments) {
               CatalogEntry.ON_NODES,
               List.of(parameters),
               Set.of());
+    }
+
+    /** Returns the operations that adn itself has. */
+    public static List<Kind> builtIn() {
+      return Stream.of(values()).filter(kind -> kind != CUSTOM).toList();
     }
 
     public CatalogEntry entry() {
@@ -242,8 +254,32 @@ public record Operation(Kind kind, Arguments arguments) {
     }
   }
 
+  public Operation(Kind kind, Arguments arguments) {
+    this(kind, arguments, Optional.empty());
+  }
+
+  /** Returns the operation that an entry describes, whether it is built in or a user's. */
+  public static Operation of(CatalogEntry entry, Arguments given) {
+    Kind kind = Labeled.of(Kind.class, entry.name()).orElse(Kind.CUSTOM);
+    return kind == Kind.CUSTOM
+        ? new Operation(
+            kind,
+            new Arguments(Maps.filterKeys(given.values(), "node"::equals)),
+            Optional.of(new Custom(entry, given)))
+        : new Operation(kind, given);
+  }
+
   public static Operation of(Kind kind, String node) {
     return new Operation(kind, Arguments.NONE.with("node", new Arguments.Text(node)));
+  }
+
+  public CatalogEntry entry() {
+    return custom.map(Custom::entry).orElse(kind.entry());
+  }
+
+  /** Returns all settings that the scenario gives. */
+  public Arguments given() {
+    return custom.map(Custom::arguments).orElse(arguments);
   }
 
   /** Returns the node that the operation is about, or "" if it is about the whole network. */
@@ -311,7 +347,7 @@ public record Operation(Kind kind, Arguments arguments) {
 
   /** Returns a phrase such as "rotate v1" or "upgrade to mainnet". */
   public String describe() {
-    return (kind.label() + " " + target().map(network -> "to " + network).orElse(node())).strip()
+    return (entry().name() + " " + target().map(network -> "to " + network).orElse(node())).strip()
         + arguments.text("fault").map(fault -> " with " + fault).orElse("");
   }
 

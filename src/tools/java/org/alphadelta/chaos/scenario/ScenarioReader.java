@@ -153,7 +153,8 @@ public final class ScenarioReader {
     Scenario.Network network = networks.apply(nodes, root.get("network"));
 
     Deployment deployment = nodes.deployment(root.get("network"), network);
-    List<Operation> life = new LifeReader(nodes, Stage.first(network, deployment)).readAll(root);
+    List<Operation> life =
+        new LifeReader(nodes, Stage.first(network, deployment), catalog).readAll(root);
     Scenario.Network everyone = network.withNewcomersOf(life);
 
     Map<Scenario.Joiner, ScenarioKey> joiners =

@@ -81,7 +81,7 @@ public final class ScenarioWriter {
     file.unlessEmpty("joiners", scenario.joiners(), all -> list(all, ScenarioWriter::joiner));
     List<String> life =
         scenario.life().stream()
-            .map(one -> does(one.kind().label(), one.arguments()).toString())
+            .map(one -> does(one.entry().name(), one.given()).toString())
             .toList();
     file.unlessEmpty("life", life, ScenarioWriter::oneOnEachLine);
     for (String node : scenario.byzantine()) {

@@ -208,7 +208,7 @@ public record Stage(
     return switch (operation.kind()) {
       case ADD, REMOVE, REPLACE, ROLE, SET_PARAMETERS, UPGRADE, PROPOSE, ACTIVATE ->
           Optional.empty();
-      case RESTART, JOIN, SETTLE, WAIT -> Optional.empty();
+      case RESTART, JOIN, SETTLE, WAIT, CUSTOM -> Optional.empty();
       case ROTATE, LEAVE, TRANSFER, FOLLOW, STOP, DROP_CHAINS, PAY, EXCHANGE, HIJACK, LOSE_SIGNER ->
           idle;
       case START -> unless(idle.isPresent(), node + " already runs");

@@ -66,7 +66,7 @@ public record EngineRunner(
     List<CatalogEntry> entries = new ArrayList<>(behaviors.entries());
     Stream.of(NetworkFault.values()).map(NetworkFault::entry).forEach(entries::add);
     Stream.of(HostFault.values()).map(HostFault::entry).forEach(entries::add);
-    Stream.of(Operation.Kind.values()).map(Operation.Kind::entry).forEach(entries::add);
+    Operation.Kind.builtIn().stream().map(Operation.Kind::entry).forEach(entries::add);
     entries.addAll(Checker.catalog());
     properties.get().forEach(one -> entries.add(Checker.entry(one, CatalogEntry.Category.ALWAYS)));
     return new Catalog(entries);

@@ -78,7 +78,7 @@ public final class LifeGenerator {
           Map.entry(Kind.DROP_CHAINS, 4));
 
   private static final List<Kind> KINDS =
-      Stream.of(Kind.values())
+      Kind.builtIn().stream()
           .filter(kind -> !kind.needsSettling() && kind != Kind.SETTLE)
           .flatMap(kind -> Collections.nCopies(WEIGHTS.getOrDefault(kind, 1), kind).stream())
           .toList();

@@ -105,13 +105,13 @@ final class LifeReductions {
   }
 
   private static Stream<Operation> withoutArgument(Operation operation) {
-    var given = operation.arguments().values();
-    return operation.kind().entry().parameters().stream()
+    var given = operation.given().values();
+    return operation.entry().parameters().stream()
         .filter(one -> !one.required() && given.containsKey(one.name()))
         .map(
             one ->
-                new Operation(
-                    operation.kind(),
+                Operation.of(
+                    operation.entry(),
                     new Arguments(Maps.filterKeys(given, key -> !key.equals(one.name())))));
   }
 }

@@ -18,6 +18,8 @@ import java.util.function.Consumer;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.HistoryJson;
+import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioDraft;
@@ -85,9 +87,25 @@ public final class NodeAgent implements AutoCloseable {
             setup.jars().stream().map(jar -> jar.toAbsolutePath().toString()).toList()));
   }
 
-  /** Leaves out the expectations, which may name properties that the node does not know. */
+  /**
+   * Leaves out the expectations and the user's operations, which may name classes that the node
+   * does not know.
+   */
   private static String text(Scenario all) {
-    return ScenarioWriter.write(ScenarioDraft.of(all, d -> d.expect = Scenario.Expectations.NONE));
+    return ScenarioWriter.write(
+        ScenarioDraft.of(
+            all,
+            d -> {
+              d.expect = Scenario.Expectations.NONE;
+              d.life =
+                  d.life.stream()
+                      .map(
+                          one ->
+                              one.custom().isPresent()
+                                  ? new Operation(Operation.Kind.WAIT, Arguments.NONE)
+                                  : one)
+                      .toList();
+            }));
   }
 
   /**

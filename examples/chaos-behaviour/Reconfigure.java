@@ -1,0 +1,27 @@
+import java.util.List;
+import org.alphadelta.chaos.real.CustomOperation;
+import org.alphadelta.chaos.real.Operator;
+import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Parameter;
+
+/** Restarts a node with another setting. reconfigure.conf uses it. */
+public final class Reconfigure implements CustomOperation {
+  @Override
+  public List<Parameter> parameters() {
+    return List.of(
+        Parameter.required("node", Parameter.Type.NODE, "The node to restart."),
+        Parameter.required("setting", Parameter.Type.WORD, "A line for its configuration."));
+  }
+
+  @Override
+  public void perform(Operator operator, Arguments arguments) {
+    String node = arguments.text("node").orElseThrow();
+    String setting = arguments.text("setting").orElseThrow();
+    operator.whileStopped(
+        node,
+        () -> {
+          operator.terminal().configure(operator.node(node).home(), List.of(setting));
+          operator.insist(node, "config validate");
+        });
+  }
+}
