@@ -33,7 +33,7 @@ final class GovernanceRules extends NamedProperty {
   private static final int MAX_CHANGES = 3;
 
   /** The operators vote one after the other, and each may need this many blocks. */
-  private static final int BLOCKS_PER_VOTE = 3;
+  private static final int BLOCKS_PER_VOTE = 2;
 
   private static final int GOVERNANCE_PERCENT = 67;
 

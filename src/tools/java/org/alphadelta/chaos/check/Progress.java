@@ -97,7 +97,8 @@ final class Progress extends NamedProperty {
     if (run.scenario().isLife()) {
       boolean outOfTime =
           run.millis() >= run.scenario().end().atMost().toMillis()
-              && run.life().results().stream().noneMatch(one -> one.outcome().equals("failed"));
+              && run.life().results().stream()
+                  .noneMatch(one -> List.of("failed", "mistaken").contains(one.outcome()));
       findings.unknown(
           (outOfTime
                   ? "The life reached its time limit after %s; raise end.at-most."

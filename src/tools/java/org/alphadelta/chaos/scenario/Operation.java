@@ -53,7 +53,7 @@ public record Operation(Kind kind, Arguments arguments, Optional<Custom> custom)
     PROPOSE(
         "Proposes an upgrade and votes on it. Alpha then slows down until 'activate'.", upgrade()),
     ACTIVATE(
-        "Runs past the activation height, until every running Yes voter signs the new chains.",
+        "Runs until all proposed upgrades are decided, and every running Yes voter signs the new chains.",
         Parameter.optional(
             "fails-over",
             Type.NODE,
@@ -72,7 +72,7 @@ public record Operation(Kind kind, Arguments arguments, Optional<Custom> custom)
             "The peers that it is given. The default is all validators and outsiders."),
         Parameter.optional("stays", Type.FLAG, "Keeps it on the chains of its pin file.")),
     FOLLOW(
-        "Takes a validator that an upgrade has listed under 'kept' to the newest chains, with 'adn upgrade follow'.",
+        "Takes a node that an upgrade has left behind to the newest chains, with 'adn upgrade follow'.",
         node()),
     TRANSFER(
         "Sends credits from a validator's first account with 'adn tx transfer'.",
