@@ -72,7 +72,8 @@ public record AtomicFile(Disk disk, Path path) {
     return name.endsWith(BESIDE);
   }
 
-  static Path directory(Path file) {
+  /** Returns the directory that holds the name of a file. */
+  public static Path directory(Path file) {
     Path parent = file.getParent();
     if (parent == null) {
       throw new IllegalArgumentException("the path has no parent directory: " + file);

@@ -57,7 +57,7 @@ public final class ReadOnlyDisk implements Disk {
 
   @Override
   public void syncDirectory(Path directory) {
-    throw refused("sync", directory);
+    // This view changes no name, so there is nothing to sync.
   }
 
   @Override

@@ -87,9 +87,10 @@ public final class SlotFile implements AutoCloseable {
     try {
       int slotBytes = sizing.applyAsInt(file);
       Slot newest = newest(path, file, slotBytes);
-      // A killed process may have written without syncing. Sync before anything relies on the
-      // value.
+      // A killed process may have written or renamed the file without syncing. Sync before anything
+      // relies on the value.
       file.sync();
+      disk.syncDirectory(AtomicFile.directory(path));
       return Optional.of(new SlotFile(path, file, slotBytes, newest));
     } catch (RuntimeException e) {
       file.close();

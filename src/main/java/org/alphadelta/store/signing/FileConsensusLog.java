@@ -115,6 +115,9 @@ public final class FileConsensusLog implements ConsensusLog {
   static FileConsensusLog opened(Disk disk, Path path) {
     if (!disk.exists(path)) {
       new AtomicFile(disk, path).replace(blank());
+    } else {
+      // A killed process may have replaced the log without syncing its name.
+      disk.syncDirectory(AtomicFile.directory(path));
     }
     DiskFile file = disk.open(path);
     try {
