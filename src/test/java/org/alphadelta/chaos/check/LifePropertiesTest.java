@@ -77,6 +77,14 @@ class LifePropertiesTest {
   }
 
   @Test
+  void aMomentaryFaultExcusesNoOperation() {
+    run.withFault("command-power-loss", "v2");
+    run.add(new Event.RuleStarted("command-power-loss"));
+    giveUp(run);
+    assertThat(run.verdict(OPERATIONS)).isEqualTo(Verdict.INVALID);
+  }
+
+  @Test
   void aFailedInspectionNamesItsCheck() {
     run.add(new Event.Inspected("v1", "journals.verified", false, "a record is missing"));
     assertThat(run.violated()).containsExactly(OPERATIONS);

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.ObservedLife;
 import org.alphadelta.chaos.history.Result;
@@ -16,6 +18,7 @@ import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.ChainKind;
 
 /** How far a life has come, and what would excuse it for going no further. */
@@ -89,7 +92,7 @@ final class LifeFacts {
     } else if (event instanceof Event.RuleStarted e) {
       rulesOn.add(e.rule());
     } else if (event instanceof Event.RuleEnded e) {
-      faultEndedMillis = fault().isPresent() ? run.millis() : faultEndedMillis;
+      faultEndedMillis = faultsOn().findAny().isPresent() ? run.millis() : faultEndedMillis;
       rulesOn.remove(e.rule());
     } else if (event instanceof Event.Overloaded e) {
       lagMillis += e.lagMillis();
@@ -176,19 +179,27 @@ final class LifeFacts {
 
   /** Returns whether a fault or an overload may have kept a vote from the block of its deadline. */
   boolean wasDisturbedAt(long deadline) {
-    return hindrance().isPresent()
+    return faultsOn().findAny().isPresent()
+        || hindrance().isPresent()
         || faultEndedMillis
             >= alpha().firstStoredMillis(deadline).orElse(run.millis()) - RECOVERY_MILLIS;
   }
 
-  private Optional<String> fault() {
-    return scenario.faults().stream().map(Rule::id).filter(rulesOn::contains).findFirst();
+  private Stream<Rule> faultsOn() {
+    return scenario.faults().stream().filter(rule -> rulesOn.contains(rule.id()));
   }
 
-  /** Returns what has hindered the present operation or the calm period. Liars are no excuse. */
+  /**
+   * Returns what has hindered the present operation or the calm period. Liars are no excuse, and
+   * neither is a fault after which the node starts again at once.
+   */
   Optional<String> hindrance() {
-    return fault()
-        .map(id -> "the fault " + id + " was still on")
+    return faultsOn()
+        .filter(
+            rule ->
+                Labeled.of(HostFault.class, rule.does()).filter(HostFault::isMomentary).isEmpty())
+        .findFirst()
+        .map(rule -> "the fault " + rule.id() + " was still on")
         .or(
             () ->
                 Optional.of("the machine was overloaded")

@@ -169,6 +169,11 @@ public enum HostFault implements Labeled {
     return (name().contains("POWER_LOSS") && !needsCluster()) || this == BLACKOUT;
   }
 
+  /** Returns whether the fault strikes once, and keeps nothing down for the rest of its rule. */
+  public boolean isMomentary() {
+    return countsSyncs() || this == COMMAND_POWER_LOSS;
+  }
+
   private static Parameter syncedFile() {
     return Parameter.optional(
         "file",

@@ -52,7 +52,7 @@ final class PowerCuts implements Machines, Computers.Listener {
   @Override
   public void inject(HostFault fault, Rule rule, Draws draws) {
     Cut cut = new Cut(fault, rule, draws);
-    if (fault.countsSyncs() || fault == HostFault.COMMAND_POWER_LOSS) {
+    if (fault.isMomentary()) {
       waiting.put(cut, 0L);
       return;
     }

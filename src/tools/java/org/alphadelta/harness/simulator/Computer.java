@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
-import org.alphadelta.harness.Directories;
 
 /**
  * Simulated processes that lose power together. Their unsynced changes stay at risk after they have
@@ -31,7 +30,7 @@ public final class Computer {
    */
   public record Sync(Path file, boolean isDone, List<String> command) {}
 
-  final PageCache cache;
+  final WriteCache cache;
 
   /** The directories in the system's /tmp, which does not survive a boot. */
   final List<Path> temporary = new ArrayList<>();
@@ -44,7 +43,7 @@ public final class Computer {
   public Computer(Path root, SyncWatcher watcher) {
     this.root = root.normalize();
     this.watcher = watcher;
-    this.cache = new PageCache(this::isAtRisk);
+    this.cache = new WriteCache(this::isAtRisk);
     SimulatedProcess.current().open.put(cache, root);
   }
 
@@ -114,9 +113,11 @@ public final class Computer {
    */
   public SortedSet<Path> cutPower(long seed) {
     processes.keySet().forEach(SimulatedProcess::destroyForcibly);
-    temporary.forEach(Directories::delete);
-    temporary.clear();
     try {
+      for (Path directory : temporary) {
+        WriteCache.deleteTree(directory);
+      }
+      temporary.clear();
       return cache.cut(root, new SplittableRandom(seed));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -35,17 +35,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Files and LevelDB are real. These calls tie them to their process, let a sync take virtual time,
- * and report each change to the {@link PageCache} of the process.
+ * and report each change to the {@link WriteCache} of the process.
  */
 public final class FileCalls {
 
   private static final long DISK_BYTES = 1L << 40;
 
-  private static final PageCache NO_CACHE = new PageCache(path -> false);
+  private static final WriteCache NO_CACHE = new WriteCache(path -> false);
 
   private FileCalls() {}
 
-  private static PageCache cache() {
+  private static WriteCache cache() {
     return SimulatedProcess.current().computer.map(own -> own.cache).orElse(NO_CACHE);
   }
 
@@ -69,7 +69,7 @@ public final class FileCalls {
   @Replaces(FileChannel.class)
   public static FileChannel open(Path file, Set<OpenOption> options, FileAttribute<?>[] attributes)
       throws IOException {
-    PageCache.Call<FileChannel> call = () -> FileChannel.open(file, options, attributes);
+    WriteCache.Call<FileChannel> call = () -> FileChannel.open(file, options, attributes);
     return owned(
         options.contains(StandardOpenOption.TRUNCATE_EXISTING)
             ? cache().writing(call, file)

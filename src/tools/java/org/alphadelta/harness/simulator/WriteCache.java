@@ -1,5 +1,7 @@
 package org.alphadelta.harness.simulator;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -26,7 +28,6 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.alphadelta.harness.Directories;
 
 /**
  * The unsynced changes that one computer has made to the real files below a directory. A power cut
@@ -38,7 +39,7 @@ import org.alphadelta.harness.Directories;
  * <p>Files are known by their inodes, so they stay at risk when a real {@code mv} moves them. The
  * changes of such a program are durable at once.
  */
-final class PageCache implements Closeable {
+final class WriteCache implements Closeable {
   private static final int LOG_BLOCK_BYTES = 32 * 1024;
   private static final int LOG_HEADER_BYTES = 7;
 
@@ -72,7 +73,7 @@ final class PageCache implements Closeable {
   /** For the directory of a LevelDB, the batches since its last sync. */
   private final Map<Inode, Integer> batches = new LinkedHashMap<>();
 
-  PageCache(Predicate<Path> isTracked) {
+  WriteCache(Predicate<Path> isTracked) {
     this.isTracked = isTracked;
   }
 
@@ -228,7 +229,7 @@ final class PageCache implements Closeable {
     Path target = paths.getLast();
     places.values().removeIf(place -> place.startsWith(target));
     if (paths.size() == 1) {
-      Directories.delete(target);
+      deleteTree(target);
     } else {
       locate(Files.move(target, paths.getFirst()), places);
     }
@@ -265,6 +266,12 @@ final class PageCache implements Closeable {
     if (!ends.isEmpty()) {
       Files.write(
           newest.get(), Arrays.copyOf(log.array(), ends.get(Math.max(0, ends.size() - count))));
+    }
+  }
+
+  static void deleteTree(Path root) throws IOException {
+    if (Files.exists(root)) {
+      MoreFiles.deleteRecursively(root, RecursiveDeleteOption.ALLOW_INSECURE);
     }
   }
 

@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each test cuts the power with many seeds, and names all states that the disk may then have. */
-class PageCacheTest {
+class WriteCacheTest {
   private static final int SEEDS = 60;
 
-  private final PageCache cache = new PageCache(path -> true);
+  private final WriteCache cache = new WriteCache(path -> true);
   @TempDir private Path directory;
 
   private interface Work {
