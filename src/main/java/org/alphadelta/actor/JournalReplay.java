@@ -49,7 +49,7 @@ public record JournalReplay(ActorSystem<?> system, Duration timeout) {
               system.systemActorOf(reader, "replay-" + UUID.randomUUID(), Props.empty()));
       plugin.tell(new JournalProtocol.ReplayMessages(from, to, limit, stream, replyTo), replyTo);
     } catch (IllegalStateException terminating) {
-      result.completeExceptionally(terminating);
+      result.completeExceptionally(new TimeoutException("the node is stopping"));
     }
     return result;
   }

@@ -123,24 +123,26 @@ public final class RouteTable {
               "The node's copy of this data is damaged. Ask another node.")
           .answer();
     }
-
-    LogCode.HTTP_REQUEST_FAILED.log(
-        "the request {} /{} has failed", call.method(), String.join("/", call.segments()), cause);
+    String request = call.method() + " /" + String.join("/", call.segments());
+    if (cause instanceof TimeoutException) {
+      // The node is busy or stopping. A stack trace would suggest a bug.
+      LogCode.HTTP_REQUEST_FAILED.log("the request {} has timed out", request);
+      return Problem.of(
+              Status.UNAVAILABLE,
+              "node-silent",
+              "The node did not respond in time. Try again in a few seconds.")
+          .answer();
+    }
+    LogCode.HTTP_REQUEST_FAILED.log("the request {} has failed", request, cause);
     if (cause instanceof JournalDamage) {
       return Problem.of(Status.UNEXPECTED, JournalDamage.CODE, String.valueOf(cause.getMessage()))
           .withHint("Stop the node and run 'adn journal verify'.")
           .answer();
     }
-    return cause instanceof TimeoutException
-        ? Problem.of(
-                Status.UNAVAILABLE,
-                "node-silent",
-                "The node did not respond in time. Try again in a few seconds.")
-            .answer()
-        : Problem.of(
-                Status.UNEXPECTED,
-                "unexpected",
-                "The node failed to handle the request. See its log for the cause.")
-            .answer();
+    return Problem.of(
+            Status.UNEXPECTED,
+            "unexpected",
+            "The node failed to handle the request. See its log for the cause.")
+        .answer();
   }
 }
