@@ -103,6 +103,25 @@ class LifePropertiesTest {
     assertThat(run.verdict("every-rule-fired")).isEqualTo(verdict);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "margin-lost, 9, VALID",
+    "signer-away, 1, INVALID",
+    "clock-wrong, 1, INVALID",
+    "proposal-open, 5, VALID",
+    "proposal-open, 6, INVALID",
+    "change-pending, 6, INVALID",
+    "validator-removed, 6, INVALID"
+  })
+  void aConditionNeedsACause(String code, int reports, Verdict verdict) {
+    HandMadeRun life = new HandMadeRun(Mode.SIM);
+    life.grow(ALPHA, 2);
+    for (int i = 0; i < reports; i++) {
+      life.add(new Event.HealthReported("v1", List.of(code)));
+    }
+    assertThat(life.verdict("true-conditions")).isEqualTo(verdict);
+  }
+
   @Test
   void aJoinerMustGetIn() {
     HandMadeRun life = life(Operation.of(Operation.Kind.JOIN, "j"), "v4");

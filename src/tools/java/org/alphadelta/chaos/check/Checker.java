@@ -119,6 +119,7 @@ public final class Checker implements Consumer<Entry> {
         OperationsSucceed.ofOperators(),
         new ChainsGoOn(),
         new NoFalseAlarm(),
+        new TrueConditions(),
         new Progress());
   }
 

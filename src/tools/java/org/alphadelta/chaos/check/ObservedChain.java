@@ -86,7 +86,7 @@ public final class ObservedChain {
    * Returns the parameters of a height, or the newest known ones. {@link CommitteeModel} vouches
    * for them up to a split, after which they stay.
    */
-  ChainParameters parameters(long height) {
+  public ChainParameters parameters(long height) {
     return committee(Math.min(height, split().orElse(height)))
         .parameters()
         .orElse(genesis.parameters().chain());

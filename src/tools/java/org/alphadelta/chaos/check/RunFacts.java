@@ -258,6 +258,14 @@ public final class RunFacts {
     return millis - readySinceMillis.getOrDefault(node, millis);
   }
 
+  /** Returns whether a sound node's chains have an honest quorum, and no fault is on. */
+  public boolean hasNoExcuse(String node) {
+    return life.mustWork(node)
+        && life.deception(node).isEmpty()
+        && damaged.isEmpty()
+        && life.hindrance().isEmpty();
+  }
+
   /** Returns whether a fault has ever rolled back or damaged a node's disk. */
   public boolean isDamaged(String node) {
     return damaged.contains(node);

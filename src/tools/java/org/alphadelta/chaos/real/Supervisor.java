@@ -45,6 +45,7 @@ final class Supervisor implements AutoCloseable {
   private final Life life;
   private final Narrator narrator;
   private final Scene scene;
+  private final RunFacts facts;
 
   /**
    * The time in which the chain was held, a node was starting or the machine was overloaded. It
@@ -77,6 +78,7 @@ final class Supervisor implements AutoCloseable {
     this.clients = new Clients(run, nodes, facts, workload);
     this.crew = new Crew(run, nodes, services);
     this.narrator = narrator;
+    this.facts = facts;
     this.scene = new Scene(run, crew);
     this.life = new Life(run, crew, clients, narrator);
 
@@ -126,6 +128,9 @@ final class Supervisor implements AutoCloseable {
     }
     if (cause == EndCause.FINISHED && run.scenario().isLife()) {
       life.verifyJournals();
+      if (Simulation.isActive()) {
+        LogAudit.ofAll(run);
+      }
       narrate(narrator::finished);
     }
     run.record(new Event.RunEnded(cause));
@@ -169,6 +174,9 @@ final class Supervisor implements AutoCloseable {
     try {
       if (run.scenario().isLife()) {
         EndCause cause = life.live(plan::calm) ? EndCause.FINISHED : EndCause.TIME_LIMIT;
+        if (cause == EndCause.FINISHED && Simulation.isActive()) {
+          NodeAudit.ofAll(run, crew, facts);
+        }
         loop.execute(
             cause == EndCause.FINISHED
                 ? () -> isFinishing = true

@@ -1,0 +1,35 @@
+package org.alphadelta.chaos.real;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Set;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.MergedLog;
+import org.alphadelta.chaos.run.ChaosCatalog;
+import org.alphadelta.chaos.run.ScenarioSource;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LogAuditTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      node.thread-failed a thread has failed | byzantine.v4 = [{ does = mute }] | false
+      peer.bad-data x sent invalid data | byzantine.v4 = [{ does = mute }] | true
+      peer.bad-data x sent invalid data | seed = 1 | false
+      peer.closing closing the connection to x: misbehaved, y | seed = 1 | false
+      peer.unreachable cannot reach x | seed = 1 | true
+      storage.write-failed no space | faults = [{ does = full-disk, node = v1 }] | true
+      storage.write-failed no space | faults = [{ does = full-disk, node = v2 }] | false
+      """)
+  void anErrorInTheLogNeedsACause(String line, String file, boolean isClean) {
+    Scenario scenario = ChaosCatalog.builtIn().read(new ScenarioSource("log", file), Set.of());
+    MergedLog log = new MergedLog(List.of(new MergedLog.Line(0, "v1", "WARN", line)));
+    assertThat(LogAudit.of(scenario, List.of("v1"), log).stream().allMatch(Event.Inspected::ok))
+        .isEqualTo(isClean);
+  }
+}

@@ -1,0 +1,137 @@
+package org.alphadelta.chaos.check;
+
+import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.Table;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.governance.GovernanceState;
+
+/** Compares the conditions of honest nodes with the scenario and with the state of their chain. */
+final class TrueConditions extends NamedProperty {
+  /** A condition follows its chain within a second or two, and reports come once a second. */
+  private static final int WRONG_REPORTS = 6;
+
+  /** A state of the chain, which a node reports with one of these codes. */
+  private enum Subject {
+    UPGRADE("an open upgrade proposal", "vote-needed proposal-open"),
+    VOTE("an upgrade proposal without its vote", "vote-needed"),
+    SCHEDULED("an upgrade proposal that could take effect", "upgrade-scheduled"),
+    CHANGE("a pending change", "change-vote-needed change-concerns-validator change-pending"),
+    CHANGE_VOTE("an open change without its vote", "change-vote-needed"),
+    REMOVAL("a committee without it", "validator-removed");
+
+    private final String phrase;
+    private final String codes;
+
+    Subject(String phrase, String codes) {
+      this.phrase = phrase;
+      this.codes = codes;
+    }
+
+    boolean isIn(List<String> conditions) {
+      return Stream.of(codes.split(" ", -1)).anyMatch(conditions::contains);
+    }
+
+    /** The other subjects are only necessary for their conditions. */
+    boolean mustBeReported() {
+      return this == UPGRADE || this == CHANGE;
+    }
+  }
+
+  private final Table<String, Subject, Integer> wrongReports = HashBasedTable.create();
+
+  TrueConditions() {
+    super(
+        "true-conditions",
+        "A simulated honest node reports no condition that nothing in the run can have caused. Its conditions show the open proposals and changes of its chain, and no others.");
+  }
+
+  @Override
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
+    if (!(event instanceof Event.HealthReported(String node, List<String> conditions))
+        || !run.isSimulated()
+        || run.life().isFaulty(node)) {
+      return;
+    }
+    findings.checked();
+    for (ConditionCode code : ConditionCode.values()) {
+      if (conditions.contains(code.label()) && !canHappen(code, node, run)) {
+        findings.violation(
+            node + " reported " + code.label() + ", which nothing in this run has caused.", node);
+      }
+    }
+    Map<Subject, Boolean> truth = truth(node, run);
+    wrongReports.row(node).keySet().retainAll(truth.keySet());
+    truth.forEach(
+        (subject, exists) -> {
+          boolean isWrong = subject.isIn(conditions) ? !exists : exists && subject.mustBeReported();
+          int count = Objects.requireNonNullElse(wrongReports.get(node, subject), 0);
+          wrongReports.put(node, subject, isWrong ? count + 1 : 0);
+          if (isWrong && count + 1 == WRONG_REPORTS) {
+            String sentence =
+                exists
+                    ? "%s did not report %s, which its chain has."
+                    : "%s reported %s, which its chain does not have.";
+            findings.violation(sentence.formatted(node, subject.phrase), node);
+          }
+        });
+  }
+
+  private static boolean canHappen(ConditionCode code, String node, RunFacts run) {
+    Scenario scenario = run.scenario();
+    List<String> faults = scenario.faults().stream().map(Rule::does).toList();
+    boolean hasLiars =
+        !scenario.byzantine().isEmpty()
+            || run.honestNodes().keySet().stream().anyMatch(run::isDamaged);
+    return switch (code) {
+      case DATABASE_TROUBLE, DATABASE_ASYNCHRONOUS, CANNOT_TAKE_OVER ->
+          !scenario.network().clustered().isEmpty();
+      case SIGNER_AWAY, SIGNER_REFUSES, APPROVAL_NEEDED -> scenario.network().hasSigner(node);
+      case SENTRY_DOWN -> scenario.deployment().sentries().containsKey(node);
+      case CLOCK_WRONG, BLOCK_FROM_FUTURE ->
+          hasLiars || faults.stream().anyMatch(fault -> fault.matches(".*(clock|pause|delay).*"));
+      case HISTORIES_DIFFER, HISTORY_CONTESTED, GENESIS_DIFFERS, RULES_UNKNOWN -> hasLiars;
+      case SHARE_EXHAUSTED, SNAPSHOT_FAILED, MEMPOOL_STUCK, LINK_SLOW ->
+          hasLiars || !faults.isEmpty() || scenario.deployment().relays();
+      default -> true;
+    };
+  }
+
+  /** Returns which subjects exist, or nothing unless the node is at the head of a current chain. */
+  private static Map<Subject, Boolean> truth(String name, RunFacts run) {
+    Map<Subject, Boolean> truth = new EnumMap<>(Subject.class);
+    ObservedChain alpha = run.chain(ChainName.of(run.life().place(name), ChainKind.ALPHA));
+    if (alpha.split().isPresent()
+        || alpha.state().isEmpty()
+        || alpha.stored(name) < Math.max(1, alpha.height())) {
+      return truth;
+    }
+    Roster.Node node = run.node(name);
+    GovernanceState state = alpha.state().get().governance();
+    var committee = alpha.committee(alpha.height() + 1);
+    var changes = state.changes();
+    boolean isMember = node.isIn(committee);
+    var key = node.keyIn(committee);
+    truth.put(Subject.UPGRADE, !state.open().isEmpty());
+    truth.put(Subject.SCHEDULED, !state.open().isEmpty());
+    truth.put(
+        Subject.VOTE,
+        isMember && state.open().stream().anyMatch(one -> state.vote(one.id(), key).isEmpty()));
+    truth.put(Subject.CHANGE, !changes.open().isEmpty() || changes.scheduled().isPresent());
+    truth.put(
+        Subject.CHANGE_VOTE,
+        isMember && changes.open().stream().anyMatch(one -> one.vote(key).isEmpty()));
+    truth.put(Subject.REMOVAL, !isMember);
+    return truth;
+  }
+}

@@ -1,0 +1,98 @@
+package org.alphadelta.chaos.real;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.MergedLog;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.log.LogCode;
+
+/** Searches the logs of honest nodes for errors that a node survives, and no other check sees. */
+final class LogAudit {
+  /** No peer may cause these lines. */
+  private static final List<LogCode> OWN_ERRORS =
+      List.of(
+          LogCode.NODE_THREAD_FAILED,
+          LogCode.NODE_UNCLEAN_STOP,
+          LogCode.HTTP_REQUEST_FAILED,
+          LogCode.GENESIS_CACHE_DAMAGED,
+          LogCode.STORAGE_READ_FAILED,
+          LogCode.STORAGE_WRITE_FAILED,
+          LogCode.STORAGE_PRUNING_FAILED,
+          LogCode.STORAGE_INDEXING_FAILED,
+          LogCode.STORAGE_SNAPSHOT_SKIPPED,
+          LogCode.LIBRARY_MESSAGE,
+          LogCode.LIBRARY_OUTPUT);
+
+  /** These lines say that somebody has lied. */
+  private static final List<LogCode> ACCUSATIONS =
+      List.of(
+          LogCode.CHAIN_BLOCK_REJECTED,
+          LogCode.CHAIN_BLOCK_FAILED,
+          LogCode.CHAIN_OLD_FAULT,
+          LogCode.PEER_BAD_DATA,
+          LogCode.GENESIS_UNUSABLE,
+          LogCode.GENESIS_INHERITANCE_DISPUTED,
+          LogCode.GENESIS_ATTESTED_TWICE,
+          LogCode.GENESIS_CERTIFICATE_INVALID,
+          LogCode.GENESIS_RIVAL_CERTIFICATE,
+          LogCode.GENESIS_RIVAL_HISTORY,
+          LogCode.UPGRADE_REFUSED);
+
+  private static final Pattern COMPLAINT =
+      Pattern.compile("peer\\..*(: |this node closed the connection \\()(malformed|misbehaved).*");
+
+  private LogAudit() {}
+
+  static void ofAll(RunContext run) {
+    List<String> honest =
+        Homes.names(run.scenario()).stream().filter(run.homes().roster()::isHonest).toList();
+    try {
+      of(run.scenario(), honest, MergedLog.of(run.homes().directory().resolveSibling("")))
+          .forEach(run::record);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns an inspection for each of these honest nodes whose disk has worked. */
+  static List<Event.Inspected> of(Scenario scenario, List<String> nodes, MergedLog log) {
+    boolean hasLies =
+        !scenario.byzantine().isEmpty()
+            || scenario.faults().stream()
+                .anyMatch(
+                    rule -> rule.does().matches("corrupt|flipped-bit|restored-disk|.*clock.*"));
+    return nodes.stream()
+        .filter(node -> scenario.faults().stream().noneMatch(rule -> breaksDisk(rule, node)))
+        .map(
+            node -> {
+              Optional<String> error =
+                  log.lines().stream()
+                      .filter(
+                          line -> line.source().equals(node) && !line.text().endsWith(" timed out"))
+                      .filter(line -> has(line, OWN_ERRORS) || (!hasLies && accuses(line)))
+                      .map(line -> "it logged " + line.text())
+                      .findFirst();
+              return new Event.Inspected(node, "log.clean", error.isEmpty(), error.orElse(""));
+            })
+        .toList();
+  }
+
+  private static boolean breaksDisk(Rule rule, String node) {
+    return rule.node().equals(Optional.of(node))
+        && rule.does().matches("full-disk|io-error|failed-fsync|fail-at-sync|torn-write");
+  }
+
+  private static boolean accuses(MergedLog.Line line) {
+    return has(line, ACCUSATIONS) || COMPLAINT.matcher(line.text()).matches();
+  }
+
+  private static boolean has(MergedLog.Line line, List<LogCode> codes) {
+    return line.isWarning()
+        && codes.stream().anyMatch(code -> line.text().startsWith(code.code() + " "));
+  }
+}

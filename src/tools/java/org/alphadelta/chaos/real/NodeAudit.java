@@ -1,0 +1,354 @@
+package org.alphadelta.chaos.real;
+
+import com.google.common.collect.Sets;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.alphadelta.api.json.EventApi.ConditionEventJson;
+import org.alphadelta.api.json.EventApi.PeerEventJson;
+import org.alphadelta.api.json.GovernanceApi.ProposalsJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.api.json.NodeApi.ConditionJson;
+import org.alphadelta.api.json.NodeApi.ConditionsJson;
+import org.alphadelta.api.json.NodeApi.MissingJson;
+import org.alphadelta.api.json.NodeApi.PeerJson;
+import org.alphadelta.api.json.NodeApi.PeersJson;
+import org.alphadelta.api.json.NodeApi.ReadyJson;
+import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.api.json.NodeApi.UpgradeJson;
+import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
+import org.alphadelta.api.json.ValidatorApi.ChangeJson;
+import org.alphadelta.api.json.ValidatorApi.ChangeListJson;
+import org.alphadelta.api.json.ValidatorApi.ValidatorsJson;
+import org.alphadelta.chaos.check.NoFalseAlarm;
+import org.alphadelta.chaos.check.ObservedChain;
+import org.alphadelta.chaos.check.RunFacts;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.cli.client.EventReader;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.harness.MissionFailed;
+import org.alphadelta.harness.Waiting;
+import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
+
+/**
+ * Asks a running node at the end of a life what an operator would ask, and compares the answers
+ * with the blocks. The node must be honest, and on the newest chains, which must have a quorum.
+ */
+final class NodeAudit {
+  /** A node judges a validator by the last 20 blocks. */
+  private static final int PATIENCE_BLOCKS = 25;
+
+  private static final Duration POLL = Duration.ofSeconds(2);
+
+  /** The time in which a node sends its past events. */
+  private static final long CATCH_UP_MILLIS = 10_000;
+
+  /** The conditions that may outlast their cause, or that {@code true-conditions} judges. */
+  private static final String LASTING =
+      "evidence-found|share-exhausted|approval-needed|validator-removed|limit-near|.*-low|change-.*|vote-needed|proposal-open|upgrade-scheduled";
+
+  /** The conditions that another node causes by being away or by lying. */
+  private static final String OF_ABSENT_NODES =
+      "margin-lost|links-missing|link-slow|sentry-down|attestations-missing|history-contested";
+
+  /** Protobuf's tag and length before the chain, with which each governance event begins. */
+  private static final String FIRST_HASH_FIELD = "0a20";
+
+  private final RunContext run;
+  private final Crew crew;
+  private final RunFacts facts;
+  private final NodeHome node;
+
+  private NodeAudit(RunContext run, Crew crew, RunFacts facts, String node) {
+    this.run = run;
+    this.crew = crew;
+    this.facts = facts;
+    this.node = run.homes().node(node);
+  }
+
+  /** Records one inspection for each node and check. An answer may be out of date for a while. */
+  static void ofAll(RunContext run, Crew crew, RunFacts facts) {
+    for (String node : crew.stage().running()) {
+      if (crew.place(node) == crew.stage().pair()
+          && run.loop().ask(() -> facts.hasNoExcuse(node))) {
+        new NodeAudit(run, crew, facts, node).perform();
+      }
+    }
+  }
+
+  private void perform() {
+    inspect("status.true", this::status);
+    inspect("governance.true", this::governance);
+    inspect("journal.complete", this::journal);
+    inspect("events.true", this::events);
+    inspect("accounts.proven", this::proofs);
+  }
+
+  private void inspect(String name, Runnable check) {
+    long interval =
+        observed(ChainKind.ALPHA, alpha -> alpha.parameters(alpha.height()).blockIntervalMillis());
+    Duration patience = NoFalseAlarm.PATIENCE.plusMillis(PATIENCE_BLOCKS * interval);
+    Optional<String> flaw =
+        Waiting.until(patience, POLL, () -> flaw(check).isEmpty()) ? Optional.empty() : flaw(check);
+    crew.record(new Event.Inspected(node.name(), name, flaw.isEmpty(), flaw.orElse("")));
+  }
+
+  private static Optional<String> flaw(Runnable check) {
+    try {
+      check.run();
+      return Optional.empty();
+    } catch (MissionFailed | OperatorError wrong) {
+      return Optional.of(String.valueOf(wrong.getMessage()));
+    }
+  }
+
+  private static void expect(String subject, Object found, Object expected) {
+    if (!found.equals(expected)) {
+      throw new MissionFailed(subject + ": found " + found + ", expected " + expected);
+    }
+  }
+
+  private <T> T get(String path, Class<T> type) {
+    return Json.read(node.member().node().get(path), type);
+  }
+
+  private <T> T observed(ChainKind kind, Function<ObservedChain, T> fact) {
+    return run.loop().ask(() -> fact.apply(facts.chain(ChainName.of(crew.stage().pair(), kind))));
+  }
+
+  private Committee committee(ChainKind kind) {
+    return observed(kind, chain -> chain.committee(chain.height() + 1));
+  }
+
+  private Set<String> names(Stream<Address> validators) {
+    return new TreeSet<>(validators.map(one -> run.homes().roster().nameOf(one.key())).toList());
+  }
+
+  private Set<String> working() {
+    return new TreeSet<>(
+        crew.stage().signing().stream().filter(run.homes().roster()::isHonest).toList());
+  }
+
+  private void status() {
+    Stage stage = crew.stage();
+    StatusJson status = get("/v1/node/status", StatusJson.class);
+    boolean isWhole =
+        run.scenario().byzantine().isEmpty()
+            && stage.stopped().isEmpty()
+            && working().containsAll(stage.committee().members());
+    expect(
+        "its conditions without a cause",
+        status.conditions().stream()
+            .map(ConditionJson::code)
+            .filter(code -> !code.matches(LASTING) && (isWhole || !code.matches(OF_ABSENT_NODES)))
+            .toList(),
+        List.of());
+    expect("its network", status.network(), stage.network());
+    expect("whether its genesis is verified", status.genesis().verified(), true);
+    expect("whether it is ready", get("/readyz", ReadyJson.class).ready(), true);
+    expect(
+        "the obstacle to its upgrade",
+        status.upgrade().flatMap(UpgradeJson::blocked).orElse("none"),
+        "none");
+    for (ChainKind kind : ChainKind.values()) {
+      expect("whether it runs " + kind, status.chain(kind).isPresent(), true);
+      chain(status.chain(kind).orElseThrow());
+    }
+    if (crew.isMember(node.name())) {
+      Set<String> linked = names(peers().stream().flatMap(peer -> peer.validator().stream()));
+      linked.add(node.name());
+      expect("the working validators without a link", Sets.difference(working(), linked), Set.of());
+    }
+  }
+
+  private List<PeerJson> peers() {
+    return get("/v1/node/peers", PeersJson.class).peers();
+  }
+
+  private void chain(ChainStatusJson chain) {
+    String of = " on " + chain.chain();
+    Committee committee = committee(chain.chain());
+    Optional<Role> role =
+        committee.role(run.homes().roster().find(node.name()).orElseThrow().keyIn(committee));
+    expect("its role" + of, chain.role(), role.map(Role::label).orElse("observer"));
+    expect("the number of validators" + of, chain.committeeSize(), committee.size());
+    expect("a stall or an end" + of, chain.concluded() || chain.liveness().stalled(), false);
+    if (role.isPresent()) {
+      expect("whether it has signed" + of, chain.signedHeight() > 0, true);
+      Stream<Address> blamed =
+          Stream.concat(
+              chain.liveness().notSigning().stream(),
+              chain.liveness().missing().stream().map(MissingJson::validator));
+      expect(
+          "the working validators that it blames" + of,
+          Sets.intersection(names(blamed), working()),
+          Set.of());
+    }
+  }
+
+  private void governance() {
+    ValidatorsJson listed = get("/v1/validators", ValidatorsJson.class);
+    for (ChainKind kind : ChainKind.values()) {
+      expect(
+          "the validators of " + kind,
+          (kind == ChainKind.ALPHA ? listed.alpha() : listed.delta())
+              .stream()
+                  .flatMap(chain -> chain.validators().stream())
+                  .map(one -> one.key() + " " + one.role())
+                  .sorted()
+                  .toList(),
+          committee(kind).members().stream()
+              .map(one -> one.key() + " " + one.role())
+              .sorted()
+              .toList());
+    }
+    List<Transaction> included = observed(ChainKind.ALPHA, NodeAudit::transactions);
+    ProposalsJson proposals = get("/v1/proposals", ProposalsJson.class);
+    ChangeListJson changes = get("/v1/validators/changes", ChangeListJson.class);
+    if (proposals.nextSkip().isEmpty() && changes.nextSkip().isEmpty()) {
+      expect(
+          "the number of proposals",
+          proposals.proposals().size(),
+          count(included, Payload.SubmitProposal.class));
+      expect(
+          "the number of changes",
+          changes.changes().size(),
+          count(included, Payload.ProposeChange.class));
+    }
+    for (ChangeJson change : changes.changes()) {
+      expect(
+          "the voters on change " + change.changeId().brief(),
+          new TreeSet<>(
+              get("/v1/validators/changes/" + change.changeId().hex(), ChangeDetailJson.class)
+                  .change()
+                  .votes()
+                  .stream()
+                  .map(vote -> vote.voter().key())
+                  .toList()),
+          new TreeSet<>(
+              included.stream()
+                  .filter(
+                      one ->
+                          one.payload() instanceof Payload.VoteOnChange vote
+                              && vote.change().equals(change.changeId()))
+                  .map(Transaction::sender)
+                  .toList()));
+    }
+  }
+
+  private static List<Transaction> transactions(ObservedChain chain) {
+    return LongStream.rangeClosed(1, chain.height())
+        .mapToObj(chain::block)
+        .flatMap(Optional::stream)
+        .flatMap(block -> block.block().transactions().stream())
+        .map(SignedTransaction::transaction)
+        .toList();
+  }
+
+  private static int count(List<Transaction> all, Class<? extends Payload> kind) {
+    return (int) all.stream().map(Transaction::payload).filter(kind::isInstance).count();
+  }
+
+  /** Each proposal and change of the newest Alpha has one event, and so has each new committee. */
+  private void journal() {
+    List<Transaction> included = observed(ChainKind.ALPHA, NodeAudit::transactions);
+    int changes =
+        observed(
+            ChainKind.ALPHA,
+            chain ->
+                chain.block(chain.height()).map(last -> last.block().header().epoch()).orElse(0));
+    expectEvents("governor", "proposal-recorded", count(included, Payload.SubmitProposal.class));
+    expectEvents("validators", "change-proposed", count(included, Payload.ProposeChange.class));
+    for (String step : List.of("change-scheduled", "change-effective", "delta-followed")) {
+      expectEvents("validators", step, changes);
+    }
+  }
+
+  private void expectEvents(String stream, String kind, long expected) {
+    String chain = observed(ChainKind.ALPHA, alpha -> alpha.id().genesis().hex());
+    expect(
+        "the number of events " + kind,
+        node.member()
+            .events(stream)
+            .filter(event -> EventCodecs.kind(event.manifest()).equals(kind))
+            .filter(event -> event.payload().hex().startsWith(FIRST_HASH_FIELD + chain))
+            .count(),
+        expected);
+  }
+
+  /**
+   * The changes of peers and conditions, from the node's start on, lead to its present state.
+   * Blocks keep the stream from waiting.
+   */
+  private void events() {
+    Set<String> present = new TreeSet<>();
+    peers().forEach(peer -> present.add(peer.nodeKey().brief()));
+    get("/v1/node/conditions", ConditionsJson.class)
+        .conditions()
+        .forEach(one -> present.add(name(one)));
+    Set<String> told = new TreeSet<>();
+    long end = run.loop().nowMillis() + CATCH_UP_MILLIS;
+    try (EventReader events =
+        node.member().node().events("/v1/events?topics=peer,condition,head", "0")) {
+      while (!told.equals(present) && run.loop().nowMillis() < end) {
+        EventReader.Message message = events.next();
+        if (message.type().equals("gap")) {
+          return; // The node has pruned its blocks, or has had too many changes.
+        } else if (message.type().equals("peer")) {
+          PeerEventJson event = Json.read(message.data(), PeerEventJson.class);
+          update(told, event.nodeKey().brief(), event.kind().equals("connected"));
+        } else if (message.type().equals("condition")) {
+          ConditionEventJson event = Json.read(message.data(), ConditionEventJson.class);
+          update(told, name(event.condition()), !event.kind().equals("ended"));
+        }
+      }
+    } catch (IOException e) {
+      throw new MissionFailed("its event stream has ended: " + e.getMessage());
+    }
+    expect("its peers and conditions according to its events", told, present);
+  }
+
+  private static String name(ConditionJson condition) {
+    return condition.code() + " " + condition.subject();
+  }
+
+  private static void update(Set<String> set, String item, boolean isPresent) {
+    if (isPresent) {
+      set.add(item);
+    } else {
+      set.remove(item);
+    }
+  }
+
+  /** A wallet with the node's pin file verifies an account through this node. */
+  private void proofs() {
+    Stage stage = crew.stage();
+    Path pins =
+        stage.network() == NetworkId.MAINNET
+            ? run.homes().pins(stage.pair())
+            : node.layout().pins();
+    run.terminal()
+        .type(
+            "account show %s --node %s --pins %s",
+            new Address(stage.network(), node.node().key()), node.rest(), pins)
+        .orThrow();
+  }
+}
