@@ -19,7 +19,6 @@ import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
-import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -233,6 +232,6 @@ class LifeSearchTest {
   }
 
   private static Scenario read(String text) {
-    return CATALOG.read(new ScenarioSource("life", text), Set.of(Mode.REAL));
+    return CATALOG.read(new ScenarioSource("life", text), Set.of());
   }
 }

@@ -2,10 +2,14 @@ package org.alphadelta.chaos.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.alphadelta.ShortRun;
+import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.real.RealRun;
@@ -13,8 +17,10 @@ import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
+import org.alphadelta.chaos.scenario.Trigger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,9 +47,13 @@ class LifeGeneratorTest {
       String text = ScenarioWriter.write(life);
       assertThat(read(text)).as(text).isEqualTo(life).isEqualTo(LifeGenerator.draw(names, seed));
       assertThat(RealRun.refusals(life.withRules(List.of()))).as(text).isEmpty();
+      assertThat(4 * LifeModel.of(life, life.life().size()).past.size())
+          .isGreaterThanOrEqualTo(3 * life.life().size());
       assertThat(Tolerance.holds(life)).as(text).isTrue();
       assertThat(LifeModel.of(life, life.life().size()).hasQuorum()).isTrue();
-      assertThat(life.faults()).allMatch(fault -> fault.duration().isPresent());
+      assertThat(life.faults())
+          .allMatch(
+              fault -> fault.duration().isPresent() || fault.does().equals("command-power-loss"));
     }
   }
 
@@ -75,21 +85,94 @@ class LifeGeneratorTest {
   }
 
   @Test
-  @Tag("full")
-  void drawsEveryOperationAndCommitteeSize() {
+  void drawsEveryOperationCommitteeSizeAndKindOfTrouble() {
     Catalog names = CATALOG.names();
     List<Scenario> lives =
-        LongStream.range(0, 300).mapToObj(seed -> LifeGenerator.draw(names, seed)).toList();
+        LongStream.range(0, 600).mapToObj(seed -> LifeGenerator.draw(names, seed)).toList();
     assertThat(lives)
         .map(life -> life.network().members().size())
         .containsOnly(1, 2, 3, 4, 5, 6, 7);
     assertThat(lives)
         .flatMap(Scenario::life)
         .map(Operation::kind)
-        .containsAll(
-            Operation.Kind.builtIn().stream()
-                .filter(kind -> !kind.needsSettling() && kind != Operation.Kind.SETTLE)
-                .toList());
+        .containsAll(Operation.Kind.builtIn());
+    Set<String> drawn = new TreeSet<>();
+    lives.forEach(life -> drawn.addAll(traits(life)));
+    assertThat(drawn)
+        .contains(
+            "proposed + set-parameters",
+            "proposed + remove",
+            "proposed + add",
+            "proposed + propose",
+            "proposed + lapse",
+            "trading + upgrade",
+            "lagging + pay",
+            "halted + refusal",
+            "upgrade after a rejection",
+            "follow among 3",
+            "liar with a signer",
+            "sentries with partition",
+            "sentries with drop",
+            "refused set-parameters",
+            "refused role",
+            "refused upgrade",
+            "refused follow",
+            "power-loss + upgrade",
+            "blackout + upgrade",
+            "command-power-loss + backup",
+            "command-power-loss + restore",
+            "power-loss-at-sync",
+            "signer-power-loss",
+            "signer-power-loss-at-sync");
+    EnumSet.complementOf(EnumSet.of(UpgradeStep.ANNOUNCED))
+        .forEach(step -> assertThat(drawn).contains("outage at " + step));
+  }
+
+  private static Set<String> traits(Scenario life) {
+    Set<String> traits = new TreeSet<>(Features.planned(life));
+    LifeModel model = LifeModel.of(life, 0);
+    boolean rejected = false;
+    for (Operation operation : life.life()) {
+      String kind = operation.kind().label();
+      traits.add(kind + " among " + model.committee.members().size());
+      if (model.refuses(operation)) {
+        traits.add("refused " + kind);
+      } else if (!model.succeeds(operation)) {
+        rejected |= kind.equals("upgrade");
+      } else if (rejected) {
+        traits.add(kind + " after a rejection");
+      }
+      model = model.after(operation);
+    }
+    if (life.byzantine().stream().anyMatch(life.network()::hasSigner)) {
+      traits.add("liar with a signer");
+    }
+    for (Rule fault : life.faults()) {
+      traits.add((life.deployment().sentries().isEmpty() ? "" : "sentries with ") + fault.does());
+      long together =
+          life.faults().stream().filter(one -> one.during().equals(fault.during())).count();
+      fault
+          .at()
+          .flatMap(Trigger::step)
+          .filter(any -> together > 1 || fault.does().equals("blackout"))
+          .ifPresent(step -> traits.add("outage at " + step));
+    }
+    return traits;
+  }
+
+  @Test
+  @Tag("full")
+  void anyFiveLivesOfASearchHaveTheEssentialOperations() {
+    LifeGuide guide = new LifeGuide(CATALOG.names(), any -> true, 1);
+    List<Scenario> lives =
+        Stream.generate(() -> guide.plan().getFirst().scenario()).limit(12).toList();
+    for (int first = 0; first + 5 <= lives.size(); first++) {
+      assertThat(lives.subList(first, first + 5))
+          .flatMap(Features::planned)
+          .map(pair -> pair.substring(pair.lastIndexOf(' ') + 1))
+          .contains("upgrade", "join", "restart", "pay", "set-parameters")
+          .containsAnyOf("add", "replace");
+    }
   }
 
   @Test

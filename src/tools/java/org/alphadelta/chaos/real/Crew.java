@@ -57,7 +57,7 @@ final class Crew {
   private static final long MAX_LAG_BLOCKS = 2;
   private static final Duration REPORT_DELAY = Duration.ofSeconds(1);
   private static final long STALL_MILLIS = 5_000;
-  private static final String OPERATOR = "(operator)";
+  static final String OPERATOR = "(operator)";
 
   private final RunContext run;
   private final Nodes nodes;

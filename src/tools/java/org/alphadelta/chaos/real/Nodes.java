@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.Machines;
 import org.alphadelta.chaos.history.Event;
@@ -161,11 +162,11 @@ final class Nodes implements Machines {
       case KILL -> {
         node.holdDown(rule.id());
         node.kill();
-        fired(rule, "kills the process");
+        struck(node, rule, "kills the process");
       }
       case PAUSE -> {
         node.freeze(rule.id());
-        fired(rule, "freezes the process");
+        struck(node, rule, "freezes the process");
       }
       case SIGNER_KILL -> {
         services.inBackground(
@@ -214,6 +215,13 @@ final class Nodes implements Machines {
     }
     node.thaw(rule.id());
     node.release(rule.id());
+  }
+
+  /** A fault misses its operation if the operators do not run its node at that time. */
+  private void struck(SupervisedNode node, Rule rule, String action) {
+    if (rule.during().isEmpty() || Stream.of(UNBORN, Crew.OPERATOR).noneMatch(node::isHeldDownBy)) {
+      fired(rule, action);
+    }
   }
 
   private void fired(Rule rule, String action) {

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.OperationOutcome;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
@@ -25,20 +26,25 @@ import org.alphadelta.core.chain.NetworkId;
  * Tells which features have met which operations in a life. A pair reads "token + rotate".
  *
  * <p>A feature of a node meets only the operations that concern this node. A behaviour or fault
- * meets the operation during which it has fired. Only completed operations count.
+ * meets an operation if it was meant for it, and has fired during it. The features come from the
+ * {@link LifeModel}, so nothing counts once the history has shown another outcome than the model.
  */
 public final class Features implements Consumer<Entry> {
   public static final String AND = " + ";
 
   /** One node's part in an operation, with the features that the node has at that point. */
-  public record Part(String operation, Set<String> features) {}
+  public record Part(String node, String operation, Set<String> features) {}
 
   private final Scenario scenario;
   private final Set<String> fired = new HashSet<>();
   private final Set<String> met = new TreeSet<>();
 
+  private LifeModel model;
+  private boolean isAsExpected = true;
+
   public Features(Scenario scenario) {
     this.scenario = scenario;
+    this.model = LifeModel.of(scenario, 0);
   }
 
   @Override
@@ -47,8 +53,14 @@ public final class Features implements Consumer<Entry> {
       fired.clear();
     } else if (entry.event() instanceof Event.RuleFired rule) {
       fired.add(rule.rule());
-    } else if (entry.event() instanceof Event.OperationEnded end && end.failure().isEmpty()) {
-      complete(end.number(), rule -> fired.contains(rule.id()));
+    } else if (entry.event() instanceof Event.OperationEnded end) {
+      boolean isDone = end.outcome() == OperationOutcome.DONE;
+      isAsExpected &=
+          end.failure().isEmpty()
+              && isDone == model.succeeds(scenario.life().get(end.number() - 1));
+      if (isAsExpected) {
+        complete(end.number(), rule -> fired.contains(rule.id()));
+      }
     }
   }
 
@@ -60,17 +72,25 @@ public final class Features implements Consumer<Entry> {
   /** Returns the pairs that meet if all operations complete and all rules fire. */
   public static Set<String> planned(Scenario scenario) {
     Features all = new Features(scenario);
-    IntStream.rangeClosed(1, scenario.life().size())
-        .forEach(n -> all.complete(n, rule -> rule.during().orElse(Span.ALL).contains(n)));
+    IntStream.rangeClosed(1, scenario.life().size()).forEach(n -> all.complete(n, rule -> true));
     return all.met;
   }
 
   private void complete(int number, Predicate<Rule> acted) {
-    for (Part part : parts(scenario, number)) {
-      Stream<String> rules = scenario.rules().stream().filter(acted).map(Rule::does);
+    Operation operation = scenario.life().get(number - 1);
+    for (Part part : parts(model, operation)) {
+      Stream<String> rules =
+          scenario.rules().stream()
+              .filter(rule -> acted.test(rule) && rule.during().orElse(Span.ALL).contains(number))
+              .filter(
+                  rule ->
+                      !operation.node().isEmpty()
+                          || rule.arguments().text("node").stream().allMatch(part.node()::equals))
+              .map(Rule::does);
       Stream.concat(part.features().stream(), rules)
           .forEach(feature -> met.add(feature + AND + part.operation()));
     }
+    model = model.after(operation);
   }
 
   /**
@@ -79,8 +99,10 @@ public final class Features implements Consumer<Entry> {
    * "lost-key" for the validators that it loses.
    */
   public static List<Part> parts(Scenario scenario, int number) {
-    Operation operation = scenario.life().get(number - 1);
-    LifeModel before = LifeModel.of(scenario, number - 1);
+    return parts(LifeModel.of(scenario, number - 1), scenario.life().get(number - 1));
+  }
+
+  private static List<Part> parts(LifeModel before, Operation operation) {
     LifeModel after = before.after(operation);
     List<Part> parts = new ArrayList<>();
     for (String node :
@@ -89,19 +111,24 @@ public final class Features implements Consumer<Entry> {
                 .filter(one -> before.place(one) == before.pair)
                 .toList()
             : List.of(operation.node())) {
-      String name = after.rejections != before.rejections ? "rejection" : operation.kind().label();
-      if (operation.kind() == Operation.Kind.RESTART) {
+      String name = operation.kind().label();
+      if (!before.succeeds(operation)) {
+        name =
+            before.refuses(operation)
+                ? "refusal"
+                : operation.change().isPresent() ? "lapse" : "rejection";
+      } else if (operation.kind() == Operation.Kind.RESTART) {
         name = operation.arguments().list("lost").contains(node) ? "lost-key" : name;
       } else if (after.pair != before.pair) {
         String moving = after.network == NetworkId.MAINNET ? "handover" : "upgrade";
         name = after.place(node) != after.pair ? "staying" : moving;
       }
-      parts.add(new Part(name, of(node, before, scenario.life().subList(0, number))));
+      parts.add(new Part(node, name, of(node, before, operation)));
     }
     return parts;
   }
 
-  private static Set<String> of(String node, LifeModel model, List<Operation> soFar) {
+  private static Set<String> of(String node, LifeModel model, Operation operation) {
     Map<String, Boolean> has = new HashMap<>();
     boolean member = model.committee.members().contains(node);
     boolean remote = model.committee.hasSigner(node);
@@ -113,7 +140,7 @@ public final class Features implements Consumer<Entry> {
     has.put(model.network.label(), true);
     has.put("upgraded", model.place(node) != model.founding());
     has.put("restarted", model.founding() != PairName.SOURCE);
-    has.put("racing", soFar.getLast().races());
+    has.put("racing", operation.races());
     has.put("stayer", model.isStayer(node));
     has.put("observer", model.isObserver(node));
     has.put("sentry", model.deployment.allSentries().contains(node));
@@ -122,8 +149,10 @@ public final class Features implements Consumer<Entry> {
     has.put("halted", !model.hasQuorum());
     has.put("no-margin", Tolerance.of(model.committee.members().size()) == 0);
     has.put("proposed", model.proposed.isPresent());
-    has.put(soFar.getLast().pins() + "-pins", soFar.getLast().kind() == Operation.Kind.JOIN);
-    List<Operation> past = soFar.subList(0, soFar.size() - 1);
+    has.put(operation.pins() + "-pins", operation.kind() == Operation.Kind.JOIN);
+    has.put("trading", model.trades);
+    has.put("lagging", model.lagging.contains(node));
+    List<Operation> past = model.past;
     has.put(
         "new-parameters",
         past.stream().anyMatch(one -> one.kind() == Operation.Kind.SET_PARAMETERS));

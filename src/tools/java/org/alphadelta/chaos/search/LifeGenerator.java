@@ -3,7 +3,6 @@ package org.alphadelta.chaos.search;
 import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,26 +11,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.alphadelta.actor.UpgradeStep;
-import org.alphadelta.chaos.fault.HostFault;
-import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Arguments.Text;
 import org.alphadelta.chaos.scenario.Catalog;
-import org.alphadelta.chaos.scenario.CatalogEntry;
-import org.alphadelta.chaos.scenario.CatalogEntry.Category;
-import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.chaos.scenario.Deployment;
-import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Operation.Kind;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioDraft;
 import org.alphadelta.chaos.scenario.ScenarioReader;
-import org.alphadelta.chaos.scenario.Span;
-import org.alphadelta.chaos.scenario.Trigger;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.NetworkId;
 
@@ -53,13 +43,6 @@ public final class LifeGenerator {
           "life = [{ does = wait }], load.transfers-per-second = 3, end.at-most = 30m",
           new Catalog(List.of()));
 
-  /** These need a process or a schedule of their own, or would change an operation's outcome. */
-  private static final Set<String> UNFIT =
-      Set.of("twin", "costly-proposal", "false-readiness", Rule.ROTATE_AGAIN);
-
-  /** These operations are over before a rule could fire. */
-  private static final Set<Kind> BRIEF = Set.of(Kind.BACKUP, Kind.STOP, Kind.TRANSFER);
-
   /** The weight of an operation is 1 unless it makes others possible, or few of its draws fit. */
   private static final Map<Kind, Integer> WEIGHTS =
       Map.ofEntries(
@@ -75,15 +58,32 @@ public final class LifeGenerator {
           Map.entry(Kind.JOIN, 3),
           Map.entry(Kind.SET_PARAMETERS, 3),
           Map.entry(Kind.RESTART, 2),
+          Map.entry(Kind.ROTATE, 2),
+          Map.entry(Kind.PAY, 2),
+          Map.entry(Kind.EXCHANGE, 2),
+          Map.entry(Kind.LAG, 12),
+          Map.entry(Kind.SETTLE, 8),
           Map.entry(Kind.DROP_CHAINS, 4));
 
   private static final List<Kind> KINDS =
       Kind.builtIn().stream()
-          .filter(kind -> !kind.needsSettling() && kind != Kind.SETTLE)
           .flatMap(kind -> Collections.nCopies(WEIGHTS.getOrDefault(kind, 1), kind).stream())
           .toList();
-  private static final List<UpgradeStep> STEPS =
-      List.copyOf(EnumSet.range(UpgradeStep.ACTIVATED, UpgradeStep.DELTA_STARTED));
+
+  /** The operations that meet an open upgrade on the chain. */
+  private static final List<Kind> RIVALS =
+      List.of(
+          Kind.SET_PARAMETERS,
+          Kind.SET_PARAMETERS,
+          Kind.ADD,
+          Kind.REMOVE,
+          Kind.REPLACE,
+          Kind.ROLE,
+          Kind.ROTATE,
+          Kind.LEAVE,
+          Kind.PROPOSE);
+
+  private static final List<Kind> CLOSING = List.of(Kind.START, Kind.ACTIVATE, Kind.SETTLE);
 
   private final Catalog catalog;
   private final Dice dice;
@@ -100,7 +100,7 @@ public final class LifeGenerator {
         dice.oneIn(12)
             ? List.of(OUTSIDER)
             : dice.some(dice.between(0, Tolerance.of(founders.size())), founders);
-    hasFaults = dice.oneIn(2);
+    hasFaults = !dice.oneIn(3);
   }
 
   /** Returns the same life for the same seed. */
@@ -117,20 +117,18 @@ public final class LifeGenerator {
     LifeTolerance now = new LifeTolerance(first, Set.copyOf(liars));
     List<Rule> rules = new ArrayList<>();
     int length = dice.between(4, 9);
-    while (life.size() < length || now.model().proposed.isPresent() || !now.model().hasQuorum()) {
+    while (life.size() < length || isUnfinished(now.model())) {
       LifeModel model = now.model();
-      Optional<Operation> next =
-          Stream.generate(() -> operation(dice.among(KINDS), model))
-              .limit(MAX_DRAWS)
-              .filter(now::survives)
-              .filter(one -> fits(one, model))
-              .findFirst();
+      Optional<Operation> next = next(now, life.size() >= length);
       if (next.isEmpty() || life.size() == MAX_OPERATIONS) {
         return Optional.empty();
       }
       life.add(next.get());
-      rules.addAll(BRIEF.contains(next.get().kind()) ? List.of() : rules(model, next.get()));
+      rules.addAll(new LifeTrouble(catalog, dice, liars, life, model).draw(hasFaults));
       now = now.after(next.get());
+    }
+    if (4 * now.model().past.size() < 3 * life.size()) {
+      return Optional.empty();
     }
     List<String> pruned =
         first.deployment.pruned().stream().filter(now.model().places::containsKey).toList();
@@ -147,6 +145,57 @@ public final class LifeGenerator {
             }));
   }
 
+  private static boolean isUnfinished(LifeModel model) {
+    return model.proposals > 0 || model.trades || !model.hasQuorum();
+  }
+
+  /** About one operation in ten is drawn because it cannot succeed. */
+  private Optional<Operation> next(LifeTolerance now, boolean closes) {
+    LifeModel model = now.model();
+    List<Operation> wishes =
+        closes ? operations(CLOSING, model, false).limit(10).toList() : sequels(model);
+    boolean fails = !closes && dice.oneIn(10);
+    List<Kind> kinds =
+        fails
+            ? KINDS.stream().filter(kind -> kind != Kind.FOLLOW || dice.oneIn(8)).toList()
+            : KINDS;
+    return Stream.concat(
+            wishes.stream(),
+            operations(kinds, model, fails)
+                .filter(one -> one.kind() == Kind.ACTIVATE || model.succeeds(one) != fails))
+        .filter(now::survives)
+        .filter(one -> fits(one, model))
+        .findFirst();
+  }
+
+  /** Returns operations that build on the last one, and that chance would seldom put there. */
+  private List<Operation> sequels(LifeModel model) {
+    if (life.isEmpty() || dice.oneIn(3)) {
+      return List.of();
+    }
+    Operation last = life.getLast();
+    if (last.kind() == Kind.PROPOSE && model.isUpgrading()) {
+      return operations(RIVALS, model, false).limit(2).toList();
+    }
+    if (last.kind() == Kind.LAG) {
+      return List.of(Operation.of(dice.among(List.of(Kind.PAY, Kind.EXCHANGE)), last.node()));
+    }
+    boolean wasRejected =
+        (last.kind() == Kind.UPGRADE || last.kind() == Kind.ACTIVATE)
+            && (model.past.isEmpty() || !model.past.getLast().equals(last));
+    return Stream.concat(
+            each(2, last.arguments().list("kept")).stream()
+                .map(node -> Operation.of(Kind.FOLLOW, node)),
+            operations(List.of(Kind.UPGRADE), model, false)
+                .limit(wasRejected ? 10 : 0)
+                .filter(model::succeeds))
+        .toList();
+  }
+
+  private Stream<Operation> operations(List<Kind> kinds, LifeModel model, boolean fails) {
+    return Stream.generate(() -> operation(dice.among(kinds), model, fails)).limit(MAX_DRAWS);
+  }
+
   /** Clusters and tokens are rare, because they need real processes. */
   private LifeModel deployment() {
     List<String> special = dice.some(2, honest(founders));
@@ -160,7 +209,13 @@ public final class LifeGenerator {
                 founders.subList(0, governors), founders.stream().skip(governors).toList())
             .with(
                 clustered,
-                new Scenario.Signers(each(3, special), Scenario.Signers.NONE.distance()));
+                new Scenario.Signers(
+                    founders.stream()
+                        .filter(
+                            node ->
+                                (special.contains(node) || liars.contains(node)) && dice.oneIn(3))
+                        .toList(),
+                    Scenario.Signers.NONE.distance()));
     SortedMap<String, List<String>> sentries = new TreeMap<>();
     if (clustered.isEmpty() && dice.oneIn(4)) {
       sentries.put(dice.among(special), List.of("s1", "s2").subList(0, dice.between(1, 2)));
@@ -173,7 +228,7 @@ public final class LifeGenerator {
         network,
         new Deployment(
             dice.among(List.of(NetworkId.DEVNET, NetworkId.TESTNET, NetworkId.TESTNET)),
-            hasFaults && sentries.isEmpty() && dice.oneIn(3),
+            hasFaults && dice.oneIn(3),
             real ? each(2, special) : List.of(),
             pruned,
             Deployment.DEFAULT.machines(),
@@ -188,7 +243,7 @@ public final class LifeGenerator {
         && !operation.recoversReplacedKey(life);
   }
 
-  private Operation operation(Kind kind, LifeModel model) {
+  private Operation operation(Kind kind, LifeModel model, boolean fails) {
     Text newcomer = new Text(newNames(1).getFirst());
     Arguments none = Arguments.NONE;
     Arguments drawn =
@@ -208,22 +263,22 @@ public final class LifeGenerator {
                               .map(Text::new)
                               .orElse(newcomer))
                       .with("pins", word("first", "first", "latest", "recent")));
-          case UPGRADE, PROPOSE -> terms(model, newcomer.text());
+          case UPGRADE, PROPOSE -> terms(model, newcomer.text(), fails);
           case FAIL_OVER ->
-              subject(kind, model)
+              subject(kind, model, fails)
                   .with(
                       "fault", word("kill", "database-cut", "database-restart", "move", "restart"));
-          case STOP -> sometimes(2, "kill", subject(kind, model));
+          case STOP -> sometimes(2, "kill", subject(kind, model, fails));
           case WAIT ->
               model.proposed.isPresent()
                   ? none
                   : none.with("blocks", new Arguments.Amount(dice.between(10, 90)));
-          case ACTIVATE -> none;
+          case ACTIVATE, SETTLE -> none;
           case TRANSFER -> node(founders); // Only they have credits.
 
-          case SET_PARAMETERS -> values();
+          case SET_PARAMETERS -> fails ? dice.among(model.outOfBounds()) : values();
           case RESTART -> disaster(model);
-          default -> subject(kind, model);
+          default -> subject(kind, model, fails);
         };
     boolean mayRace = new Operation(kind, drawn).change().isPresent();
     return new Operation(kind, mayRace ? sometimes(5, "races", drawn) : drawn);
@@ -242,10 +297,11 @@ public final class LifeGenerator {
   /** No vote may shorten the periods of a test network, so these grow with the life. */
   private Arguments values() {
     long step = life.size();
-    Map<String, Long> values = new TreeMap<>(Map.of("memo-byte-fee", 2 + step));
+    Map<String, Long> values =
+        new TreeMap<>(Map.of("new-account-fee", 20L * dice.between(0, 14) + 1 + step));
     List.of(
-            Map.of("transfer-fee", (long) dice.between(1, 10)),
-            Map.of("new-account-fee", (long) dice.between(1, 300)),
+            Map.of("transfer-fee", (long) dice.among(List.of(1, 2, 5, 6, 10, 1_000))),
+            Map.of("memo-byte-fee", (long) dice.among(List.of(0, 2, 7))),
             Map.of("max-block-bytes", (long) ChainParameters.MIN_BLOCK_BYTES * dice.between(1, 8)),
             Map.of("voting-period", votingPeriod() + step, "notice", LONGEST_NOTICE + step))
         .stream()
@@ -282,7 +338,7 @@ public final class LifeGenerator {
   }
 
   /** Prefers the nodes that have been through something, so that operations pile up on one node. */
-  private Arguments subject(Kind kind, LifeModel model) {
+  private Arguments subject(Kind kind, LifeModel model, boolean fails) {
     List<String> nodes =
         Stream.concat(
                 model.places.keySet().stream(),
@@ -291,6 +347,7 @@ public final class LifeGenerator {
                         life.stream().map(Operation::node))
                     .flatMap(node -> Stream.of(node, node)))
             .filter(node -> new LifeTolerance(model, Set.of()).applies(Operation.of(kind, node)))
+            .filter(node -> fails || !model.refuses(Operation.of(kind, node)))
             .toList();
     return node(nodes.isEmpty() ? founders : nodes);
   }
@@ -299,14 +356,14 @@ public final class LifeGenerator {
     return Arguments.NONE.with("node", new Text(dice.among(choices)));
   }
 
-  private Arguments terms(LifeModel model, String newcomer) {
+  private Arguments terms(LifeModel model, String newcomer, boolean fails) {
     List<String> members = model.committee.members();
     List<String> against =
         model.signing().stream().filter(node -> dice.oneIn(liars.contains(node) ? 2 : 4)).toList();
     List<String> yes = model.signing().stream().filter(node -> !against.contains(node)).toList();
-    // A rejected upgrade is a life's last one, so it is rare.
+
     List<String> staying =
-        model.approves(yes) || dice.oneIn(8)
+        model.approves(yes) || fails || dice.oneIn(8)
             ? against
             : dice.some(model.committee.governors().size() > 3 ? 1 : 0, against);
     Map<String, List<String>> lists =
@@ -348,101 +405,5 @@ public final class LifeGenerator {
 
   private Text word(String... choices) {
     return new Text(dice.among(List.of(choices)));
-  }
-
-  private List<Rule> rules(LifeModel model, Operation operation) {
-    List<RuleDraft> rules = new ArrayList<>();
-    for (String liar : liars.stream().filter(one -> !model.isDead(one)).toList()) {
-      lies(liar, model, operation).forEach(lie -> rules.add(new RuleDraft(lie.name()).by(liar)));
-    }
-    if (hasFaults && dice.oneIn(2)) {
-      fault(model, operation).ifPresent(fault -> rules.add(fault.lasting(dice.millis(1000, 4000))));
-    }
-    return rules.stream()
-        .map(one -> one.during(new Span(life.size(), life.size())).build())
-        .toList();
-  }
-
-  private List<CatalogEntry> lies(String liar, LifeModel model, Operation operation) {
-    boolean mustSend = operation.kind().proposes() || operation.node().equals(liar);
-    // A retired quorum may deceive an observer that has no recent pin.
-    boolean steals =
-        life.stream().anyMatch(one -> one.change().isPresent() || one.kind().proposes())
-            && model.deployment.sentries().isEmpty()
-            && life.stream()
-                .noneMatch(
-                    one ->
-                        one.kind() == Kind.JOIN
-                            && !(one.equals(operation) && one.pins().equals("recent")));
-    List<CatalogEntry> lies =
-        catalog.of(Category.BEHAVIOUR).stream()
-            .filter(lie -> lie.runsOn().containsAll(CatalogEntry.ON_NODES))
-            .filter(
-                lie ->
-                    !(mustSend && lie.name().equals("mute"))
-                        && (steals || !lie.name().equals(Rule.RETIRED_KEYS)))
-            .filter(lie -> !UNFIT.contains(lie.name()) && !lie.name().startsWith(Rule.FLOOD_PREFIX))
-            .filter(lie -> lie.needs().stream().allMatch(need -> has(liar, need, model, operation)))
-            .toList();
-    List<CatalogEntry> aimed =
-        lies.stream()
-            .filter(lie -> !Set.of(Need.MEMBER, Need.GOVERNOR).containsAll(lie.needs()))
-            .toList();
-    return Stream.concat(
-            dice.some(dice.between(0, 1), aimed).stream(),
-            dice.some(dice.between(0, 3), lies).stream())
-        .distinct()
-        .toList();
-  }
-
-  private boolean has(String liar, Need need, LifeModel model, Operation operation) {
-    return switch (need) {
-      case MEMBER -> model.signing(model.place(liar)).contains(liar);
-      case GOVERNOR -> model.committee.governors().contains(liar);
-      case UPGRADE -> operation.kind().proposes() || operation.kind() == Kind.ACTIVATE;
-      case YES_VOTE -> model.after(operation).place(liar) != model.place(liar);
-      case JOINER -> operation.kind() == Kind.JOIN;
-      case LIFE -> true;
-      case SENTRIES -> !model.deployment.sentries().isEmpty();
-      case OLD_KEY, ROTATION -> life.contains(Operation.of(Kind.ROTATE, liar));
-    };
-  }
-
-  private Optional<RuleDraft> fault(LifeModel model, Operation operation) {
-    List<String> nodes =
-        Reductions.except(
-            honest(model.running()), operation.kind() == Kind.ROTATE ? "" : operation.node());
-    if (nodes.isEmpty()) {
-      return Optional.empty();
-    }
-    String node = dice.among(nodes);
-    if (model.deployment.relays() && !dice.oneIn(3)) {
-      NetworkFault kind = dice.among(List.of(NetworkFault.values()));
-      RuleDraft fault = new RuleDraft(kind);
-      return Optional.of(
-          kind == NetworkFault.PARTITION
-              ? fault.with("sides", new Arguments.Sides(List.of(List.of(node))))
-              : fault.percent(30));
-    }
-    LifeModel after = model.after(operation);
-    List<HostFault> kinds =
-        Stream.of(HostFault.values())
-            .filter(kind -> kind.entry().runsOn().contains(Mode.SIM))
-            .filter(kind -> kind != HostFault.FLIPPED_BIT && kind != HostFault.RESTORED_DISK)
-            .filter(
-                kind ->
-                    (!kind.needsSigner() || after.committee.hasSigner(node))
-                        && (!kind.needsCluster() || after.isClustered(node)))
-            .toList();
-    HostFault drawn = dice.among(kinds);
-    RuleDraft fault = new RuleDraft(drawn).on(node);
-    if (drawn.countsSyncs()) {
-      fault.with("sync", new Arguments.Amount(dice.between(1, 30)));
-    }
-    if (after.pair != model.pair && after.signing().contains(node)) {
-      boolean isHandover = after.network == NetworkId.MAINNET;
-      fault.at(Trigger.atStep(isHandover ? STEPS.getFirst() : dice.among(STEPS)));
-    }
-    return Optional.of(fault).filter(any -> operation.kind() != Kind.PROPOSE);
   }
 }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Operation;
@@ -19,6 +20,7 @@ import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.governance.Progression;
 
 /**
  * What a search expects a network to look like after some operations. It only serves to choose
@@ -26,7 +28,11 @@ import org.alphadelta.core.chain.NetworkId;
  */
 final class LifeModel {
   /** An upgrade that awaits its activation height, with the committee that it lists. */
-  record Proposal(NetworkId target, List<String> yes, Scenario.Network listed, boolean passes) {}
+  record Proposal(NetworkId target, List<String> yes, Scenario.Network listed, boolean passes) {
+    Proposal lapsed() {
+      return new Proposal(target, yes, listed, false);
+    }
+  }
 
   private static final Set<Kind> WIPING =
       Set.of(Kind.RESTORE, Kind.LOSE_DISK, Kind.HIJACK, Kind.FOLLOW, Kind.DROP_CHAINS);
@@ -36,7 +42,14 @@ final class LifeModel {
   Scenario.Network committee;
   Deployment deployment;
   Optional<Proposal> proposed = Optional.empty();
-  int rejections;
+
+  /** The proposals since the last {@code activate}, which reports even those that are decided. */
+  int proposals;
+
+  /** Whether a {@code settle} is due. */
+  boolean trades;
+
+  /** The operations that have succeeded. */
   final List<Operation> past = new ArrayList<>();
 
   /** The chains of each node that has been started. A cluster is one node. */
@@ -46,6 +59,7 @@ final class LifeModel {
   final SortedMap<PairName, List<String>> older = new TreeMap<>();
 
   final Set<String> stopped = new HashSet<>();
+  final Set<String> lagging = new HashSet<>();
   final Set<String> backups = new HashSet<>();
 
   /** The founders that have every block since the first genesis of the present network. */
@@ -149,15 +163,81 @@ final class LifeModel {
     }
     others.addAll(upgrade.newcomers());
     Scenario.Network listed = committee.withCommittee(governors, others);
-    boolean passes = approves(yes) && approves(listed, yes);
+    boolean passes =
+        approves(yes)
+            && approves(listed, yes)
+            && Quorum.agreement(yes.size(), listed.members().size());
     return new Proposal(upgrade.target().orElse(network), yes, listed, passes);
+  }
+
+  /** Returns whether an operation is neither refused, rejected nor lapsed. */
+  boolean succeeds(Operation operation) {
+    return !refuses(operation)
+        && switch (operation.kind()) {
+          case UPGRADE -> votes(operation).passes();
+          case ACTIVATE -> proposed.map(Proposal::passes).orElse(proposals > 0);
+          case ROTATE, LEAVE -> !isUpgrading();
+          default -> true;
+        };
+  }
+
+  boolean isUpgrading() {
+    return proposed.filter(Proposal::passes).isPresent();
+  }
+
+  /** Returns whether an operation comes to nothing, and leaves the network as it is. */
+  boolean refuses(Operation operation) {
+    String node = operation.node();
+    NetworkId target = operation.target().orElse(network);
+    return switch (operation.kind()) {
+      case UPGRADE, PROPOSE ->
+          !Progression.allows(network, 0, target, target == network ? 1 : 0)
+              || !canPass(votes(operation).listed().members().size(), operation.newcomers().size());
+      case SET_PARAMETERS -> isOutOfBounds(operation.arguments());
+      case FOLLOW -> place(node) == pair || !committee.members().contains(node);
+      case ACTIVATE, WAIT -> !hasQuorum();
+      default -> operation.change().filter(this::refuses).isPresent();
+    };
+  }
+
+  /** A newcomer cannot vote. */
+  private static boolean canPass(int listed, int newcomers) {
+    return listed > 0 && Quorum.agreement(listed - newcomers, listed);
+  }
+
+  private boolean refuses(Change change) {
+    List<String> governors = change.applyTo(committee).governors();
+    return governors.isEmpty()
+        || committee.members().contains(change.node()) == (change.kind() == Change.Kind.ADD)
+        || (change.kind() == Change.Kind.ROLE && governors.size() == committee.governors().size());
+  }
+
+  private boolean isOutOfBounds(Arguments values) {
+    return outOfBounds().stream().anyMatch(values::equals);
+  }
+
+  /** Returns values that no vote may set now. No drawn fee is above 1,000 credits. */
+  List<Arguments> outOfBounds() {
+    boolean hasVoted =
+        past.stream().anyMatch(one -> one.kind() == Kind.SET_PARAMETERS || one.races());
+    return Stream.of(
+            Map.entry("transfer-fee", 0L),
+            Map.entry("new-account-fee", 0L),
+            Map.entry("transfer-fee", hasVoted ? 100_001L : 1_001L),
+            Map.entry("block-interval-ms", 60_001L),
+            Map.entry(
+                "voting-period", deployment.parameters().getOrDefault("voting-period", 2L) - 1))
+        .map(one -> Arguments.NONE.with(one.getKey(), new Arguments.Amount(one.getValue())))
+        .toList();
   }
 
   LifeModel after(Operation operation) {
     LifeModel next = new LifeModel(network, committee, deployment);
     next.pair = pair;
     next.proposed = proposed;
-    next.rejections = rejections;
+    next.trades = trades;
+    next.proposals = operation.kind() == Kind.ACTIVATE && hasQuorum() ? 0 : proposals;
+    next.lagging.addAll(lagging);
     next.past.addAll(past);
     next.places.putAll(places);
     next.older.putAll(older);
@@ -165,13 +245,23 @@ final class LifeModel {
     next.backups.addAll(backups);
     next.keepers.addAll(keepers);
     next.following.addAll(following);
-    next.apply(operation);
+    if (succeeds(operation)) {
+      next.apply(operation);
+    } else if (!refuses(operation)) {
+      // Only an activation height rejects an upgrade, or lapses a request that waits for it.
+      proposed.ifPresent(next::activate);
+    }
+    next.moveSentries(operation.kind() == Kind.FOLLOW);
     return next;
   }
 
   private void apply(Operation operation) {
     String node = operation.node();
     past.add(operation);
+    trades = operation.kind().needsSettling() || (trades && operation.kind() != Kind.SETTLE);
+    if (operation.change().isPresent() || operation.kind() == Kind.SET_PARAMETERS) {
+      proposed = proposed.map(Proposal::lapsed);
+    }
     if (WIPING.contains(operation.kind()) && pair != founding()) {
       keepers.remove(node);
     }
@@ -183,17 +273,21 @@ final class LifeModel {
           admit(node);
         }
       }
-      case PROPOSE -> proposed = Optional.of(votes(operation));
+      case PROPOSE -> {
+        proposals++;
+        proposed = isUpgrading() ? proposed : Optional.of(votes(operation));
+      }
       case UPGRADE -> activate(votes(operation));
       case ACTIVATE -> proposed.ifPresent(this::activate);
       case RESTART -> restart(operation.newcomers());
       case STOP -> stopped.add(node);
       case START, RESTORE, LOSE_DISK, MOVE -> stopped.remove(node);
       case FOLLOW -> move(node);
+      case LAG -> lagging.add(node);
+      case SETTLE -> lagging.clear();
       case BACKUP -> backups.add(node);
       default -> operation.change().ifPresent(this::change);
     }
-    moveSentries(operation.kind() == Kind.FOLLOW);
   }
 
   private void admit(String node) {
@@ -209,7 +303,7 @@ final class LifeModel {
   private void activate(Proposal upgrade) {
     proposed = Optional.empty();
     if (!upgrade.passes()) {
-      rejections++;
+
       return;
     }
     List<String> observers =

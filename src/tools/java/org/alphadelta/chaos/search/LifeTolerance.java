@@ -2,16 +2,14 @@ package org.alphadelta.chaos.search;
 
 import java.util.List;
 import java.util.Set;
-import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Operation.Kind;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.governance.Progression;
 
-/** Tells which operations must succeed after a part of a life, whatever the faulty nodes do. */
+/** Tells which operations must end as the model expects, whatever the faulty nodes do. */
 record LifeTolerance(LifeModel model, Set<String> faulty) {
   static boolean holds(Scenario scenario, Set<String> faulty) {
     LifeTolerance now = new LifeTolerance(LifeModel.of(scenario, 0), faulty);
@@ -34,22 +32,38 @@ record LifeTolerance(LifeModel model, Set<String> faulty) {
     boolean runs = model.running().contains(node);
     boolean member = model.committee.members().contains(node);
     boolean hasHome = runs || (model.stopped.contains(node) && !model.isClustered(node));
-    boolean calm = model.proposed.isEmpty();
-    boolean mayLeave = calm && model.rejections == 0 && model.pair.next().isPresent();
-    NetworkId target = operation.target().orElse(model.network);
+    boolean calm = model.proposals == 0;
+    boolean mayLeave = model.pair.next().isPresent();
+    // Later, the upgrade might be certain before the governors have voted.
+    boolean mayVote = !model.isUpgrading() || model.past.getLast().kind() == Kind.PROPOSE;
+    boolean hasKey =
+        member
+            || model.past.contains(Operation.of(Kind.REMOVE, node))
+            || model.past.contains(Operation.of(Kind.LEAVE, node));
     return !model.isDead(node)
+        && (!model.lagging.contains(node)
+            || operation.kind() == Kind.PAY
+            || operation.kind() == Kind.EXCHANGE)
+        && (!operation.races() || (calm && !model.refuses(operation)))
         && switch (operation.kind()) {
-          case ADD, SET_PARAMETERS, SETTLE -> calm;
-          case REMOVE, REPLACE, ROLE, ROTATE, LEAVE ->
-              calm && member && changes(operation.change().orElseThrow());
+          case ADD, SET_PARAMETERS -> mayVote;
+          case REPLACE -> mayVote && member;
+          case REMOVE, ROLE -> mayVote && hasKey;
+          case ROTATE, LEAVE -> mayVote && hasKey && runs && model.place(node) == model.pair;
           case RESTART ->
-              mayLeave
+              calm
+                  && mayLeave
+                  && model.lagging.isEmpty()
                   && !Quorum.agreement(
                       survivors(operation).size(), model.committee.members().size());
-          case UPGRADE, PROPOSE ->
+          case UPGRADE -> calm && mayLeave;
+          case PROPOSE ->
               mayLeave
-                  && Progression.allows(model.network, 0, target, target == model.network ? 1 : 0);
+                  && mayVote
+                  && (calm || model.proposed.isPresent())
+                  && model.proposals < Math.min(2, honest(model.signing()).size());
           case ACTIVATE -> !calm;
+          case SETTLE -> calm && model.trades;
           case JOIN ->
               !model.places.containsKey(node) && !(member && operation.arguments().flag("stays"));
           case START -> model.stopped.contains(node);
@@ -58,7 +72,10 @@ record LifeTolerance(LifeModel model, Set<String> faulty) {
           case BACKUP, LOSE_DISK, MOVE -> hasHome;
           case RESTORE -> hasHome && model.backups.contains(node);
           case DROP_CHAINS -> runs && model.place(node) != model.founding();
-          case FOLLOW -> runs && member && model.place(node) != model.pair;
+          case FOLLOW ->
+              runs
+                  && (model.isStayer(node)
+                      || (member && (calm || model.place(node) != model.pair)));
           case TRANSFER -> model.signing().contains(node);
           case HIJACK -> runs && model.committee.hasSigner(node);
           case LOSE_SIGNER ->
@@ -66,14 +83,6 @@ record LifeTolerance(LifeModel model, Set<String> faulty) {
           case FAIL_OVER -> runs && model.isClustered(node);
           default -> true;
         };
-  }
-
-  private boolean changes(Change change) {
-    List<String> governors = change.applyTo(model.committee).governors();
-    return !governors.isEmpty()
-        && (!change.kind().isRequest() || model.signing().contains(change.node()))
-        && (change.kind() != Change.Kind.ROLE
-            || governors.size() != model.committee.governors().size());
   }
 
   private List<String> survivors(Operation restart) {
@@ -87,13 +96,20 @@ record LifeTolerance(LifeModel model, Set<String> faulty) {
     if (!applies(operation)) {
       return false;
     }
-    LifeModel after = model.after(operation);
     Kind kind = operation.kind();
+    if (model.refuses(operation)) {
+      return model.hasQuorum()
+          ? !faulty.contains(operation.node()) && model.approves(honest(model.signing()))
+          : kind == Kind.ACTIVATE || kind == Kind.WAIT;
+    }
+    LifeModel after = model.after(operation);
     boolean resumes = kind == Kind.START || kind == Kind.FOLLOW;
     boolean mayHalt = resumes || kind == Kind.STOP || after.pair != model.pair;
     boolean mayBegin = after.pair != model.pair || !model.hasQuorum();
     return (model.hasQuorum() || resumes)
         && isPossible(operation)
+        && after.lagging.stream()
+            .allMatch(node -> after(operation).hasSource(node, after.place(node)))
         && (!operation.races() || model.approves(honest(model.signing())))
         && after.deployment.sentries().values().stream()
             .allMatch(sentries -> honest(sentries).stream().anyMatch(after.running()::contains))
@@ -128,6 +144,7 @@ record LifeTolerance(LifeModel model, Set<String> faulty) {
       // A node on chains that have halted may never get their first blocks.
       case DROP_CHAINS ->
           honest && decides(model, model.place(node), "") && hasSource(node, model.pair);
+      case ROTATE -> canSend(node);
       case STOP -> honest || model.isStayer(node);
       case LEAVE, TRANSFER, BACKUP, FAIL_OVER, LAG, PAY, EXCHANGE -> honest;
       default -> true;
@@ -141,6 +158,7 @@ record LifeTolerance(LifeModel model, Set<String> faulty) {
             .filter(
                 other ->
                     !other.equals(node)
+                        && !model.lagging.contains(other)
                         && !model.deployment.pruned().contains(other)
                         && !model.deployment.sentries().containsKey(other))
             .toList();
@@ -181,9 +199,15 @@ record LifeTolerance(LifeModel model, Set<String> faulty) {
     return isOpen
         && (!votes.passes() || model.approves(honest(yes)))
         && honest(yes).stream().anyMatch(model.committee.governors()::contains)
-        && Quorum.agreement(yes.size(), votes.listed().members().size())
+        && model.signing().stream()
+            .allMatch(node -> canSend(node) || upgrade.arguments().list("absent").contains(node))
         && (upgrade.kind() == Kind.UPGRADE
             || next.committee.clustered().equals(model.committee.clustered()));
+  }
+
+  /** A signer suspends itself when a certificate shows it a forged vote of its validator. */
+  private boolean canSend(String node) {
+    return !faulty.contains(node) || !model.committee.hasSigner(node);
   }
 
   private boolean decides(LifeModel then, PairName pair, String without) {
