@@ -174,7 +174,8 @@ final class WriteCache implements Closeable {
   SortedSet<Path> cut(Path root, SplittableRandom random) throws IOException {
     boolean losesAll = random.nextBoolean();
     Supplier<Fate> fates =
-        () -> losesAll ? Fate.LOST : Fate.values()[random.nextInt(Fate.values().length)];
+        () ->
+            losesAll ? Fate.LOST : List.of(Fate.values()).get(random.nextInt(Fate.values().length));
     Map<Inode, Path> places = new HashMap<>();
     locate(root, places);
     SortedSet<Path> lost = new TreeSet<>();
@@ -252,8 +253,8 @@ final class WriteCache implements Closeable {
     if (newest.isEmpty()) {
       return;
     }
-    ByteBuffer log =
-        ByteBuffer.wrap(Files.readAllBytes(newest.get())).order(ByteOrder.LITTLE_ENDIAN);
+    byte[] bytes = Files.readAllBytes(newest.get());
+    ByteBuffer log = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
     List<Integer> ends = new ArrayList<>();
     for (int at = 0; at + LOG_HEADER_BYTES <= log.limit(); ) {
       int length = LOG_HEADER_BYTES + log.getChar(at + Integer.BYTES);
@@ -264,8 +265,7 @@ final class WriteCache implements Closeable {
       at += length + (left < LOG_HEADER_BYTES ? left : 0);
     }
     if (!ends.isEmpty()) {
-      Files.write(
-          newest.get(), Arrays.copyOf(log.array(), ends.get(Math.max(0, ends.size() - count))));
+      Files.write(newest.get(), Arrays.copyOf(bytes, ends.get(Math.max(0, ends.size() - count))));
     }
   }
 
