@@ -344,6 +344,7 @@ class LifePropertiesTest {
       rotate, node = v1 | MISTAKEN | UNKNOWN
       remove, node = v4 | REFUSED | INVALID
       remove, node = v4 | EXPIRED | INVALID
+      remove, node = v4 | DONE | INVALID
       role, node = v2 | REFUSED | VALID
       role, node = v2 | DONE | INVALID
       set-parameters, transfer-fee = 1000 | REFUSED | INVALID

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.check;
 
+import com.google.common.collect.Sets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -7,6 +8,7 @@ import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.OperationOutcome;
 import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Stage;
 
 /** Judges the operations of a life: either the joins, or all others and the inspections. */
@@ -76,11 +78,14 @@ final class OperationsSucceed extends NamedProperty {
                   + ".");
       case FAILED ->
           findings.violationUnless(excuse(operation, ended, run), subject + "failed" + reason);
-      case DONE ->
-          grounds
-              .binding()
-              .ifPresent(
-                  why -> findings.violation(subject + "was accepted, although " + why + "."));
+      case DONE -> {
+        grounds
+            .binding()
+            .ifPresent(why -> findings.violation(subject + "was accepted, although " + why + "."));
+        if (!hasItsEffect(operation, ended, life)) {
+          findings.violation(subject + "has led to another committee than it asked for.");
+        }
+      }
       case REFUSED -> {
         if (!grounds.allowRefusalBy(ended.node().orElse(""))) {
           findings.violationUnless(
@@ -102,6 +107,22 @@ final class OperationsSucceed extends NamedProperty {
         }
       }
     }
+  }
+
+  private static boolean hasItsEffect(
+      Operation operation, Event.OperationEnded ended, LifeFacts life) {
+    Stage before = life.before();
+    Scenario.Network now = life.stage().committee();
+    if (operation.kind() == Operation.Kind.UPGRADE && ended.proposal().isPresent()) {
+      return Set.copyOf(now.members())
+          .equals(
+              Sets.union(Set.copyOf(before.listed(operation)), Set.copyOf(operation.newcomers())));
+    }
+    return operation.change().map(change -> change.applyTo(before.committee())).stream()
+        .allMatch(
+            asked ->
+                Set.copyOf(asked.governors()).equals(Set.copyOf(now.governors()))
+                    && Set.copyOf(asked.validators()).equals(Set.copyOf(now.validators())));
   }
 
   private static Optional<String> excuse(

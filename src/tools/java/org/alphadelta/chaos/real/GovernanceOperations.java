@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
@@ -69,7 +70,8 @@ final class GovernanceOperations {
   /** A surge begins this many blocks early, so that some transfers still wait at the activation. */
   private static final long SURGE_BLOCKS = 4;
 
-  private static final long LIARS_NO_BLOCKS = 3;
+  /** How long the operators try one voter before they turn to the next. */
+  private static final long TURN_BLOCKS = 3;
 
   private static final Pattern KEY_REQUEST =
       Pattern.compile("'adn keys generate (.+) --passphrase-file (.+)', copy");
@@ -551,22 +553,11 @@ final class GovernanceOperations {
         () ->
             open(proposal).stream()
                 .allMatch(one -> height() >= one.created() + inForce().votingPeriod());
-    for (String node : voters) {
-      boolean agrees = yes.contains(node);
-      Supplier<Terminal.Outcome> command =
-          !agrees && changesItsMind(node)
-              ? noAfterDismissedYes(node, id)
-              : () -> crew.type(node, "proposal vote %s %s --yes", id, agrees ? "yes" : "no");
-      // Peers may disconnect a liar before its No reaches them. It stays behind all the same.
-      long patienceEnds =
-          agrees || isHonest.test(node) ? Long.MAX_VALUE : height() + LIARS_NO_BLOCKS;
-      crew.bringAbout(
-          "a block with the vote of " + node,
-          () ->
-              isOver.getAsBoolean()
-                  || height() >= patienceEnds
-                  || crew.chains().included(node, Payload.CastVote.class).isPresent(),
-          command);
+    while (!voters.isEmpty() && !isOver.getAsBoolean()) {
+      String node = voters.removeFirst();
+      if (!cast(node, id, yes.contains(node), isOver)) {
+        voters.add(node);
+      }
     }
     for (String node : yes.stream().filter(isHonest).toList()) {
       crew.await(
@@ -577,6 +568,34 @@ final class GovernanceOperations {
                   || open(proposal).stream().noneMatch(one -> one.yes().contains(node))
                   || height() >= proposal.activation() - inForce().freeze());
     }
+  }
+
+  /** Returns false if a node has not taken its vote in its turn, so that the others go first. */
+  private boolean cast(String node, String proposal, boolean agrees, BooleanSupplier isOver) {
+    Supplier<Terminal.Outcome> command =
+        !agrees && changesItsMind(node)
+            ? noAfterDismissedYes(node, proposal)
+            : () -> crew.type(node, "proposal vote %s %s --yes", proposal, agrees ? "yes" : "no");
+    // Peers may disconnect a liar before its No reaches them. It stays behind all the same.
+    boolean matters = agrees || run.homes().roster().isHonest(node);
+    long turnEnds = height() + TURN_BLOCKS;
+    AtomicBoolean taken = new AtomicBoolean();
+    BooleanSupplier isCast =
+        () ->
+            crew.chains().included(node, Payload.CastVote.class).isPresent()
+                || (taken.get() && !matters);
+    crew.bringAbout(
+        "a block with the vote of " + node,
+        () ->
+            isOver.getAsBoolean()
+                || isCast.getAsBoolean()
+                || (!taken.get() && height() >= turnEnds),
+        () -> {
+          Terminal.Outcome outcome = command.get();
+          taken.set(outcome.exitCode() == ExitCode.DONE);
+          return outcome;
+        });
+    return isCast.getAsBoolean();
   }
 
   /** Half of the No voters with a remote signer first try a Yes. */
