@@ -95,10 +95,10 @@ final class Page {
     verdict.add("strong").text(result.verdict().label());
     Element reason = verdict.add("span");
     switch (result.verdict()) {
-      case INVALID -> reason.add("b").text("A promise was broken.");
+      case INVALID -> reason.add("span", "strong").text("A promise was broken.");
       case UNKNOWN ->
           reason
-              .add("b")
+              .add("span", "strong")
               .text("No promise was seen to break, but this run proves less than it should.");
       case VALID, NOT_CHECKED -> {}
     }
@@ -126,7 +126,7 @@ final class Page {
                           + command.ending()
                           + ")");
               Element screen = main.add("pre", "screen");
-              screen.add("b").text("$ " + command.line());
+              screen.add("span", "strong").text("$ " + command.line());
               command.output().forEach(line -> screen.text("\n" + line));
             });
     Element rows = main.add("div", "scroll").add("table");
