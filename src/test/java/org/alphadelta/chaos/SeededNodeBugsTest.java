@@ -39,7 +39,8 @@ class SeededNodeBugsTest {
   private static final String ALONE = "network.governors = 1\n";
 
   private static final String BUSY = ALONE + "load.transfers-per-second = 20";
-  private static final String BLACKOUT = "faults = [{ does = blackout, at.height = 8, for = 1s }]";
+  private static final String TOTAL_POWER_LOSS =
+      "faults = [{ does = total-power-loss, at.height = 8, for = 1s }]";
 
   @TempDir private Path directory;
 
@@ -142,26 +143,27 @@ class SeededNodeBugsTest {
         "store.disk.SlotFile",
         "file.sync(); failed = false;",
         "if (!path.toString().endsWith(\".state\")) { file.sync(); } failed = false;",
-        life(BLACKOUT)),
+        life(TOTAL_POWER_LOSS)),
     JOURNAL_NOT_SYNCED(
         "app.NodeStorage",
         "home.journal().toString()",
         "home.journal().toString(), \"akka.persistence.journal.leveldb.fsync\", false",
-        life(BLACKOUT)),
-    BLOCKS_NOT_SYNCED("store.leveldb.LevelDatabase", ".sync(true)", ".sync(false)", life(BLACKOUT)),
+        life(TOTAL_POWER_LOSS)),
+    BLOCKS_NOT_SYNCED(
+        "store.leveldb.LevelDatabase", ".sync(true)", ".sync(false)", life(TOTAL_POWER_LOSS)),
     NEW_CHAINS_NOT_SYNCED(
         "store.disk.AtomicFile",
         "file.sync();",
         "if (!path.toString().contains(\"-g1-\")) { file.sync(); }",
         life(
-            "life = [{ does = upgrade }]\nfaults = [{ does = blackout, at.step = alpha-stable, for = 1s }]")),
+            "life = [{ does = upgrade }]\nfaults = [{ does = total-power-loss, at.step = alpha-stable, for = 1s }]")),
     JOURNAL_DIRECTORY_NOT_SYNCED(
         "app.NodeProcess",
         "storage.createJournalDirectory();",
         "",
         life(
             "network.starts-as = testnet\nlife = [{ does = upgrade, target = mainnet }, { does = wait }]\n"
-                + "faults = [{ does = blackout, during = 2, for = 1s }]")),
+                + "faults = [{ does = total-power-loss, during = 2, for = 1s }]")),
     RESTORE_NOT_SYNCED(
         "backup.StoredBackup",
         "written.sync();",
@@ -176,7 +178,7 @@ class SeededNodeBugsTest {
               { does = command-power-loss, node = v2, command = "backup restore" }
               { does = power-loss-at-sync, node = v1, at.step = activated, file = journal, sync = 2 }
               { does = power-loss, node = v3, during = 1, for = 2s }
-              { does = blackout, at.step = alpha-stable, for = 2s }
+              { does = total-power-loss, at.step = alpha-stable, for = 2s }
               { does = signer-power-loss, node = v4, during = 2, for = 1s }
               { does = signer-power-loss-at-sync, node = v4, at.step = activated, sync = 3 }
             ]

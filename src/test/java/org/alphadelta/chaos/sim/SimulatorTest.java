@@ -133,7 +133,7 @@ end { height = 12, at-most = 60m }
   @ParameterizedTest
   @EnumSource(
       mode = EnumSource.Mode.MATCH_NONE,
-      names = "SIGNER_CUT|BLACKOUT|COMMAND_.*|.*_AT_SYNC")
+      names = "SIGNER_CUT|TOTAL_POWER_LOSS|COMMAND_.*|.*_AT_SYNC")
   void eachHostFaultFiresAndIsSurvived(HostFault fault) {
     Run run =
         withFault(

@@ -82,7 +82,7 @@ public enum HostFault implements Labeled {
           "sync",
           Parameter.Type.NUMBER,
           "Which sync of the command is struck. By default, or if it has fewer, the cut follows its success.")),
-  BLACKOUT(
+  TOTAL_POWER_LOSS(
       "Cuts the power of all nodes and signers at once, and starts them again when the fault ends.",
       "No final block is lost, and the chains go on without an operator."),
   DATABASE_RESTART(
@@ -124,7 +124,7 @@ public enum HostFault implements Labeled {
   HostFault(String description, String mustHold, Parameter... own) {
     List<Parameter> parameters = new ArrayList<>();
     parameters.add(
-        name().equals("BLACKOUT")
+        name().equals("TOTAL_POWER_LOSS")
             ? Parameter.optional(
                 "node",
                 Parameter.Type.NODE,
@@ -135,7 +135,8 @@ public enum HostFault implements Labeled {
     Set<Mode> modes =
         switch (name()) {
           case "POWER_LOSS", "SIGNER_POWER_LOSS" -> Set.of(Mode.SIM, Mode.ENGINE);
-          case "SIGNER_POWER_LOSS_AT_SYNC", "COMMAND_POWER_LOSS", "BLACKOUT" -> Set.of(Mode.SIM);
+          case "SIGNER_POWER_LOSS_AT_SYNC", "COMMAND_POWER_LOSS", "TOTAL_POWER_LOSS" ->
+              Set.of(Mode.SIM);
           case "SIGNER_CUT" -> CatalogEntry.ON_NODES;
           case "DATABASE_RESTART", "SIGNER_KILL" -> CatalogEntry.EVERYWHERE;
           default ->
@@ -166,7 +167,7 @@ public enum HostFault implements Labeled {
 
   /** Returns whether the fault cuts the power of a node or a signer. */
   public boolean cutsPower() {
-    return (name().contains("POWER_LOSS") && !needsCluster()) || this == BLACKOUT;
+    return name().contains("POWER_LOSS") && !needsCluster();
   }
 
   /** Returns whether the fault strikes once, and keeps nothing down for the rest of its rule. */

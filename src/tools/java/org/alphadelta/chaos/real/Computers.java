@@ -53,7 +53,7 @@ final class Computers implements Terminal.Host {
       Labeled.of(HostFault.class, rule.does()).filter(HostFault::cutsPower).stream()
           .flatMap(
               fault ->
-                  fault == HostFault.BLACKOUT
+                  fault == HostFault.TOTAL_POWER_LOSS
                       ? Homes.names(scenario).stream()
                       : rule.node().stream())
           .flatMap(node -> Stream.of(new Place(node, false), new Place(node, true)))

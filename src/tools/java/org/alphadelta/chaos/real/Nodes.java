@@ -151,7 +151,7 @@ final class Nodes implements Machines {
           POWER_LOSS_AT_SYNC,
           SIGNER_POWER_LOSS_AT_SYNC,
           COMMAND_POWER_LOSS,
-          BLACKOUT,
+          TOTAL_POWER_LOSS,
           DATABASE_ROLLBACK,
           DATABASE_WRITE_ERROR,
           DATABASE_RESTORE,

@@ -77,7 +77,7 @@ final class PowerCuts implements Machines, Computers.Listener {
   }
 
   private List<Place> targets(HostFault fault, Rule rule) {
-    return fault == HostFault.BLACKOUT
+    return fault == HostFault.TOTAL_POWER_LOSS
         ? computers.places().stream()
             .filter(place -> !place.isSigner() || services.signer(place.node()).isPresent())
             .toList()

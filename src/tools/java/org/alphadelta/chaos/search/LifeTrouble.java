@@ -65,7 +65,7 @@ record LifeTrouble(
           HostFault.FLIPPED_BIT,
           HostFault.RESTORED_DISK,
           HostFault.COMMAND_POWER_LOSS,
-          HostFault.BLACKOUT);
+          HostFault.TOTAL_POWER_LOSS);
 
   List<Rule> draw(boolean hasFaults) {
     Operation operation = life.getLast();
@@ -181,10 +181,14 @@ record LifeTrouble(
     }
     HostFault kind =
         dice.among(
-            Stream.of(HostFault.KILL, HostFault.PAUSE, HostFault.POWER_LOSS, HostFault.BLACKOUT)
+            Stream.of(
+                    HostFault.KILL,
+                    HostFault.PAUSE,
+                    HostFault.POWER_LOSS,
+                    HostFault.TOTAL_POWER_LOSS)
                 .filter(this::canStrike)
                 .toList());
-    return kind == HostFault.BLACKOUT
+    return kind == HostFault.TOTAL_POWER_LOSS
         ? List.of(new RuleDraft(kind))
         : lost.stream().map(node -> new RuleDraft(kind).on(node)).toList();
   }

@@ -118,7 +118,7 @@ final class SimFaults implements Machines {
             POWER_LOSS_AT_SYNC,
             SIGNER_POWER_LOSS_AT_SYNC,
             COMMAND_POWER_LOSS,
-            BLACKOUT ->
+            TOTAL_POWER_LOSS ->
             throw new IllegalStateException(fault.label() + " needs whole nodes");
         case FLIPPED_BIT -> node.process().interrupt(this::flip);
         case RESTORED_DISK -> backUp();
