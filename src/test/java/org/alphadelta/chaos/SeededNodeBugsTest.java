@@ -83,6 +83,7 @@ class SeededNodeBugsTest {
         "- fee < transfer.amount()",
         "- fee <= transfer.amount()",
         life(BUSY)),
+    ZERO_AMOUNT_ACCEPTED("ledger.Payload", "amount >= 1", "amount >= 0", life(BUSY)),
     OVERDRAFT_ACCEPTED(
         "ledger.pool.TransactionPool",
         ".or(() -> TransactionRules.checkCovered(account, transfer, fee(transfer)))",

@@ -65,6 +65,14 @@ class HistoryFileTest {
   }
 
   @Test
+  void readsABalanceThatWasStoredWithoutASequenceNumber() {
+    Event served = new Event.BalanceServed("v1", ALPHA, 1, HandMadeRun.key("v1"), 7);
+    ObjectNode line = HistoryJson.parse(HistoryJson.write(served)).orElseThrow();
+    assertThat(line.remove("next_sequence")).isNotNull();
+    assertThat(HistoryJson.event(line)).isEqualTo(served);
+  }
+
+  @Test
   void everyKindOfEventComesBackAsItWasWritten() {
     SignedVote vote = run.vote("v4", ALPHA, prevote(Long.MAX_VALUE, 7), null);
     PolkaCertificate polka =

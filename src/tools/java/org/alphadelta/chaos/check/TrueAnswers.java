@@ -58,6 +58,8 @@ final class TrueAnswers extends NamedProperty {
                   run.isHonest(one.sent.node())
                       && !run.isDamaged(one.sent.node())
                       && facts.hasSameProcess(one))
+          // A status that overtakes the submission may be that of an earlier one.
+          .filter(one -> told.reply() == Reply.REFUSED || one.was(Reply.ACCEPTED))
           .map(one -> new Claim(one, told, run.millis(), facts.beside(one)))
           .filter(claim -> !judge(claim, run, findings))
           .ifPresent(claims::add);

@@ -11,6 +11,7 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.ClientInformed.Reply;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.harness.ChainProbe;
@@ -31,9 +32,7 @@ record ClientPort(RunContext run, NodeHome node, ChainName chain) {
   Optional<Event.ClientInformed> submit(long id, SignedTransaction transfer, boolean asksHeight) {
     PublicKey sender = transfer.transaction().sender();
     try {
-      node.member()
-          .node()
-          .post("/network/transaction/broadcast", "application/octet-stream", transfer.canonical());
+      broadcast(transfer.canonical());
       return Optional.of(
           new Event.ClientInformed(
               id, Reply.ACCEPTED, "", asksHeight ? readAccount(sender) : OptionalLong.empty()));
@@ -44,6 +43,23 @@ record ClientPort(RunContext run, NodeHome node, ChainName chain) {
               new Event.ClientInformed(id, Reply.REFUSED, refusal.group(1), readAccount(sender)))
           : Optional.empty();
     }
+  }
+
+  void submit(Malformed flaw, Bytes transfer) {
+    try {
+      broadcast(transfer);
+      record(
+          new Event.Inspected(
+              node.name(), "transfer." + flaw.label(), false, "it accepted a malformed transfer"));
+    } catch (OperatorError refused) {
+      // The node must refuse it, or be down.
+    }
+  }
+
+  private void broadcast(Bytes transfer) {
+    node.member()
+        .node()
+        .post("/network/transaction/broadcast", "application/octet-stream", transfer);
   }
 
   void readStatus(long id, Transaction transfer) {

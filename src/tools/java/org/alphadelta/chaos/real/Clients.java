@@ -49,6 +49,7 @@ final class Clients implements AutoCloseable {
    */
   private static final int QUERY_EVERY = 4;
 
+  private static final int MALFORMED_EVERY = 12;
   private static final int SURGE_TRANSFERS = 75;
   private static final int UNFUNDED_CLIENTS = 2;
   private static final long RESEND_MILLIS = 5_000;
@@ -188,6 +189,13 @@ final class Clients implements AutoCloseable {
         .findFirst()
         .ifPresent(late -> resend(late, server));
     idle(server.chain(), draws).ifPresent(client -> send(server, next(client)));
+    if (draws.of("malformed").below(MALFORMED_EVERY) == 0) {
+      Malformed flaw = draws.of("flaw").among(List.of(Malformed.values()));
+      ClientPort port = port(server);
+      idle(server.chain(), draws)
+          .map(flaw::signedBy)
+          .ifPresent(bytes -> senders.execute(() -> port.submit(flaw, bytes)));
+    }
   }
 
   private List<SignedTransaction> next(Client client) {

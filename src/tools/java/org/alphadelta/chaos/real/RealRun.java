@@ -222,14 +222,7 @@ public final class RealRun {
       try (Services services = new Services(run)) {
         services.deploy();
         try (NodeLauncher launcher = new NodeLauncher(run);
-            Supervisor supervisor =
-                new Supervisor(
-                    run,
-                    launcher,
-                    services,
-                    options.narrator(),
-                    options.facts(),
-                    options.workload())) {
+            Supervisor supervisor = new Supervisor(run, launcher, services, options)) {
           relays.serve(
               relayed.parallelStream().map(name -> homes.node(name).backend()).toList(),
               supervisor.traffic());

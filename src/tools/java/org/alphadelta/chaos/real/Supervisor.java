@@ -15,7 +15,6 @@ import org.alphadelta.chaos.history.Event.EndCause;
 import org.alphadelta.chaos.history.MergedLog;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
-import org.alphadelta.chaos.workload.Workload;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.Directories;
@@ -61,13 +60,7 @@ final class Supervisor implements AutoCloseable {
 
   private Optional<EndCause> end = Optional.empty();
 
-  Supervisor(
-      RunContext run,
-      NodeLauncher launcher,
-      Services services,
-      Narrator narrator,
-      RunFacts facts,
-      Workload workload) {
+  Supervisor(RunContext run, NodeLauncher launcher, Services services, RealRun.Options options) {
     this.run = run;
     this.loop = run.loop();
     this.nodes = new Nodes(run, launcher, services);
@@ -75,10 +68,10 @@ final class Supervisor implements AutoCloseable {
     this.traffic = new Traffic(run, plan, brake, nodes);
     this.arrivals = new Arrivals(run, nodes, brake, plan.schedule());
     this.overload = new Overload(run);
-    this.clients = new Clients(run, nodes, facts, workload);
+    this.clients = new Clients(run, nodes, options.facts(), options.workload());
     this.crew = new Crew(run, nodes, services);
-    this.narrator = narrator;
-    this.facts = facts;
+    this.facts = options.facts();
+    this.narrator = options.narrator();
     this.scene = new Scene(run, crew);
     this.life = new Life(run, crew, clients, narrator);
 
