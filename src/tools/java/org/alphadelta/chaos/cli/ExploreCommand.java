@@ -238,7 +238,8 @@ public final class ExploreCommand extends SearchCommand {
         .putNull("seed");
     List.of("culprits", "properties", "operations", "rules").forEach(json::putArray);
     json.put("directory", directory.path().toString()).putObject("fired");
-    List.of("diagnosis", "report", "smallest", "replay", "smallest_text").forEach(json::putNull);
+    List.of("diagnosis", "transfers", "report", "smallest", "replay", "smallest_text")
+        .forEach(json::putNull);
     String next =
         invalid + unknown == 0
             ? "search longer, or with another --seed."
