@@ -111,6 +111,8 @@ final class CertificateIntake {
       ImportedUpgrade search, PeerConnection from, GenesisMessage.Certificates found) {
     search
         .offered(from, found.certificates())
+        // The first honest offers always lack support, which is no reason for a warning.
+        .filter(why -> !why.code().equals(ImportedUpgrade.UNSUPPORTED))
         .ifPresent(
             why ->
                 LogCode.GENESIS_CERTIFICATE_INVALID.log(
