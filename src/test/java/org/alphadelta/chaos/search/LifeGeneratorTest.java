@@ -118,7 +118,7 @@ class LifeGeneratorTest {
             "refused upgrade",
             "refused follow",
             "power-loss + upgrade",
-            "blackout + upgrade",
+            "total-power-loss + upgrade",
             "command-power-loss + backup",
             "command-power-loss + restore",
             "power-loss-at-sync",
@@ -154,7 +154,7 @@ class LifeGeneratorTest {
       fault
           .at()
           .flatMap(Trigger::step)
-          .filter(any -> together > 1 || fault.does().equals("blackout"))
+          .filter(any -> together > 1 || fault.does().equals("total-power-loss"))
           .ifPresent(step -> traits.add("outage at " + step));
     }
     return traits;

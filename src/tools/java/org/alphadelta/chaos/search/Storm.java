@@ -54,7 +54,7 @@ record Storm(
     CRASHES,
     /** The power fails after a precommit is signed, and before it is sent. */
     CRASHES_AT_LOCKS,
-    TOTAL_POWER_LOSS,
+    BLACKOUT,
     DISK_ERRORS,
     WRONG_CLOCKS,
     /** Faults of the database and the standby machines of clustered validators. */
@@ -108,7 +108,7 @@ record Storm(
           case PARTITION -> network.members().size() > 1 ? List.of(partition()) : List.of();
           case CRASHES -> dice.part(honest).stream().map(this::crash).toList();
           case CRASHES_AT_LOCKS -> crashesAtLocks();
-          case TOTAL_POWER_LOSS -> blackout();
+          case BLACKOUT -> blackout();
           case DISK_ERRORS -> List.of(diskError(dice.among(honest)));
           case WRONG_CLOCKS -> wrongClocks();
           case CLUSTER_FAULTS ->
