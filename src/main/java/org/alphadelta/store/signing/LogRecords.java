@@ -205,6 +205,10 @@ final class LogRecords {
    * middle sector.
    */
   private boolean wasWhole(long at) {
+    Bytes start = file.read(at, (int) (SECTOR - at % SECTOR));
+    if (number(at) != mark && start.equals(Bytes.of(new byte[start.length()]))) {
+      return false; // the first sector was lost, and may have held nothing that the checksum covers
+    }
     int checksum = number(at + Integer.BYTES);
     int length = number(at + COVERED_FROM);
     if (covered(at).isPresent()

@@ -186,6 +186,21 @@ class FileConsensusLogTest {
     assertThat(refused).isEqualTo(size * 8 - 6 * Integer.SIZE);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 4, 8, 10})
+  void callsARecordTornWhoseFirstBytesWereInALostSector(int lost) {
+    disk.create(LOG).close();
+    try (DiskFile file = disk.open(LOG)) {
+      LogRecords records = LogRecords.unsalted(LOG, file);
+      long start = 512 - lost;
+      file.write(0, Bytes.of(filled(512, 1)));
+      file.write(start, records.form(start, (byte) 2, Bytes.utf8("vote")));
+      file.write(start, Bytes.of(new byte[lost]));
+      records.cutTorn(start);
+      assertThat(file.size()).isEqualTo(start);
+    }
+  }
+
   /** A power loss may keep the last sector of a record and lose one in its middle. */
   @Test
   void callsALongRecordWithAMissingSectorTorn() throws IOException {
