@@ -122,6 +122,30 @@ class LifePropertiesTest {
     assertThat(life.verdict("true-conditions")).isEqualTo(verdict);
   }
 
+  @ParameterizedTest
+  @CsvSource({"v4, UNKNOWN", "v3, INVALID"})
+  void aJoinerNeedsAnHonestPeer(String peer, Verdict verdict) {
+    Arguments given =
+        Operation.of(Operation.Kind.JOIN, "j")
+            .arguments()
+            .with("peers", new Arguments.Words(List.of(peer)));
+    HandMadeRun life = life(new Operation(Operation.Kind.JOIN, given), "v4");
+    giveUp(life);
+    assertThat(life.verdict("joiner-gets-in")).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"START, VALID", "ROTATE, UNKNOWN"})
+  void onlyAnImpossibleOperationMayBeSkipped(Operation.Kind kind, Verdict verdict) {
+    run.living(Operation.of(Operation.Kind.BACKUP, "v1"), Operation.of(kind, "v1"));
+    run.add(new Event.OperationEnded(1, Optional.empty()));
+    run.add(new Event.OperationStarted(2));
+    run.add(
+        new Event.OperationEnded(
+            2, OperationOutcome.SKIPPED, "no", Optional.empty(), Optional.empty()));
+    assertThat(run.verdict(OPERATIONS)).isEqualTo(verdict);
+  }
+
   @Test
   void aJoinerMustGetIn() {
     HandMadeRun life = life(Operation.of(Operation.Kind.JOIN, "j"), "v4");
@@ -342,6 +366,11 @@ class LifePropertiesTest {
       rotate, node = v1 | REFUSED | INVALID
       rotate, node = v1 | LAPSED | INVALID
       rotate, node = v1 | MISTAKEN | UNKNOWN
+      rotate, node = v1 | STALLED | UNKNOWN
+      rotate, node = v1 | SKIPPED | UNKNOWN
+      start, node = v1 | SKIPPED | UNKNOWN
+      add, node = vl | REFUSED | VALID
+      add, node = v5 | REFUSED | INVALID
       remove, node = v4 | REFUSED | INVALID
       remove, node = v4 | EXPIRED | INVALID
       remove, node = v4 | DONE | INVALID
@@ -351,7 +380,7 @@ class LifePropertiesTest {
       set-parameters, transfer-fee = 1000000 | REFUSED | VALID
       set-parameters, transfer-fee = 1000000 | DONE | INVALID
       set-parameters, voting-period = 1 | REFUSED | VALID
-      upgrade, newcomers = [a] | REFUSED | INVALID
+      upgrade, no = [v4], newcomers = [a] | REFUSED | INVALID
       upgrade, newcomers = [a, b] | REFUSED | VALID
       upgrade, min-governors = 5 | DONE | INVALID
       follow, node = v1 | REFUSED | VALID

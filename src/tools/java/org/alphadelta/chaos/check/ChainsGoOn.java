@@ -11,6 +11,8 @@ final class ChainsGoOn extends NamedProperty {
   /** A shorter calm period proves no stall. The runner waits for 90 s. */
   private static final long PATIENCE_MILLIS = 60_000;
 
+  private static final long PATIENCE_BLOCKS = 10;
+
   private final Map<ChainName, Long> heightsAtCalm = new EnumMap<>(ChainName.class);
 
   ChainsGoOn() {
@@ -53,7 +55,10 @@ final class ChainsGoOn extends NamedProperty {
     boolean member = run.node(node).isIn(chain.committee(chain.height() + 1));
     if (follows && (!member || chain.signed(run.node(node)) > height + 1)) {
       findings.checked();
-    } else if (calmMillis >= PATIENCE_MILLIS) {
+    } else if (calmMillis
+        >= Math.max(
+            PATIENCE_MILLIS,
+            PATIENCE_BLOCKS * chain.parameters(height + 1).blockIntervalMillis())) {
       findings.checked();
       findings.violationUnless(
           run.life().deception(node).or(run.life()::hindrance),

@@ -122,9 +122,7 @@ final class GovernanceRules extends NamedProperty {
       } else if ((!voted || count.hasYes(key) != count.isCommitted(key))
           && !life.wasDisturbedAt(deadline)) {
         findings.violationUnless(
-            Optional.of("the scenario's voting period is too short for its operators")
-                .filter(
-                    any -> periods.votingPeriod() < (long) BLOCKS_PER_VOTE * count.voters().size())
+            haste(periods, count.voters().size())
                 .or(
                     () ->
                         Optional.of("too many validators were faulty or stopped")
@@ -137,6 +135,11 @@ final class GovernanceRules extends NamedProperty {
             node);
       }
     }
+  }
+
+  static Optional<String> haste(ChainParameters periods, long voters) {
+    return Optional.of("the scenario's voting period is too short for its operators")
+        .filter(any -> periods.votingPeriod() < BLOCKS_PER_VOTE * voters);
   }
 
   @Override

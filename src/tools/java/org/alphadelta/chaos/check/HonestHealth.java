@@ -97,7 +97,11 @@ final class HonestHealth extends NamedProperty {
     long interval =
         run.chains().stream()
             .filter(chain -> chain.isFollowedBy(node))
-            .mapToLong(chain -> chain.parameters(chain.stored(node)).blockIntervalMillis())
+            .mapToLong(
+                chain ->
+                    Math.max(
+                        chain.parameters(chain.stored(node)).blockIntervalMillis(),
+                        chain.parameters(chain.stored(node) + 1).blockIntervalMillis()))
             .reduce(run.scenario().network().blockInterval().toMillis(), Math::max);
     if (reports.size() >= MIN_REPORTS && millis >= PATIENCE_MILLIS + 3 * interval) {
       Optional<String> stuck = whyStuck(node, reports.removeFirst(), run);

@@ -4,9 +4,11 @@ import com.google.common.collect.Sets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.OperationOutcome;
+import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Stage;
@@ -60,6 +62,16 @@ final class OperationsSucceed extends NamedProperty {
     }
   }
 
+  @Override
+  public void atEnd(RunFacts run, PropertyFindings findings) {
+    List<Result.OperationResult> all = run.life().results();
+    if (!joins
+        && !all.isEmpty()
+        && all.stream().allMatch(one -> one.outcome().equals(OperationOutcome.SKIPPED.label()))) {
+      findings.unknown("Every operation was skipped, so the life has tested none.");
+    }
+  }
+
   /** {@link GovernanceRules} judges the decision on an upgrade. */
   private static void judge(
       Operation operation, Event.OperationEnded ended, RunFacts run, PropertyFindings findings) {
@@ -69,7 +81,15 @@ final class OperationsSucceed extends NamedProperty {
     String reason = ": " + FindingPhrases.clause(ended.reason());
     boolean overtaken = life.alpha().changesCommittee(life.startHeight(), Long.MAX_VALUE);
     switch (ended.outcome()) {
-      case SKIPPED, STALLED -> {}
+      case SKIPPED, STALLED -> {
+        if (!wasImpossible(operation, ended.outcome(), life)) {
+          findings.unknown(
+              subject
+                  + "was given up by the runner, although the history allows it"
+                  + reason
+                  + ".");
+        }
+      }
       case MISTAKEN ->
           findings.unknown(
               subject
@@ -103,10 +123,27 @@ final class OperationsSucceed extends NamedProperty {
       case EXPIRED -> {
         if (!grounds.allowExpiry()) {
           findings.violationUnless(
-              excuse(operation, ended, run), subject + "expired, although its voters ran" + reason);
+              excuse(operation, ended, run).or(grounds::haste),
+              subject + "expired, although its voters ran" + reason);
         }
       }
     }
+  }
+
+  private static boolean wasImpossible(
+      Operation operation, OperationOutcome outcome, LifeFacts life) {
+    Stage before = life.before();
+    if (outcome == OperationOutcome.SKIPPED) {
+      // The proposal of a stalled operation may be open, but it has no votes.
+      return operation.kind() == Operation.Kind.ACTIVATE
+          ? before.proposed().stream().noneMatch(one -> before.approves(one.yes()))
+          : before.obstacle(operation).isPresent();
+    }
+    return Stream.of(before, life.stage())
+        .anyMatch(
+            stage ->
+                !life.canDecide(stage.pair(), stage)
+                    || !life.canDecide(stage.place(operation.node()), stage));
   }
 
   private static boolean hasItsEffect(
@@ -151,7 +188,24 @@ final class OperationsSucceed extends NamedProperty {
             .toList();
     return reliance(needed.stream(), life)
         .or(() -> needed.stream().flatMap(node -> life.deception(node).stream()).findFirst())
-        .or(life::hindrance);
+        .or(life::hindrance)
+        .or(() -> isolation(own, run));
+  }
+
+  /** Nobody dials a joiner that has a list of peers, so it depends on them. */
+  private static Optional<String> isolation(String node, RunFacts run) {
+    LifeFacts life = run.life();
+    Predicate<String> serves =
+        peer ->
+            !peer.equals(node)
+                && !life.isFaulty(peer)
+                && life.stage().running().contains(run.scenario().nodeOf(peer));
+    return run.scenario().life().stream()
+        .filter(one -> one.node().equals(node))
+        .map(one -> one.arguments().list("peers"))
+        .filter(peers -> !peers.isEmpty() && peers.stream().noneMatch(serves))
+        .findFirst()
+        .map(any -> "all the peers that " + node + " was given were faulty or stopped");
   }
 
   private static Optional<String> reliance(Stream<String> nodes, LifeFacts life) {

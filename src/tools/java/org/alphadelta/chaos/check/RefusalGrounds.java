@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongBinaryOperator;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
@@ -14,6 +15,7 @@ import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 
@@ -23,6 +25,11 @@ import org.alphadelta.core.chain.Role;
  */
 record RefusalGrounds(Operation operation, RunFacts run) {
   private static final long DAY_SECONDS = 86_400;
+  private static final int MAX_ROTATIONS = 3;
+
+  /** A node that refuses may be this far behind the first height of the operation. */
+  private static final int LAG_BLOCKS = 3;
+
   private static final List<NetworkId> NETWORKS =
       List.of(NetworkId.DEVNET, NetworkId.TESTNET, NetworkId.MAINNET);
 
@@ -44,18 +51,59 @@ record RefusalGrounds(Operation operation, RunFacts run) {
     Stage now = run.life().stage();
     boolean hasSplit = now.pair() != run.life().before().pair();
     return binding().isPresent()
+        || hasLookAlikes(now)
         || switch (operation.kind()) {
           case UPGRADE, PROPOSE ->
-              hasSplit || now.open().stream().anyMatch(one -> one.proposer().equals(node));
+              hasSplit
+                  || outgrowsNotice()
+                  || now.open().stream().anyMatch(one -> one.proposer().equals(node));
           case ADD, REMOVE, REPLACE, ROLE, ROTATE, LEAVE, SET_PARAMETERS ->
               hasSplit
                   || isFrozen(now)
+                  || rotatesTooOften()
                   || operation.change().filter(change -> !now.runsQuorumOf(change)).isPresent()
                   || (needsVotes() && !now.committee().governors().contains(node));
           case FOLLOW -> run.life().before().place(node) == run.life().before().pair();
           case TRANSFER -> lacksCredits(node);
           default -> false;
         };
+  }
+
+  /** The table of similar letters is the node's own. A successor keeps its predecessor's name. */
+  private boolean hasLookAlikes(Stage now) {
+    List<DisplayName> names =
+        Stream.concat(now.committee().members().stream(), operation.newcomers().stream())
+            .distinct()
+            .flatMap(node -> DisplayName.parse(node).stream())
+            .toList();
+    return operation.kind() != Operation.Kind.REPLACE
+        && operation.newcomers().stream()
+            .flatMap(node -> DisplayName.parse(node).stream())
+            .anyMatch(name -> names.stream().filter(name::resembles).count() > 1);
+  }
+
+  /** A genesis needs one block of notice for each validator, besides the freeze. */
+  private boolean outgrowsNotice() {
+    return run.life().before().listed(operation).size() + operation.newcomers().size()
+        > inForce().notice() - inForce().freeze();
+  }
+
+  private boolean rotatesTooOften() {
+    ObservedChain alpha = run.life().alpha();
+    long first = Math.max(1, run.life().startHeight() - LAG_BLOCKS - inForce().votingPeriod());
+    return operation.kind() == Operation.Kind.ROTATE
+        && LongStream.rangeClosed(first, alpha.height() + 1)
+                .mapToObj(height -> run.node(operation.node()).keyIn(alpha.committee(height)))
+                .distinct()
+                .count()
+            > MAX_ROTATIONS;
+  }
+
+  /** Returns an excuse if the voters and a newcomer had too few blocks to act in turn. */
+  Optional<String> haste() {
+    return GovernanceRules.haste(
+        inForce(),
+        run.life().before().committee().governors().size() + operation.newcomers().size());
   }
 
   /** Returns whether a change may have missed its votes. */

@@ -2,6 +2,7 @@ package org.alphadelta.chaos.check;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import org.alphadelta.chaos.history.OperationOutcome;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 
@@ -52,6 +53,18 @@ final class VerdictSentence {
         rules == 0
             ? "without any attack or fault"
             : "while " + FindingPhrases.count(rules, "rule") + " acted " + times;
-    return "All %s checked properties held %s, %s.".formatted(properties, scope, attacks);
+    List<String> undone =
+        run.life().results().stream()
+            .map(Result.OperationResult::outcome)
+            .filter(outcome -> !outcome.equals(OperationOutcome.DONE.label()))
+            .toList();
+    return "All %s checked properties held %s, %s.".formatted(properties, scope, attacks)
+        + (undone.isEmpty()
+            ? ""
+            : " Not done: %s of %s (%s)."
+                .formatted(
+                    undone.size(),
+                    FindingPhrases.count(run.scenario().life().size(), "operation"),
+                    undone.stream().distinct().collect(Collectors.joining(", "))));
   }
 }

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -26,6 +27,7 @@ import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.harness.MissionFailed;
@@ -44,6 +46,9 @@ final class Crew {
 
   /** How long a wait may last after the last start of a node and the last timed fault. */
   private static final Duration PATIENCE = Duration.ofSeconds(90);
+
+  /** On slow chains, a wait may last this many block intervals instead. */
+  private static final long PATIENCE_BLOCKS = 20;
 
   private static final Duration POLL = Duration.ofMillis(150);
   private static final long RETYPE_MILLIS = 1_500;
@@ -88,6 +93,18 @@ final class Crew {
 
   Stage stage() {
     return chains.stage();
+  }
+
+  ChainParameters inForce() {
+    return chains
+        .committee()
+        .parameters()
+        .orElseGet(
+            () ->
+                Objects.requireNonNull(run.homes().pairs().get(stage().pair()))
+                    .alpha()
+                    .parameters()
+                    .chain());
   }
 
   /** Returns the name for the chains of another upgrade or restart. */
@@ -158,9 +175,16 @@ final class Crew {
       if (run.loop().nowMillis() > stallMillis) {
         throw NotDone.stalled();
       }
-      if (run.loop().nowMillis() - excusedMillis > PATIENCE.toMillis()) {
+      long patienceMillis =
+          Math.max(PATIENCE.toMillis(), PATIENCE_BLOCKS * inForce().blockIntervalMillis());
+      if (run.loop().nowMillis() - excusedMillis > patienceMillis) {
         throw new MissionFailed(
-            "gave up waiting for " + what + " after " + PATIENCE.toSeconds() + " s" + lastRefusal);
+            "gave up waiting for "
+                + what
+                + " after "
+                + patienceMillis / 1_000
+                + " s"
+                + lastRefusal);
       }
     }
   }

@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
@@ -76,13 +75,15 @@ final class GovernanceOperations {
   private static final Pattern KEY_REQUEST =
       Pattern.compile("'adn keys generate (.+) --passphrase-file (.+)', copy");
 
-  /** The refusals that no waiting can change. */
+  /** The refusals that last for good, or for up to a voting period. */
   private static final Predicate<Terminal.Outcome> FINAL =
       Crew.hasCode(
           "not-a-member",
           "not-a-governor",
           "unknown-validator",
           "same-role",
+          "name-taken",
+          "too-many-rotations",
           "no-governor-left",
           "same-parameters",
           "parameter-out-of-bounds",
@@ -263,7 +264,7 @@ final class GovernanceOperations {
     BooleanSupplier isOver =
         () -> hasSplit() || !seen.isEmpty() || closed(id).map(seen::add).isPresent();
     pending.forEach(upgrade -> runToDecision(upgrade, isOver));
-    runTo(alpha(pair), height() + inForce().votingPeriod() + inForce().notice(), isOver);
+    runTo(alpha(pair), height() + crew.inForce().votingPeriod() + crew.inForce().notice(), isOver);
     crew.await("the decision on the change", isOver);
     return seen.stream().findFirst();
   }
@@ -276,18 +277,6 @@ final class GovernanceOperations {
           chain.words() + " block " + next,
           () -> crew.chains().height(chain) >= next || enough.getAsBoolean());
     }
-  }
-
-  private ChainParameters inForce() {
-    return crew.chains()
-        .committee()
-        .parameters()
-        .orElseGet(
-            () ->
-                Objects.requireNonNull(run.homes().pairs().get(crew.stage().pair()))
-                    .alpha()
-                    .parameters()
-                    .chain());
   }
 
   private static NotDone overtaken() {
@@ -552,7 +541,7 @@ final class GovernanceOperations {
     BooleanSupplier isOver =
         () ->
             open(proposal).stream()
-                .allMatch(one -> height() >= one.created() + inForce().votingPeriod());
+                .allMatch(one -> height() >= one.created() + crew.inForce().votingPeriod());
     while (!voters.isEmpty() && !isOver.getAsBoolean()) {
       String node = voters.removeFirst();
       if (!cast(node, id, yes.contains(node), isOver)) {
@@ -566,7 +555,7 @@ final class GovernanceOperations {
           () ->
               crew.chains().included(node, Payload.AttestReadiness.class).isPresent()
                   || open(proposal).stream().noneMatch(one -> one.yes().contains(node))
-                  || height() >= proposal.activation() - inForce().freeze());
+                  || height() >= proposal.activation() - crew.inForce().freeze());
     }
   }
 
@@ -656,7 +645,13 @@ final class GovernanceOperations {
 
   private Terminal.Outcome submit(
       String proposer, Operation upgrade, Path folder, long spareBlocks) {
-    ChainParameters periods = inForce();
+    ChainParameters periods = crew.inForce();
+    if (periods.horizon() < periods.votingPeriod() + periods.notice() + MARGIN_BLOCKS) {
+      throw NotDone.mistake(
+          "The operators need a 'horizon' of "
+              + MARGIN_BLOCKS
+              + " blocks more than the voting period and the notice. Raise it.");
+    }
     // Proposals are decided in the order in which they were made.
     long earliest =
         crew.stage().open().stream()

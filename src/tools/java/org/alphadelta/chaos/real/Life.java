@@ -254,6 +254,12 @@ final class Life {
         governance.activate();
       }
       case JOIN -> {
+        List<String> peers = operation.arguments().list("peers");
+        if (!peers.isEmpty()
+            && crew.stage().hasQuorum()
+            && crew.stage().stopped().containsAll(peers)) {
+          throw NotDone.mistake("All its 'peers' are stopped. Start one first.");
+        }
         if (operation.arguments().flag("stays")) {
           maintenance(node).listArchives();
         }
@@ -352,6 +358,10 @@ final class Life {
     PairName pair = crew.stage().pair();
     if (!join.pins().equals("recent")) {
       return run.homes().pins(crew.stage().pinned(join));
+    }
+    if (crew.stage().running().stream()
+        .noneMatch(node -> !node.equals(join.node()) && crew.place(node) == pair)) {
+      throw NotDone.mistake("No node runs that could give a recent pin. Start one first.");
     }
     Path file = run.homes().node(join.node()).beside("pins.json");
     crew.insist(

@@ -156,6 +156,7 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
 
   /** Starts the stale copy, which must refuse to sign. The node then gets its newest home back. */
   void tryCopy() {
+    crew.awaitWorking(List.of(node.name())); // Only a newer signature makes the copy stale.
     crew.stop(node);
     Path newest = node.beside("newest");
     run.terminal()

@@ -223,12 +223,25 @@ public record Stage(
                       !operation.isCopy() || signing().contains(node),
                       node + " does not sign the newest chains"));
       case RESTORE ->
-          homeless.or(
-              () ->
-                  unless(
-                      backups.contains(operation.backup()),
-                      node + " has no backup of its present home"));
+          homeless
+              .or(
+                  () ->
+                      unless(
+                          backups.contains(operation.backup()),
+                          node + " has no backup of its present home"))
+              .or(
+                  () ->
+                      unless(
+                          !operation.isCopy() || signsWithOthers(node),
+                          "only validators that sign with "
+                              + node
+                              + " could tell that its copy is stale"));
     };
+  }
+
+  private boolean signsWithOthers(String node) {
+    List<String> signers = signing(place(node));
+    return hasQuorum(place(node)) && signers.contains(node) && signers.size() > 1;
   }
 
   private static Optional<String> unless(boolean holds, String clause) {
