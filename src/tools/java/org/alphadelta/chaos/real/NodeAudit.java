@@ -35,6 +35,7 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.cli.client.EventReader;
+import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
@@ -44,6 +45,7 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
@@ -171,12 +173,25 @@ final class NodeAudit {
     for (ChainKind kind : ChainKind.values()) {
       expect("whether it runs " + kind, status.chain(kind).isPresent(), true);
       chain(status.chain(kind).orElseThrow());
+      if (isWhole) {
+        expect("the highest recent round of " + kind, observed(kind, NodeAudit::recentRound), 0);
+      }
     }
     if (crew.isMember(node.name())) {
       Set<String> linked = names(peers().stream().flatMap(peer -> peer.validator().stream()));
       linked.add(node.name());
       expect("the working validators without a link", Sets.difference(working(), linked), Set.of());
     }
+  }
+
+  /** Returns the highest round among the last blocks, of which each validator has proposed one. */
+  private static int recentRound(ObservedChain chain) {
+    return LongStream.range(0, Math.min(chain.height(), chain.committee(chain.height() + 1).size()))
+        .mapToObj(back -> chain.block(chain.height() - back).flatMap(CommittedBlock::certificate))
+        .flatMap(Optional::stream)
+        .mapToInt(CommitCertificate::round)
+        .max()
+        .orElse(0);
   }
 
   private List<PeerJson> peers() {

@@ -195,8 +195,14 @@ final class Supervisor implements AutoCloseable {
       if (!isReady(node)
           && !cancelled.getAsBoolean()
           && (nodes.isGone(node) || first.stream().noneMatch(nodes::isGone))) {
-        throw new OperatorError(
-            ExitCode.CANNOT_TELL, node.home().name() + " did not start: " + node.logTail());
+        String name = node.home().name();
+        // A simulated machine is never too slow, and has no port in use.
+        if (!Simulation.isActive() || node.home().node().byzantine()) {
+          throw new OperatorError(ExitCode.CANNOT_TELL, name + " did not start: " + node.logTail());
+        }
+        run.record(
+            new Event.Inspected(
+                name, "node.starts", false, "it has opened no chain: " + node.logTail()));
       }
     }
   }

@@ -1,11 +1,13 @@
 package org.alphadelta.chaos.run;
 
+import com.google.common.base.Throwables;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.chaos.check.Checker;
 import org.alphadelta.chaos.history.Entry;
@@ -123,6 +125,18 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
       return ending(result);
     } catch (OperatorError e) {
       return Json.tree(new Ending(Optional.empty(), e.exitCode(), e.lines())).toString();
+    } catch (RuntimeException e) {
+      Throwable cause = Throwables.getRootCause(e);
+      String line =
+          "The verdict is unknown, because the runner or the checker has failed: "
+              + cause
+              + Stream.of(cause.getStackTrace())
+                  .filter(frame -> frame.getModuleName() == null)
+                  .findFirst()
+                  .map(frame -> " at " + frame)
+                  .orElse("");
+      return Json.tree(new Ending(Optional.empty(), ExitCode.CANNOT_TELL, List.of(line)))
+          .toString();
     }
   }
 

@@ -140,7 +140,8 @@ public final class Explorer implements AutoCloseable {
       } else if (uncounted.isEmpty()) {
         break;
       } else {
-        CompletableFuture.anyOf(running).join();
+        // The run's own exception is thrown once, when that run is counted.
+        CompletableFuture.anyOf(running).exceptionally(thrown -> Optional.empty()).join();
       }
     }
     abandonRuns();
