@@ -48,7 +48,10 @@ final class HeadStart {
 
   /** Runs the delivery of a dialer's greeting, now or when the head start is over. */
   void pass(Link link, Hello hello, Runnable delivery) {
-    if (run.scenario().byzantine().isEmpty()
+    // A listener sends its proof right after its greeting, and the proof must not overtake it.
+    if (!link.isFromDialer()
+        || run.scenario().byzantine().isEmpty()
+        || run.scenario().deployment().allSentries().contains(link.from())
         || run.homes().node(link.from()).node().part() != Roster.Part.JOINER) {
       delivery.run();
       return;

@@ -101,6 +101,7 @@ final class Link {
   private final Map<Long, TunnelEnd> tunnels = new TreeMap<>();
 
   private Link back = this;
+  private boolean isFromDialer;
   private volatile boolean open = true;
 
   private Link(End from, End to, Listener listener, CompletableFuture<Wanted> wanted) {
@@ -116,6 +117,7 @@ final class Link {
     List<Link> both =
         List.of(
             new Link(dialer, dialed, listener, wanted), new Link(dialed, dialer, listener, wanted));
+    both.getFirst().isFromDialer = true;
     both.getFirst().back = both.getLast();
     both.getLast().back = both.getFirst();
     CountDownLatch ended = new CountDownLatch(1);
@@ -128,6 +130,10 @@ final class Link {
 
   String from() {
     return from.node();
+  }
+
+  boolean isFromDialer() {
+    return isFromDialer;
   }
 
   String to() {
