@@ -99,6 +99,7 @@ public final class HandMadeRun {
   private Scenario.Expectations expect = Scenario.Expectations.NONE;
   private GenesisPair target = TARGET;
   private List<Operation> life = List.of();
+  Deployment deployment = Deployment.DEFAULT;
   private boolean relays = true;
   private long millis;
 
@@ -404,7 +405,7 @@ public final class HandMadeRun {
         Optional.empty(),
         new Scenario.End(10, Duration.ofMinutes(2)),
         expect,
-        Records.with(Deployment.DEFAULT, "relays", relays),
+        Records.with(deployment, "relays", relays),
         life);
   }
 

@@ -8,8 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
@@ -143,6 +145,29 @@ class LifePropertiesTest {
     run.add(
         new Event.OperationEnded(
             2, OperationOutcome.SKIPPED, "no", Optional.empty(), Optional.empty()));
+    assertThat(run.verdict(OPERATIONS)).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"j, UNKNOWN", "v4, INVALID"})
+  void aPrivateValidatorNeedsARunningSentry(String stopped, Verdict verdict) {
+    run.deployment =
+        Records.with(run.deployment, "sentries", new TreeMap<>(Map.of("v1", List.of("j"))));
+    run.living(Operation.of(Operation.Kind.STOP, stopped));
+    giveUp(run);
+    assertThat(run.verdict(OPERATIONS)).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"v3, 61, UNKNOWN", "v3, 5, INVALID", "j, 61, INVALID"})
+  void aNodeNeedsAPeerThatKeepsItsNextBlock(String third, int blocks, Verdict verdict) {
+    run.deployment = Records.with(run.deployment, "pruned", List.of("v1", "v2", third));
+    for (int i = 0; i < blocks; i++) {
+      run.decide(ALPHA, run.next(ALPHA));
+    }
+    run.add(
+        new Event.OperationEnded(
+            1, OperationOutcome.FAILED, "gave up", Optional.of("v4"), Optional.empty()));
     assertThat(run.verdict(OPERATIONS)).isEqualTo(verdict);
   }
 

@@ -13,6 +13,7 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.ObservedLife;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
@@ -185,6 +186,34 @@ final class LifeFacts {
             >= alpha().firstStoredMillis(deadline).orElse(run.millis()) - RECOVERY_MILLIS;
   }
 
+  private Optional<String> closedSentries() {
+    Stage now = stage();
+    return now.deployment().sentries().entrySet().stream()
+        .filter(
+            one ->
+                !now.stopped().contains(one.getKey()) && now.stopped().containsAll(one.getValue()))
+        .findFirst()
+        .map(one -> "the life had stopped all sentries of " + one.getKey());
+  }
+
+  /** Returns an excuse for a node whose next block no running peer has to keep. */
+  Optional<String> pruning(String node) {
+    List<String> pruned = scenario.deployment().pruned();
+    List<String> peers =
+        stage().running().stream()
+            .filter(one -> !one.equals(node) && !isFaulty(one) && place(one) == place(node))
+            .toList();
+    return run.chains().stream()
+        .filter(
+            chain ->
+                chain.name().pair() == place(node) && !peers.isEmpty() && pruned.containsAll(peers))
+        // An empty pruned node starts from a snapshot.
+        .filter(chain -> chain.stored(node) > 0 || !pruned.contains(node))
+        .filter(chain -> chain.stored(node) + Deployment.KEPT_BLOCKS < chain.height())
+        .findFirst()
+        .map(any -> "all its peers are in 'network.pruned', and " + node + " was too far behind");
+  }
+
   private Stream<Rule> faultsOn() {
     return scenario.faults().stream().filter(rule -> rulesOn.contains(rule.id()));
   }
@@ -200,6 +229,7 @@ final class LifeFacts {
                 Labeled.of(HostFault.class, rule.does()).filter(HostFault::isMomentary).isEmpty())
         .findFirst()
         .map(rule -> "the fault " + rule.id() + " was still on")
+        .or(this::closedSentries)
         .or(
             () ->
                 Optional.of("the machine was overloaded")

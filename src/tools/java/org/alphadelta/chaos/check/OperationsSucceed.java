@@ -189,6 +189,7 @@ final class OperationsSucceed extends NamedProperty {
     return reliance(needed.stream(), life)
         .or(() -> needed.stream().flatMap(node -> life.deception(node).stream()).findFirst())
         .or(life::hindrance)
+        .or(() -> ended.node().flatMap(life::pruning))
         .or(() -> isolation(own, run));
   }
 

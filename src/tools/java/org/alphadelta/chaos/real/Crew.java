@@ -168,6 +168,7 @@ final class Crew {
     nextTryMillis = 0;
     refusals = 0;
     awaited = Optional.empty();
+    long patienceMillis = 0;
     while (!Waiting.until(POLL, POLL, condition)) {
       if (Thread.interrupted()) {
         throw new CancellationException();
@@ -175,8 +176,7 @@ final class Crew {
       if (run.loop().nowMillis() > stallMillis) {
         throw NotDone.stalled();
       }
-      long patienceMillis =
-          Math.max(PATIENCE.toMillis(), PATIENCE_BLOCKS * inForce().blockIntervalMillis());
+      patienceMillis = Math.max(patienceMillis, patienceMillis());
       if (run.loop().nowMillis() - excusedMillis > patienceMillis) {
         throw new MissionFailed(
             "gave up waiting for "
@@ -187,6 +187,16 @@ final class Crew {
                 + lastRefusal);
       }
     }
+  }
+
+  /** A Delta chain has no block until its Alpha chain has reached the gate. */
+  private long patienceMillis() {
+    long gate =
+        chains.height(ChainName.of(stage().pair(), ChainKind.DELTA)) == 0
+            ? run.scenario().network().deltaGate().orElse(0)
+            : 0;
+    return Math.max(
+        PATIENCE.toMillis(), (PATIENCE_BLOCKS + 2 * gate) * inForce().blockIntervalMillis());
   }
 
   /** Waits for something that one node must do. */

@@ -21,6 +21,7 @@ import org.alphadelta.chaos.behavior.Adversary;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -53,11 +54,9 @@ import org.alphadelta.wire.ListenAddress;
  */
 final class Homes {
 
-  static final int KEPT_BLOCKS = 60;
-
   /** A header goes only with its state, so a node that keeps few states also prunes headers. */
   private static final List<String> PRUNING =
-      List.of("adn.ledger.keep-blocks=" + KEPT_BLOCKS, "adn.state.keep-heights=100");
+      List.of("adn.ledger.keep-blocks=" + Deployment.KEPT_BLOCKS, "adn.state.keep-heights=100");
 
   private static final List<String> SNAPSHOTS = List.of("adn.state.snapshot-heights=25");
 

@@ -340,18 +340,27 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
                         host.port(node))));
     // The other validators may all be private, and a node without a genesis accepts no dial.
     if (!run.scenario().deployment().sentries().containsKey(node.name())) {
-      Stream.concat(run.scenario().deployment().allSentries().stream(), lastKeepers()).filter(peer -> !peer.equals(node.name())).distinct().forEach(peer -> options.addAll(List.of("--peer", run.homes().address(peer).toString())));
+      Stream.concat(run.scenario().deployment().allSentries().stream(), lastKeepers())
+          .filter(peer -> !peer.equals(node.name()))
+          .distinct()
+          .forEach(peer -> options.addAll(List.of("--peer", run.homes().address(peer).toString())));
     }
     run.homes().init(node.name(), network, options);
   }
 
   /** Returns the joiners that have the blocks, if no other validator of these chains runs. */
-private Stream<String> lastKeepers() {
-Stage now = crew.stage();
-return now.signing(place()).stream().allMatch(node.name()::equals) ? now.running().stream().filter(one -> now.place(one) == place() && run.homes().node(one).node().part() == Roster.Part.JOINER) : Stream.empty();
-}
+  private Stream<String> lastKeepers() {
+    Stage now = crew.stage();
+    return now.signing(place()).stream().allMatch(node.name()::equals)
+        ? now.running().stream()
+            .filter(
+                one ->
+                    now.place(one) == place()
+                        && run.homes().node(one).node().part() == Roster.Part.JOINER)
+        : Stream.empty();
+  }
 
-/** Follows docs/runbooks/full-disk.md. A node that still needs its old chains runs on first. */
+  /** Follows docs/runbooks/full-disk.md. A node that still needs its old chains runs on first. */
   void drop() {
     for (NodeHome machine : crew.machines(node.name())) {
       Terminal.Outcome outcome = tryDrop(machine);

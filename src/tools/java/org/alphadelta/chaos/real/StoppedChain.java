@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.ValidatorId;
@@ -50,7 +51,7 @@ record StoppedChain(ChainName chain, long height, Optional<OwnMessage> lastSigne
         if (block.isPresent()) {
           blocks.accept(block.get());
           height = next;
-        } else if (homes.isPruned(node.name()) && next <= store.height() - Homes.KEPT_BLOCKS) {
+        } else if (homes.isPruned(node.name()) && next <= store.height() - Deployment.KEPT_BLOCKS) {
           height = from - 1; // Pruning spares a few old blocks, so the unbroken range begins later.
         } else if (!homes.isPruned(node.name())
             && (height >= from || from > 1 || !homes.mayBeginWithSnapshot(node.name()))) {

@@ -33,6 +33,9 @@ public record Deployment(
     SortedMap<String, Long> parameters,
     SortedMap<String, List<String>> sentries) {
 
+  /** The blocks that a pruned node keeps of each chain. */
+  public static final int KEPT_BLOCKS = 60;
+
   public static final Deployment DEFAULT =
       new Deployment(
           NetworkId.DEVNET,
