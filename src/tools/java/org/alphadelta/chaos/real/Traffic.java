@@ -79,6 +79,8 @@ final class Traffic implements Link.Listener {
     } else if (message instanceof PeerMessage.KeyProof
         || message instanceof PeerMessage.Recognition) {
       pass(link, frame); // they complete the handshake
+    } else if (message instanceof PeerMessage && !flowing && link.pair().isEmpty()) {
+      pass(link, frame); // a founder may poll its peers before it opens its chains
     } else if (message instanceof PeerMessage && !flowing) {
       early.add(() -> read(link, frame));
     } else if (message instanceof PeerMessage content) {
