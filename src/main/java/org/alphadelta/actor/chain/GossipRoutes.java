@@ -27,7 +27,8 @@ import org.alphadelta.wire.PeerMessage.Recognition.Verdict;
  *   <li>An observer sends a transfer to one member, the sender's <em>entry</em>. Each time the
  *       sender is overdue, the next member becomes its entry.
  *   <li>An observer that reaches no member sends to all its configured peers.
- *   <li>A transaction that came from a member never travels back towards the committee.
+ *   <li>A transaction that came from a member never travels back towards the committee, unless it
+ *       is overdue at an observer and that member is no proposer.
  * </ul>
  *
  * <p>Not thread-safe.
@@ -88,7 +89,7 @@ final class GossipRoutes {
     if (isMember()) {
       return ofMember(source);
     }
-    if (isOtherMember(source)) {
+    if (isOtherMember(source) && isProposer(source)) {
       return List.of();
     }
     List<PeerConnection> all = except(source, GossipRoutes::receivesGossip);
@@ -123,6 +124,15 @@ final class GossipRoutes {
 
   private static boolean isOtherMember(Source source) {
     return source.member() && !source.equals(Mempool.OWN);
+  }
+
+  /**
+   * Returns whether a source was a member when it delivered, and can still propose. One that has
+   * left may have no other way to the committee than this node, which ignores its repeated offers
+   * as known.
+   */
+  boolean isProposer(Source source) {
+    return source.member() && source.share().validator().stream().allMatch(proposes);
   }
 
   /** Configured peers get a copy, so that a standby has the mempool when it takes over. */

@@ -111,7 +111,7 @@ final class GossipSender {
     for (TransactionTracker.Offer offer : offers) {
       Source source = offer.from().orElse(Mempool.PORT);
       List<PeerConnection> peers = routes.overdue(source, offer.transactions());
-      if (peers.isEmpty() && !source.member()) {
+      if (peers.isEmpty() && !routes.isProposer(source)) {
         peers = lastResort.filter(peer -> !peer.name().equals(source.name())).stream().toList();
       }
       for (PeerConnection peer : peers) {

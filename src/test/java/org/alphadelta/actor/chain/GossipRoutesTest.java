@@ -93,6 +93,21 @@ class GossipRoutesTest {
   }
 
   @Test
+  void anObserverTakesOverWhatAMemberDeliveredBeforeItLeftTheCommittee() {
+    Source leaver = TransactionBatch.sourceOf(members.getLast());
+    observer.proposers(Actors.committee(3, 0));
+    assertThat(observer.overdue(leaver, List.of(transfer))).isEmpty();
+    observer.proposers(Actors.committee(2, 0));
+    assertThat(observer.overdue(leaver, List.of(transfer)))
+        .hasSize(1)
+        .isSubsetOf(members.subList(0, 2));
+
+    GossipRoutes validator = new GossipRoutes(true, peers);
+    validator.proposers(Actors.committee(2, 0));
+    assertThat(validator.overdue(leaver, List.of(transfer))).as("it can propose them").isEmpty();
+  }
+
+  @Test
   void governanceGoesToEveryMember() {
     Payload proposal =
         new Payload.SubmitProposal(
