@@ -22,6 +22,8 @@ class LogAuditTest {
       peer.bad-data x sent invalid data | byzantine.v4 = [{ does = mute }] | true
       peer.bad-data x sent invalid data | seed = 1 | false
       peer.closing closing the connection to x: misbehaved, y | seed = 1 | false
+      peer.closing x: malformed, frame-unasked | faults = [{ does = duplicate }] | true
+      peer.closing x: malformed, frame-unasked | faults = [{ does = drop }] | false
       peer.unreachable cannot reach x | seed = 1 | true
       storage.write-failed no space | faults = [{ does = full-disk, node = v1 }] | true
       storage.write-failed no space | faults = [{ does = full-disk, node = v2 }] | false

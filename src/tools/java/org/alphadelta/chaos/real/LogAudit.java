@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.MergedLog;
+import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.log.LogCode;
@@ -73,13 +74,26 @@ final class LogAudit {
               Optional<String> error =
                   log.lines().stream()
                       .filter(
-                          line -> line.source().equals(node) && !line.text().endsWith(" timed out"))
+                          line ->
+                              line.source().equals(node) && !hasTrueCause(line.text(), scenario))
                       .filter(line -> has(line, OWN_ERRORS) || (!hasLies && accuses(line)))
                       .map(line -> "it logged " + line.text())
                       .findFirst();
               return new Event.Inspected(node, "log.clean", error.isEmpty(), error.orElse(""));
             })
         .toList();
+  }
+
+  /**
+   * A duplicated response is unsolicited, and after a restart the old network has other governors.
+   */
+  private static boolean hasTrueCause(String line, Scenario scenario) {
+    return line.endsWith(" timed out")
+        || line.endsWith(": the node is stopping")
+        || ((line.contains("frame-unasked") || line.endsWith("(malformed)"))
+            && scenario.faults().stream().anyMatch(rule -> rule.does().equals("duplicate")))
+        || (line.startsWith(LogCode.GENESIS_CERTIFICATE_INVALID.code())
+            && scenario.life().stream().anyMatch(one -> one.kind() == Operation.Kind.RESTART));
   }
 
   private static boolean breaksDisk(Rule rule, String node) {
