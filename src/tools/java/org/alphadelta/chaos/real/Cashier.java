@@ -1,7 +1,6 @@
 package org.alphadelta.chaos.real;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.common.collect.Comparators;
 import java.io.StringWriter;
 import java.net.URI;
 import java.nio.file.Path;
@@ -62,7 +61,7 @@ final class Cashier {
   int pay(Bill bill, String node, Duration timeout, StringWriter err) {
     PairName pair = crew.place(node);
     PairName first =
-        bill.key().map(key -> keysSince.merge(key, pair, Comparators::min)).orElse(pair);
+        bill.key().map(key -> keysSince.computeIfAbsent(key, unused -> pair)).orElse(pair);
     return keepers.inherits(pair, first) || keepers.pinned(pair) == keepers.pinned(first)
         ? pay(bill, node, pair, keepers.pinned(pair), timeout, err)
         : ExitCode.CANNOT_TELL;
