@@ -274,6 +274,14 @@ final class Life {
       case PAY -> trading.pay(node, number);
       case EXCHANGE -> trading.exchange(node, number);
       case SETTLE -> trading.settle();
+      case DRILL -> {
+        clients.pauseAlpha(true);
+        try {
+          new Drill(run, crew).perform(new Draws(run.scenario().seed()).of(number));
+        } finally {
+          clients.pauseAlpha(false);
+        }
+      }
       case BACKUP -> {
         if (operation.isCopy()) {
           maintenance(node).copy();

@@ -53,8 +53,14 @@ final class LogAudit {
     List<String> honest =
         Homes.names(run.scenario()).stream().filter(run.homes().roster()::isHonest).toList();
     try {
-      of(run.scenario(), honest, MergedLog.of(run.homes().directory().resolveSibling("")))
-          .forEach(run::record);
+      MergedLog log = MergedLog.of(run.homes().directory().resolveSibling(""));
+      of(run.scenario(), honest, log).forEach(run::record);
+      for (String node : honest) {
+        Optional<String> flaw =
+            NodeAudit.flaw(
+                () -> new LogClaims(run.scenario(), node, run.facts().chains()).check(log));
+        run.record(new Event.Inspected(node, "log.true", flaw.isEmpty(), flaw.orElse("")));
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -4,11 +4,15 @@ import com.google.common.collect.Sets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.EventApi.ConditionEventJson;
@@ -18,6 +22,7 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.ChainStatusJson;
 import org.alphadelta.api.json.NodeApi.ConditionJson;
 import org.alphadelta.api.json.NodeApi.ConditionsJson;
+import org.alphadelta.api.json.NodeApi.EvidenceJson;
 import org.alphadelta.api.json.NodeApi.MissingJson;
 import org.alphadelta.api.json.NodeApi.PeerJson;
 import org.alphadelta.api.json.NodeApi.PeersJson;
@@ -45,6 +50,7 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
@@ -78,6 +84,7 @@ final class NodeAudit {
   private final Crew crew;
   private final RunFacts facts;
   private final NodeHome node;
+  private Optional<Scrape> scraped = Optional.empty();
 
   private NodeAudit(RunContext run, Crew crew, RunFacts facts, String node) {
     this.run = run;
@@ -88,18 +95,22 @@ final class NodeAudit {
 
   /** Records one inspection for each node and check. An answer may be out of date for a while. */
   static void ofAll(RunContext run, Crew crew, RunFacts facts) {
+    List<NodeAudit> audits = new ArrayList<>();
     for (String node : crew.stage().running()) {
       if (crew.place(node) == crew.stage().pair()
           && run.loop().ask(() -> facts.hasNoExcuse(node))) {
-        new NodeAudit(run, crew, facts, node).perform();
+        audits.add(new NodeAudit(run, crew, facts, node));
       }
     }
+    audits.forEach(audit -> flaw(audit::metrics)); // The first scrapes share one wait for blocks.
+    audits.forEach(NodeAudit::perform);
   }
 
   private void perform() {
     inspect("status.true", this::status);
     inspect("governance.true", this::governance);
     inspect("journal.complete", this::journal);
+    inspect("metrics.true", this::metrics);
     inspect("events.true", this::events);
     inspect("accounts.proven", this::proofs);
   }
@@ -113,7 +124,7 @@ final class NodeAudit {
     crew.record(new Event.Inspected(node.name(), name, flaw.isEmpty(), flaw.orElse("")));
   }
 
-  private static Optional<String> flaw(Runnable check) {
+  static Optional<String> flaw(Runnable check) {
     try {
       check.run();
       return Optional.empty();
@@ -122,7 +133,7 @@ final class NodeAudit {
     }
   }
 
-  private static void expect(String subject, Object found, Object expected) {
+  static void expect(String subject, Object found, Object expected) {
     if (!found.equals(expected)) {
       throw new MissionFailed(subject + ": found " + found + ", expected " + expected);
     }
@@ -170,6 +181,10 @@ final class NodeAudit {
         "the obstacle to its upgrade",
         status.upgrade().flatMap(UpgradeJson::blocked).orElse("none"),
         "none");
+    expect("its phase", status.phase(), "running");
+    expect("its number of peers", status.peers(), peers().size());
+    expect(
+        "its number of proofs", status.evidence(), get("/v1/evidence", EvidenceJson.class).count());
     for (ChainKind kind : ChainKind.values()) {
       expect("whether it runs " + kind, status.chain(kind).isPresent(), true);
       chain(status.chain(kind).orElseThrow());
@@ -206,7 +221,13 @@ final class NodeAudit {
     expect("its role" + of, chain.role(), role.map(Role::label).orElse("observer"));
     expect("the number of validators" + of, chain.committeeSize(), committee.size());
     expect("a stall or an end" + of, chain.concluded() || chain.liveness().stalled(), false);
+    expect("its activity" + of, chain.activity(), role.isPresent() ? "validating" : "following");
+    expect("its newest block" + of, chain.headHash(), block(chain.chain(), chain.height()).hash());
     if (role.isPresent()) {
+      expect(
+          "the watched validators" + of,
+          chain.liveness().online() + chain.liveness().missing().size(),
+          committee.size());
       expect("whether it has signed" + of, chain.signedHeight() > 0, true);
       Stream<Address> blamed =
           Stream.concat(
@@ -217,6 +238,85 @@ final class NodeAudit {
           Sets.intersection(names(blamed), working()),
           Set.of());
     }
+  }
+
+  private Block block(ChainKind kind, long height) {
+    Supplier<Optional<CommittedBlock>> known = () -> observed(kind, chain -> chain.block(height));
+    Waiting.until(POLL, () -> known.get().isPresent());
+    return known
+        .get()
+        .orElseThrow(() -> new MissionFailed(kind + " has no block " + height))
+        .block();
+  }
+
+  /** The counters must have grown by the blocks between two scrapes. */
+  private void metrics() {
+    Scrape now = Scrape.of(node.member());
+    Scrape before = scraped.orElse(now);
+    scraped = Optional.of(before);
+    for (ChainKind kind : ChainKind.values()) {
+      expect("whether adn_height rises", height(now, kind) > height(before, kind), true);
+    }
+    scraped = Optional.of(now);
+    for (ChainKind kind : ChainKind.values()) {
+      metrics(kind, before, now);
+    }
+    expect(
+        "adn_governors",
+        now.sum("adn_governors"),
+        (long) committee(ChainKind.ALPHA).keys(Role.GOVERNOR).size());
+    expect(
+        "adn_validator_changes_effective",
+        now.sum("adn_validator_changes_effective"),
+        (long) block(ChainKind.ALPHA, height(now, ChainKind.ALPHA)).header().epoch());
+    expect(
+        "whether it times its writes of blocks",
+        now.sum("adn_fsync_duration_seconds_count", "blocks") > 0,
+        true);
+  }
+
+  private void metrics(ChainKind kind, Scrape before, Scrape now) {
+    String of = " of " + kind;
+    ToLongFunction<String> growth =
+        name -> now.sum(name, kind.label()) - before.sum(name, kind.label());
+    BiConsumer<String, Long> grows =
+        (name, by) -> expect("the growth of " + name + of, growth.applyAsLong(name), by);
+    List<Block> blocks =
+        LongStream.rangeClosed(height(before, kind), height(now, kind))
+            .mapToObj(at -> block(kind, at))
+            .toList();
+    long millis = blocks.getLast().header().timeMillis() - blocks.getFirst().header().timeMillis();
+    grows.accept(
+        "adn_transactions_executed_total",
+        blocks.stream().skip(1).mapToLong(one -> one.transactions().size()).sum());
+    expect(
+        "whether it counts the rounds" + of,
+        growth.applyAsLong("adn_block_rounds_count") > 0,
+        true);
+    if (crew.isMember(node.name())) {
+      grows.accept("adn_block_interval_seconds_sum", millis);
+      for (String name : List.of("adn_signatures_made_total", "adn_round_duration_seconds_count")) {
+        expect("whether " + name + of + " grows", growth.applyAsLong(name) > 0, true);
+      }
+      if (working().containsAll(crew.stage().committee().members())) {
+        grows.accept("adn_signatures_missed_total", 0L);
+        expect("adn_sync_lag_blocks" + of, now.sum("adn_sync_lag_blocks", kind.label()), 0L);
+      }
+    }
+    // After a wrong clock or a lie, timestamps may say nothing about the pace.
+    if (run.scenario().byzantine().isEmpty()
+        && run.scenario().faults().stream().noneMatch(rule -> rule.does().contains("clock"))) {
+      long empty = blocks.stream().skip(1).filter(one -> one.transactions().isEmpty()).count();
+      long interval = crew.inForce().blockIntervalMillis();
+      expect(
+          "whether empty blocks" + of + " come early",
+          (empty - (kind == ChainKind.DELTA ? 1 : 0)) * interval * 3 / 4 > millis,
+          false);
+    }
+  }
+
+  private long height(Scrape scrape, ChainKind kind) {
+    return scrape.sum("adn_height", observed(kind, chain -> chain.id().genesis()).brief());
   }
 
   private void governance() {

@@ -25,6 +25,7 @@ import org.alphadelta.cli.client.EventReader;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.harness.simulator.Simulation;
 import org.alphadelta.ledger.CommittedBlock;
 
 /**
@@ -44,6 +45,7 @@ final class NodeWatcher implements AutoCloseable {
   private final NodeHome node;
   private final NodeRecord record;
   private final Runnable responds;
+  private final StatusAudit audit;
   private final Map<ChainName, Long> fetched;
   private final Set<ChainName> listed = EnumSet.noneOf(ChainName.class);
   private final Map<ChainName, Long> expected = new ConcurrentHashMap<>();
@@ -58,6 +60,7 @@ final class NodeWatcher implements AutoCloseable {
     this.node = node;
     this.record = record;
     this.responds = responds;
+    this.audit = new StatusAudit(run, node.name());
     this.fetched = record.heights();
   }
 
@@ -136,6 +139,9 @@ final class NodeWatcher implements AutoCloseable {
                 }
                 fetch(chain, json.height(), true);
               });
+    }
+    if (reportsHealth && Simulation.isActive()) {
+      post(() -> audit.accept(status));
     }
   }
 

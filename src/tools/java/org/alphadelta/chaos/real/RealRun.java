@@ -215,7 +215,8 @@ public final class RealRun {
               processes,
               logbook,
               computers,
-              options.jars());
+              options.jars(),
+              options.facts());
       history.subscribe(logbook::follow);
       run.subscribe(homes::follow);
       new Sentries(run).configure();

@@ -3,6 +3,7 @@ package org.alphadelta.chaos.real;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import org.alphadelta.chaos.check.RunFacts;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.RunHistory;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -24,7 +25,8 @@ record RunContext(
     Processes processes,
     Logbook logbook,
     Computers computers,
-    List<Path> jars) {
+    List<Path> jars,
+    RunFacts facts) {
 
   Terminal terminal() {
     return homes.terminal();

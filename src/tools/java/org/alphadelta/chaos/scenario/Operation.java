@@ -126,6 +126,8 @@ public record Operation(Kind kind, Arguments arguments, Optional<Custom> custom)
         "Lets an exchange credit deposits from a node until 'settle', and orders withdrawals there. It turns to other nodes after an error.",
         node()),
     SETTLE("Ends all lags, waits for all payments, and lets the exchange reconcile its ledger."),
+    DRILL(
+        "Stops validators until the margin and then the quorum is lost, and starts them again. The others must raise the right alarms."),
     CUSTOM("Stands for every operation from a user's jar."),
     WAIT(
         "Lets the chains run.",

@@ -211,6 +211,7 @@ public record Stage(
       case RESTART, JOIN, SETTLE, WAIT, CUSTOM -> Optional.empty();
       case ROTATE, LEAVE, TRANSFER, FOLLOW, STOP, DROP_CHAINS, PAY, EXCHANGE, HIJACK, LOSE_SIGNER ->
           idle;
+      case DRILL -> unless(open.isEmpty(), "an upgrade is proposed");
       case START -> unless(idle.isPresent(), node + " already runs");
       case LOSE_DISK, MOVE -> homeless;
       case LAG -> idle.or(() -> unless(observers().contains(node), node + " is no observer"));

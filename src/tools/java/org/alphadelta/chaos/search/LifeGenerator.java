@@ -63,6 +63,7 @@ public final class LifeGenerator {
           Map.entry(Kind.EXCHANGE, 2),
           Map.entry(Kind.LAG, 12),
           Map.entry(Kind.SETTLE, 8),
+          Map.entry(Kind.DRILL, 0),
           Map.entry(Kind.DROP_CHAINS, 4));
 
   private static final List<Kind> KINDS =
@@ -129,6 +130,10 @@ public final class LifeGenerator {
     }
     if (4 * now.model().past.size() < 3 * life.size()) {
       return Optional.empty();
+    }
+    Operation drill = new Operation(Kind.DRILL, Arguments.NONE);
+    if (dice.oneIn(2) && now.survives(drill)) {
+      life.add(drill);
     }
     List<String> pruned =
         first.deployment.pruned().stream().filter(now.model().places::containsKey).toList();

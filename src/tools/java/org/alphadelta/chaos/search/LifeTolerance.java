@@ -63,6 +63,7 @@ record LifeTolerance(LifeModel model, Set<String> faulty) {
                   && (calm || model.proposed.isPresent())
                   && model.proposals < Math.min(2, honest(model.signing()).size());
           case ACTIVATE -> !calm;
+          case DRILL -> calm && !model.trades;
           case SETTLE -> calm && model.trades;
           case JOIN ->
               !model.places.containsKey(node) && !(member && operation.arguments().flag("stays"));
