@@ -511,10 +511,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   }
 
   private void countSilence(PeerConnection connection) {
-    boolean isTimed =
-        connection.isTunnel()
-            || (connection.pair().isPresent() && connection.account().isPresent());
-    if (isTimed && !reader.isWaitedFor()) {
+    if (connection.isTimed() && !reader.isWaitedFor()) {
       timeRoundTrip(connection.standing());
     }
     Silence silence = connection.standing().silence();

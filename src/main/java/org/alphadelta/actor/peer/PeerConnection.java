@@ -188,6 +188,16 @@ public record PeerConnection(
         && (isSettled() || isUnclaimed());
   }
 
+  /**
+   * Returns whether pings time this link. A peer may cease to be a member or a sentry while its
+   * link is slow, and only further pings can show that the link has recovered.
+   */
+  boolean isTimed() {
+    return isTunnel()
+        || (pair().isPresent() && account().isPresent())
+        || standing.roundTrip().isSlow();
+  }
+
   @Override
   public boolean seeksOtherPath() {
     return yieldsToAny() && standing.roundTrip().isSearchDue();

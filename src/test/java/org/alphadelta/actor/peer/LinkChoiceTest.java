@@ -18,6 +18,7 @@ import org.alphadelta.actor.peer.LinkChoice.Path;
 import org.alphadelta.actor.peer.socket.RoundTrip;
 import org.alphadelta.actor.peer.socket.Silence;
 import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +87,15 @@ class LinkChoiceTest {
     assertThat(trip.isSlow()).as("after a few prompt pongs").isTrue();
     run(12, 0);
     assertThat(choices(true)).containsOnly(KEEP);
+  }
+
+  @Test
+  void aSlowLinkIsTimedUntilItRecoversAlthoughThePeerIsNoLongerAMember() {
+    run(2 * RoundTrip.SLOW_TICKS, 4);
+    link.standing().become(new PeerClassification.Rank(PeerClass.UNTRUSTED, List.of(), List.of()));
+    assertThat(link.isTimed()).isTrue();
+    run(2 * RoundTrip.SLOW_TICKS, 0);
+    assertThat(link.isTimed()).isFalse();
   }
 
   @ParameterizedTest
