@@ -2,6 +2,7 @@ package org.alphadelta.chaos.run;
 
 import com.google.common.base.Throwables;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
@@ -33,13 +34,16 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
   /** The caller hears of one block in so many, which is enough to show progress. */
   private static final int REPORTED_BLOCKS = 10;
 
+  /** Entries cross together, because each call to the outside waits for another process. */
+  private static final long BATCH_MILLIS = 1_000;
+
   /**
    * What the inside tells the outside. The reply to the first is the job, and to any other whether
    * to stop.
    */
   private enum Topic {
     READY,
-    ENTRY,
+    ENTRIES,
     NOTE
   }
 
@@ -53,8 +57,11 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
 
   private record Reported(long index, long millis, String event) {}
 
+  private record Reports(List<Reported> entries) {}
+
   private record Ending(Optional<Result> result, int exitCode, List<String> errors) {}
 
+  private final List<Reported> unreported = new ArrayList<>();
   private boolean isInterrupted;
 
   /**
@@ -87,13 +94,10 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
               return Json.tree(job).toString();
             }
             case NOTE -> runner.notes().accept(text);
-            case ENTRY -> {
-              Reported entry = Json.read(text, Reported.class);
-              runner
-                  .watcher()
-                  .accept(
-                      new Entry(entry.index(), entry.millis(), HistoryJson.read(entry.event())));
-            }
+            case ENTRIES ->
+                Json.read(text, Reports.class).entries().stream()
+                    .map(one -> new Entry(one.index(), one.millis(), HistoryJson.read(one.event())))
+                    .forEach(runner.watcher());
           }
           return String.valueOf(runner.interrupted().getAsBoolean());
         };
@@ -114,7 +118,10 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
               catalog,
               entry -> report(outside, entry),
               () -> isInterrupted,
-              note -> tell(outside, Topic.NOTE, note));
+              note -> {
+                flush(outside);
+                tell(outside, Topic.NOTE, note);
+              });
       if (job.untilMillis().isPresent()) {
         return runUntil(job.untilMillis().get(), runner, scenario, directory);
       }
@@ -137,6 +144,8 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
                   .orElse("");
       return Json.tree(new Ending(Optional.empty(), ExitCode.CANNOT_TELL, List.of(line)))
           .toString();
+    } finally {
+      flush(outside);
     }
   }
 
@@ -176,11 +185,17 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
             || (event instanceof Event.BlockStored stored
                 && stored.block().block().height() % REPORTED_BLOCKS != 0);
     if (!isFrequent) {
-      String text =
-          Json.tree(new Reported(entry.index(), entry.millis(), HistoryJson.write(event)))
-              .toString();
-      isInterrupted = Boolean.parseBoolean(tell(outside, Topic.ENTRY, text));
+      unreported.add(new Reported(entry.index(), entry.millis(), HistoryJson.write(event)));
     }
+    if (!unreported.isEmpty() && entry.millis() >= unreported.getFirst().millis() + BATCH_MILLIS) {
+      flush(outside);
+    }
+  }
+
+  private void flush(BinaryOperator<String> outside) {
+    String text = Json.tree(new Reports(unreported)).toString();
+    unreported.clear();
+    isInterrupted = Boolean.parseBoolean(tell(outside, Topic.ENTRIES, text));
   }
 
   private static String tell(BinaryOperator<String> outside, Topic topic, String text) {
