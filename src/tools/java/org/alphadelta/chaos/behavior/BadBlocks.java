@@ -60,12 +60,12 @@ abstract class BadBlocks extends BuiltIn {
 
   static final class InvalidBlock extends BadBlocks {
     InvalidBlock() {
-      super("Proposes a block with a wrong state root, and votes for it.");
+      super("Proposes a block with one wrong field, such as its state root, and votes for it.");
     }
 
     @Override
     Block spoil(Block block, Context context) {
-      return Forger.withWrongState(block);
+      return context.draws().of(block.height()).among(Forger.invalidCopies(block));
     }
   }
 

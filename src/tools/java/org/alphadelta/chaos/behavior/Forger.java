@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.behavior;
 
+import java.util.stream.Stream;
+import org.alphadelta.crypto.KeyPair;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -137,18 +139,46 @@ public final class Forger {
 
   /** Returns the block with another timestamp, in milliseconds since the Unix epoch. */
   public static Block withTime(Block block, long timeMillis) {
-    return with(block, timeMillis, block.header().stateRoot(), block.header().anchor());
+    return with(block, timeMillis, block.header().anchor());
+  }
+
+  /** Returns copies of a valid block that each break one rule. */
+  static List<Block> invalidCopies(Block block) {
+    return Stream.of(Flaw.values())
+        .map(flaw -> new Block(flaw.in(block.header()), block.transactions()))
+        .filter(copy -> !copy.equals(block))
+        .toList();
+  }
+
+  private enum Flaw {
+    PARENT, TRANSACTIONS, STATE, COMMITTEE, NEXT_COMMITTEE, PROPOSER, UPGRADE, ANCHOR, EPOCH, ANCESTORS;
+
+    Header in(Header h) {
+      return new Header(
+          h.chain(),
+          h.height(),
+          h.timeMillis(),
+          this == PARENT ? WRONG_HASH : h.previous(),
+          this == TRANSACTIONS ? WRONG_HASH : h.transactionRoot(),
+          this == STATE ? WRONG_HASH : h.stateRoot(),
+          this == COMMITTEE ? WRONG_HASH : h.committee(),
+          this == NEXT_COMMITTEE ? WRONG_HASH : h.nextCommittee(),
+          this == PROPOSER ? KeyPair.ofSeed(WRONG_HASH.bytes()).publicKey() : h.proposer(),
+          this == UPGRADE ? Optional.of(WRONG_HASH) : h.upgrade(),
+          h.anchor().map(own -> this == ANCHOR ? new Anchor(own.height(), WRONG_HASH) : own),
+          h.inherited(),
+          this == EPOCH ? h.epoch() + 1 : h.epoch(),
+          this == ANCESTORS ? WRONG_HASH : h.ancestorRoot());
+    }
   }
 
   /** Returns the block with a wrong state root, which makes it invalid. */
-  public static Block withWrongState(Block block) {
-    return with(block, block.header().timeMillis(), WRONG_HASH, block.header().anchor());
-  }
+ public static Block withWrongState(Block block) { return new Block(Flaw.STATE.in(block.header()), block.transactions()); }
 
   /** Returns a Delta block that refers to another Alpha block. */
   public static Block withAnchor(Block block, Anchor anchor) {
     return with(
-        block, block.header().timeMillis(), block.header().stateRoot(), Optional.of(anchor));
+        block, block.header().timeMillis(),  Optional.of(anchor));
   }
 
   /**
@@ -177,7 +207,7 @@ public final class Forger {
         List.of());
   }
 
-  private static Block with(Block block, long timeMillis, Hash stateRoot, Optional<Anchor> anchor) {
+  private static Block with(Block block, long timeMillis,  Optional<Anchor> anchor) {
     Header h = block.header();
     return new Block(
         new Header(
@@ -186,8 +216,7 @@ public final class Forger {
             timeMillis,
             h.previous(),
             h.transactionRoot(),
-            stateRoot,
-            h.committee(),
+            h.stateRoot(), h.committee(),
             h.nextCommittee(),
             h.proposer(),
             h.upgrade(),

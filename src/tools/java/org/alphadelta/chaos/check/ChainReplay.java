@@ -1,5 +1,8 @@
 package org.alphadelta.chaos.check;
 
+import java.util.stream.Stream;
+import org.alphadelta.ledger.Executed;
+import org.alphadelta.core.chain.Header;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -124,8 +127,10 @@ final class ChainReplay implements AlphaView {
     head = Optional.empty();
     if (before.isPresent()) {
       switch (BlockRules.check(before.get(), block, alpha, verifier)) {
-        case BlockVerdict.Valid valid ->
-            head = Optional.of(before.get().after(block.header(), valid.executed()));
+        case BlockVerdict.Valid valid -> {
+          defect = wrongField(block, before.get(), valid.executed(), alpha);
+          head = Optional.of(before.get().after(block.header(), valid.executed()));
+        }
         case BlockVerdict.Invalid invalid -> defect = Optional.of(invalid.rejection().sentence());
         case BlockVerdict.Waits waits -> defect = Optional.of("its anchor is not a final block");
       }
@@ -142,6 +147,26 @@ final class ChainReplay implements AlphaView {
     Optional<FinalBlock.Change> change =
         head.map(after -> new FinalBlock.Change(before.orElseThrow().state(), after.state()));
     return new FinalBlock(name, next.node(), next.block(), committee, defect, change);
+  }
+
+  /** Compares a header with its parent and its result, in case the node's rules leave a field out. */
+  private static Optional<String> wrongField(Block block, ChainHead parent, Executed result, AlphaView alpha) {
+    Header h = block.header();
+    return Stream.of(
+            Map.entry("parent", h.previous().equals(parent.hash())),
+            Map.entry("time", h.timeMillis() > parent.timeMillis()),
+            Map.entry("ancestor root", h.ancestorRoot().equals(parent.tree().root())),
+            Map.entry("transaction root", h.transactionRoot().equals(block.transactionRoot())),
+            Map.entry("state root", h.stateRoot().equals(result.state().root())),
+            Map.entry("committee", h.committee().equals(parent.committee().hash())),
+            Map.entry("next committee", h.nextCommittee().equals(result.nextCommittee().hash())),
+            Map.entry("proposer", parent.committee().contains(h.proposer())),
+            Map.entry("upgrade", h.upgrade().equals(result.upgrade())),
+            Map.entry("epoch", h.epoch() == parent.nextEpoch()),
+            Map.entry("anchor", h.anchor().map(Anchor::hash).equals(h.anchor().flatMap(own -> alpha.at(own.height())).map(AlphaBlock::hash))))
+        .filter(field -> !field.getValue())
+        .findFirst()
+        .map(field -> "its " + field.getKey() + " is wrong");
   }
 
   long height() {

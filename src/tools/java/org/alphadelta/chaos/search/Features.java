@@ -156,6 +156,11 @@ public final class Features implements Consumer<Entry> {
     has.put(
         "new-parameters",
         past.stream().anyMatch(one -> one.kind() == Operation.Kind.SET_PARAMETERS));
+    has.put("changed", past.stream().anyMatch(one -> one.change().isPresent()));
+    Stream.concat(past.stream(), Stream.of(operation))
+        .filter(one -> one.kind().proposes())
+        .reduce((earlier, later) -> later)
+        .ifPresent(upgrade -> has.put(upgrade.inherits() ? "inheriting" : "listing", true));
     has.put("followed", past.contains(Operation.of(Operation.Kind.FOLLOW, node)));
     has.put("rotated", past.contains(Operation.of(Operation.Kind.ROTATE, node)));
     return Maps.filterValues(has, present -> present).keySet();

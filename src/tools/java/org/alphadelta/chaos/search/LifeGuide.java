@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.search;
 
+import java.util.HashMap;
+import java.util.regex.Pattern;
 import com.google.common.base.Splitter;
 import com.google.common.collect.EvictingQueue;
 import com.google.common.collect.Maps;
@@ -30,25 +32,48 @@ import org.alphadelta.chaos.scenario.Scenario;
  */
 public final class LifeGuide implements Explorer.Guide {
   /** How many lives are drawn for each one that runs. */
-  private static final int CANDIDATES = 60;
+  private static final int CANDIDATES = 150;
 
-  /** The life after this many is to make up for the operations that they have all left out. */
-  private static final int REMEMBERED = 3;
+  /** The life after this many is to make up for the themes that they have all left out. */
+  private static final int REMEMBERED = 4;
 
-  /** Such an operation is worth this many new pairs. */
-  private static final int PAIRS_PER_OPERATION = 2;
+  /** Each operation and each feature is a theme, and is worth this many new pairs. */
+  private static final int PAIRS_PER_THEME = 3;
 
-  /** A life that has one operation of a neglected group goes before all others. */
-  private static final List<Set<String>> ESSENTIAL =
-      List.of(
-          Set.of("upgrade"),
-          Set.of("add", "replace"),
-          Set.of("rotate", "remove", "leave"),
-          Set.of("set-parameters"),
-          Set.of("join"),
-          Set.of("restart"),
-          Set.of("start", "restore", "move"),
-          Set.of("pay"));
+  /** These themes reach the most code, and go before all others. Each matches pairs. */
+  private static final List<Pattern> ESSENTIAL =
+      Stream.of(
+              "inheriting . upgrade",
+              "listing . (upgrade|handover)",
+              "changed . (upgrade|handover)",
+              "observer . upgrade",
+              ".* upgrade",
+              ".* handover",
+              ".* staying",
+              ".* follow",
+              ".* (rejection|lapse)",
+              ".* add",
+              ".* replace",
+              ".* rotate",
+              ".* (remove|leave|role)",
+              ".* set-parameters",
+              ".* join",
+              "(pruned|forged-snapshot) . join",
+              "inheriting . (join|add|replace|lose-disk)",
+              "changed . join",
+              "(.*genesis.*|lying-governors|rogue-delta) . join",
+              ".* restart",
+              "(upgraded|proposed) . (start|restore|move)",
+              ".* (restore|lose-disk)",
+              ".* pay",
+              "(kill|.*power-loss) . (upgrade|handover)",
+              "(partition|drop) .*",
+              "invalid-block .*",
+              ".*(equivocat|double-).*",
+              "sentry .*",
+              "signer .*")
+          .map(Pattern::compile)
+          .toList();
 
   private final Catalog catalog;
   private final Predicate<Scenario> canRun;
@@ -63,7 +88,8 @@ public final class LifeGuide implements Explorer.Guide {
   private final Set<String> known = new TreeSet<>();
 
   private final Deque<Features> recent = new ArrayDeque<>();
-  private final Queue<Set<String>> lastOperations = EvictingQueue.create(REMEMBERED);
+  private final Queue<Set<String>> lastThemes = EvictingQueue.create(REMEMBERED);
+  private final Map<String, List<String>> themesOfPair = new HashMap<>();
   private final Multiset<String> tried = TreeMultiset.create();
 
   public LifeGuide(Catalog catalog, Predicate<Scenario> canRun, long seed) {
@@ -87,7 +113,7 @@ public final class LifeGuide implements Explorer.Guide {
     Map<Scenario, Set<String>> pairs = Maps.toMap(lives, Features::planned);
     pairs.values().forEach(drawn::addAll);
     Set<String> done = new TreeSet<>();
-    lastOperations.forEach(done::addAll);
+    lastThemes.forEach(done::addAll);
     return pairs.entrySet().stream()
         .map(life -> rate(life.getKey(), life.getValue(), done))
         .sorted(
@@ -104,20 +130,24 @@ public final class LifeGuide implements Explorer.Guide {
   private record Candidate(Scenario life, long essentials, double worth) {}
 
   private Candidate rate(Scenario life, Set<String> pairs, Set<String> done) {
-    Set<String> added = Sets.difference(operations(pairs), done);
+    Set<String> added = Sets.difference(themes(pairs), done);
     return new Candidate(
         life,
-        ESSENTIAL.stream()
-            .filter(
-                group -> Collections.disjoint(group, done) && !Collections.disjoint(group, added))
-            .count(),
-        (novelty(pairs) + PAIRS_PER_OPERATION * added.size()) / nodes(life));
+        ESSENTIAL.stream().map(Pattern::pattern).filter(added::contains).count(),
+        (novelty(pairs) + PAIRS_PER_THEME * added.size()) / nodes(life));
   }
 
-  private static Set<String> operations(Set<String> pairs) {
+  private Set<String> themes(Set<String> pairs) {
     return pairs.stream()
-        .map(pair -> Splitter.on(Features.AND).splitToList(pair).getLast())
+        .flatMap(pair -> themesOfPair.computeIfAbsent(pair, LifeGuide::themesOf).stream())
         .collect(Collectors.toSet());
+  }
+
+  private static List<String> themesOf(String pair) {
+    return Stream.concat(
+            Splitter.on(Features.AND).splitToStream(pair),
+            ESSENTIAL.stream().filter(one -> one.matcher(pair).matches()).map(Pattern::pattern))
+        .toList();
   }
 
   /** A pair that was planned in vain counts less each time. */
@@ -132,7 +162,7 @@ public final class LifeGuide implements Explorer.Guide {
     recent.add(features);
     Set<String> planned = Features.planned(life);
     tried.addAll(planned);
-    lastOperations.add(operations(planned));
+    lastThemes.add(themes(planned));
     return new Explorer.Trial(life, features, () -> met.addAll(features.met()));
   }
 
