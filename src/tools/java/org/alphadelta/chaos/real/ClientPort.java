@@ -46,11 +46,13 @@ record ClientPort(RunContext run, NodeHome node, ChainName chain) {
   }
 
   void submit(Malformed flaw, Bytes transfer) {
-    try {
-      broadcast(transfer);
+ expectRefusal("transfer." + flaw.label(), "a malformed transfer", transfer);
+ }
+
+ void expectRefusal(String check, String what, Bytes transaction) { try { broadcast(transaction);
       record(
           new Event.Inspected(
-              node.name(), "transfer." + flaw.label(), false, "it accepted a malformed transfer"));
+              node.name(), check, false, "it accepted " + what));
     } catch (OperatorError refused) {
       // The node must refuse it, or be down.
     }

@@ -1,5 +1,18 @@
 package org.alphadelta.chaos.real;
 
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.store.genesis.AttestationFile;
+import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
+import org.alphadelta.api.json.GenesisApi.GovernorsJson;
+import org.alphadelta.store.genesis.CertificateStore;
+import org.alphadelta.api.json.GovernanceApi.ProposalJson;
+import org.alphadelta.core.Hash;
+import java.util.OptionalLong;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.api.json.ValidatorApi.NamesJson;
 import com.google.common.collect.Sets;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -111,6 +124,8 @@ final class NodeAudit {
     inspect("governance.true", this::governance);
     inspect("journal.complete", this::journal);
     inspect("metrics.true", this::metrics);
+    inspect("changes.true", this::changes);
+inspect("genesis.kept", this::genesis);
     inspect("events.true", this::events);
     inspect("accounts.proven", this::proofs);
   }
@@ -369,6 +384,46 @@ final class NodeAudit {
     }
   }
 
+  /** The changes that the node lists as effective are those of the headers, on both chains. */
+  private void changes() {
+    ChangeListJson effective = get("/v1/validators/changes?status=effective", ChangeListJson.class);
+    if (effective.nextSkip().isPresent()) {
+      return;
+    }
+    List<ChangeDetailJson> all = effective.changes().stream().map(one -> get("/v1/validators/changes/" + one.changeId().hex(), ChangeDetailJson.class)).toList();
+    for (ChainKind kind : ChainKind.values()) {
+      expect("the heights of the changes of " + kind,
+          all.stream().map(one -> kind == ChainKind.ALPHA ? one.change().effectiveHeight() : one.deltaEffectiveHeight()).flatMap(Optional::stream).sorted().toList(),
+          observed(kind, chain -> LongStream.rangeClosed(2, chain.height() + 1).filter(at -> !chain.committee(at).equals(chain.committee(at - 1))).boxed().toList()));
+    }
+    ValidatorNames known = get("/v1/validators/names", NamesJson.class).toNames();
+    for (var member : get("/v1/validators", ValidatorsJson.class).alpha().stream().flatMap(one -> one.validators().stream()).toList()) {
+      expect("the first height of " + member.address(), OptionalLong.of(member.since()),
+          observed(ChainKind.ALPHA, chain -> LongStream.rangeClosed(1, chain.height() + 1).filter(at -> chain.committee(at).contains(member.key())).findFirst()));
+      member.name().ifPresent(name -> expect("the name of " + member.address(), Optional.ofNullable(known.names().get(member.key())), Optional.of(name)));
+    }
+  }
+
+  /** A joiner could get its proofs from this node, also after the node has started again alone. */
+  private void genesis() {
+    GenesisPairId pair = run.homes().pair(crew.stage().pair());
+    Committee founders = observed(ChainKind.ALPHA, ObservedChain::founders);
+    GenesisCertificateJson served = get("/network/genesis/certificate", GenesisCertificateJson.class);
+    Set<String> attested = names(served.attestations().stream().map(one -> one.governor()));
+    expect("the working founders whose attestations it lacks",
+        founders.keys(Role.GOVERNOR).stream().filter(committee(ChainKind.ALPHA)::contains).map(run.homes().roster()::nameOf)
+            .filter(name -> working().contains(name) && !attested.contains(name) && attested.size() < GovernanceAudit.needed(founders)).toList(),
+        List.of());
+    expect("the attestations on its disk", new AttestationFile(new FileDisk(), node.layout(), pair).read().size(), served.attestations().size());
+    GovernorsJson governors = get("/network/governors", GovernorsJson.class);
+    expect("the attestations that a joiner needs", governors.needed(), GovernanceAudit.needed(founders));
+    expect("the governors that have attested", names(governors.governors().stream().filter(one -> one.attested()).map(one -> one.address())), attested);
+    Set<Hash> proven = new TreeSet<>(served.upgrades().stream().map(one -> one.proposalId()).toList());
+    expect("the certificates that are not on its disk",
+        Sets.difference(proven, Set.copyOf(new CertificateStore(new FileDisk(), node.layout()).all().stream().map(UpgradeCertificate::proposal).toList())), Set.of());
+    expect("whether it lacks a certificate after a swap", proven.isEmpty() && node.member().has("succession", "activated"), false);
+  }
+
   private static List<Transaction> transactions(ObservedChain chain) {
     return LongStream.rangeClosed(1, chain.height())
         .mapToObj(chain::block)
@@ -392,6 +447,18 @@ final class NodeAudit {
                 chain.block(chain.height()).map(last -> last.block().header().epoch()).orElse(0));
     expectEvents("governor", "proposal-recorded", count(included, Payload.SubmitProposal.class));
     expectEvents("validators", "change-proposed", count(included, Payload.ProposeChange.class));
+    expectEvents("governor", "readiness-recorded", count(included, Payload.AttestReadiness.class));
+    List<ProposalJson> proposals = get("/v1/proposals", ProposalsJson.class).proposals();
+    long closed = proposals.stream().filter(one -> one.status() != ProposalStatus.OPEN).count();
+    expectEvents("governor", "status-recorded", closed);
+    expectEvents("ratifier", "proposal-closed", closed);
+    ChangeListJson listed = get("/v1/validators/changes", ChangeListJson.class);
+    if (listed.nextSkip().isEmpty()) {
+      List<ChangeJson> all = listed.changes();
+      expectEvents("validators", "ballot-counted", all.stream().mapToLong(one -> one.votes().size()).sum());
+      expectEvents("validators", "sync-confirmed", all.stream().filter(one -> one.confirmedAtHeight().isPresent()).count());
+      expectEvents("validators", "change-closed", all.stream().filter(one -> !one.status().isPending()).count() - changes);
+    }
     for (String step : List.of("change-scheduled", "change-effective", "delta-followed")) {
       expectEvents("validators", step, changes);
     }

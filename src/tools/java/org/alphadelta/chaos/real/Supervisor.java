@@ -141,7 +141,8 @@ final class Supervisor implements AutoCloseable {
   }
 
   private void play(BooleanSupplier stop) throws InterruptedException {
-    try (clients) {
+    GovernanceAudit audit = new GovernanceAudit(run, facts);
+try (clients; audit) {
       loop.startClock();
       narrator.started(scene);
       run.logbook().log(MergedLog.CLOCK_STARTED);

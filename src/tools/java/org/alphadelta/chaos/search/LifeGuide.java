@@ -32,7 +32,7 @@ import org.alphadelta.chaos.scenario.Scenario;
  */
 public final class LifeGuide implements Explorer.Guide {
   /** How many lives are drawn for each one that runs. */
-  private static final int CANDIDATES = 150;
+  private static final int CANDIDATES = 100;
 
   /** The life after this many is to make up for the themes that they have all left out. */
   private static final int REMEMBERED = 4;
@@ -70,7 +70,7 @@ public final class LifeGuide implements Explorer.Guide {
               "(partition|drop) .*",
               "invalid-block .*",
               ".*(equivocat|double-).*",
-              "sentry .*",
+              "no-margin .*", "sentry .*",
               "signer .*")
           .map(Pattern::compile)
           .toList();
