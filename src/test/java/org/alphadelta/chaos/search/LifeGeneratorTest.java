@@ -171,7 +171,7 @@ class LifeGeneratorTest {
           .flatMap(Features::planned)
           .map(pair -> pair.substring(pair.lastIndexOf(' ') + 1))
           .contains("upgrade", "join", "restart", "pay", "set-parameters")
-          .containsAnyOf("add", "replace");
+          .contains("add", "replace", "handover", "staying");
     }
   }
 
