@@ -1,5 +1,9 @@
 package org.alphadelta.chaos.real;
 
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.store.chain.SnapshotFiles;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.chaos.scenario.Span;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -263,7 +267,13 @@ final class Life {
         if (operation.arguments().flag("stays")) {
           maintenance(node).listArchives();
         }
-        join(node, crew.stage().pinned(operation), pins(operation));
+        boolean needsSnapshot = mustJoinFromSnapshot(operation, number);
+join(node, crew.stage().pinned(operation), pins(operation));
+if (needsSnapshot) {
+  crew.awaitWorking(List.of(node));
+  boolean hasOne = snapshots(node).begin(run.homes().pair(crew.stage().pair())).isPresent();
+  crew.record(new Event.Inspected(node, "join.snapshot", hasOne, hasOne ? "" : "it prunes, but took none of its peers' snapshots"));
+}
         if (crew.stage().joinsBehind(operation)) {
           crew.awaitLeftBehind(node);
           maintenance(node).cross();
@@ -332,6 +342,28 @@ final class Life {
                 + operation.arguments().number("blocks").orElse(WAIT_BLOCKS));
       }
     }
+  }
+
+  /** An undisturbed observer that prunes takes a snapshot if all validators offer one. */
+  private boolean mustJoinFromSnapshot(Operation join, int number) {
+    Stage now = crew.stage();
+    return Simulation.isActive()
+        && run.homes().isPruned(join.node())
+        && !now.committee().members().contains(join.node())
+        && !join.arguments().flag("stays")
+        && join.arguments().list("peers").isEmpty()
+        && now.hasQuorum()
+        && now.open().isEmpty()
+        && now.deployment().settings().isEmpty()
+        && now.deployment().sentries().isEmpty()
+        && run.scenario().rules().stream().noneMatch(rule -> rule.does().equals(Rule.RETIRED_KEYS))
+        && run.scenario().faults().stream().noneMatch(rule -> rule.during().orElse(Span.ALL).contains(number))
+        && now.signing().stream().anyMatch(run.homes().roster()::isHonest)
+        && now.signing().stream().allMatch(node -> snapshots(node).offered(run.homes().pair(now.pair())).isPresent());
+  }
+
+  private SnapshotFiles snapshots(String node) {
+    return new SnapshotFiles(new FileDisk(), run.homes().node(node).layout());
   }
 
   private Maintenance maintenance(String node) {

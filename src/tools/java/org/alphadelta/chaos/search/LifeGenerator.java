@@ -182,7 +182,10 @@ public final class LifeGenerator {
     if (last.kind() == Kind.PROPOSE && model.isUpgrading()) {
       return operations(RIVALS, model, false).limit(2).toList();
     }
-    if (last.kind() == Kind.LAG) {
+    if (model.hasSnapshot() && model.deployment.pruned().containsAll(newNames(1))) {
+ return operations(List.of(Kind.JOIN), model, false).limit(2).toList();
+}
+if (last.kind() == Kind.LAG) {
       return List.of(Operation.of(dice.among(List.of(Kind.PAY, Kind.EXCHANGE)), last.node()));
     }
     boolean wasRejected =

@@ -58,7 +58,7 @@ public final class LifeGuide implements Explorer.Guide {
               ".* (remove|leave|role)",
               ".* set-parameters",
               ".* join",
-              "(pruned|forged-snapshot) . join",
+              "snapshot . join", "(snapshot|forged-snapshot) . join",
               "inheriting . (join|add|replace|lose-disk)",
               "changed . join",
               "(.*genesis.*|lying-governors|rogue-delta) . join",
