@@ -1,10 +1,9 @@
 package org.alphadelta.chaos.behavior;
 
-import java.util.stream.Stream;
-import org.alphadelta.crypto.KeyPair;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.actor.BoundedMap;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.CommitCertificate;
@@ -26,6 +25,7 @@ import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Header;
+import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.ledger.Block;
 
 /** Signs anything with a Byzantine node's key, and derives other blocks from genuine ones. */
@@ -151,7 +151,16 @@ public final class Forger {
   }
 
   private enum Flaw {
-    PARENT, TRANSACTIONS, STATE, COMMITTEE, NEXT_COMMITTEE, PROPOSER, UPGRADE, ANCHOR, EPOCH, ANCESTORS;
+    PARENT,
+    TRANSACTIONS,
+    STATE,
+    COMMITTEE,
+    NEXT_COMMITTEE,
+    PROPOSER,
+    UPGRADE,
+    ANCHOR,
+    EPOCH,
+    ANCESTORS;
 
     Header in(Header h) {
       return new Header(
@@ -173,12 +182,13 @@ public final class Forger {
   }
 
   /** Returns the block with a wrong state root, which makes it invalid. */
- public static Block withWrongState(Block block) { return new Block(Flaw.STATE.in(block.header()), block.transactions()); }
+  public static Block withWrongState(Block block) {
+    return new Block(Flaw.STATE.in(block.header()), block.transactions());
+  }
 
   /** Returns a Delta block that refers to another Alpha block. */
   public static Block withAnchor(Block block, Anchor anchor) {
-    return with(
-        block, block.header().timeMillis(),  Optional.of(anchor));
+    return with(block, block.header().timeMillis(), Optional.of(anchor));
   }
 
   /**
@@ -207,7 +217,7 @@ public final class Forger {
         List.of());
   }
 
-  private static Block with(Block block, long timeMillis,  Optional<Anchor> anchor) {
+  private static Block with(Block block, long timeMillis, Optional<Anchor> anchor) {
     Header h = block.header();
     return new Block(
         new Header(
@@ -216,7 +226,8 @@ public final class Forger {
             timeMillis,
             h.previous(),
             h.transactionRoot(),
-            h.stateRoot(), h.committee(),
+            h.stateRoot(),
+            h.committee(),
             h.nextCommittee(),
             h.proposer(),
             h.upgrade(),

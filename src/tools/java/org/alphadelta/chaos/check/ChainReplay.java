@@ -1,8 +1,5 @@
 package org.alphadelta.chaos.check;
 
-import java.util.stream.Stream;
-import org.alphadelta.ledger.Executed;
-import org.alphadelta.core.chain.Header;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,10 +9,12 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.ledger.AlphaBlock;
@@ -26,6 +25,7 @@ import org.alphadelta.ledger.BlockVerdict;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.CommittedBlock;
+import org.alphadelta.ledger.Executed;
 
 /**
  * Executes the final blocks of one chain again, each of them once. Blocks may arrive in any order.
@@ -149,8 +149,11 @@ final class ChainReplay implements AlphaView {
     return new FinalBlock(name, next.node(), next.block(), committee, defect, change);
   }
 
-  /** Compares a header with its parent and its result, in case the node's rules leave a field out. */
-  private static Optional<String> wrongField(Block block, ChainHead parent, Executed result, AlphaView alpha) {
+  /**
+   * Compares a header with its parent and its result, in case the node's rules leave a field out.
+   */
+  private static Optional<String> wrongField(
+      Block block, ChainHead parent, Executed result, AlphaView alpha) {
     Header h = block.header();
     return Stream.of(
             Map.entry("parent", h.previous().equals(parent.hash())),
@@ -163,7 +166,12 @@ final class ChainReplay implements AlphaView {
             Map.entry("proposer", parent.committee().contains(h.proposer())),
             Map.entry("upgrade", h.upgrade().equals(result.upgrade())),
             Map.entry("epoch", h.epoch() == parent.nextEpoch()),
-            Map.entry("anchor", h.anchor().map(Anchor::hash).equals(h.anchor().flatMap(own -> alpha.at(own.height())).map(AlphaBlock::hash))))
+            Map.entry(
+                "anchor",
+                h.anchor()
+                    .map(Anchor::hash)
+                    .equals(
+                        h.anchor().flatMap(own -> alpha.at(own.height())).map(AlphaBlock::hash))))
         .filter(field -> !field.getValue())
         .findFirst()
         .map(field -> "its " + field.getKey() + " is wrong");

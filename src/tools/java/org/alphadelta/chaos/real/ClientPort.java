@@ -46,13 +46,13 @@ record ClientPort(RunContext run, NodeHome node, ChainName chain) {
   }
 
   void submit(Malformed flaw, Bytes transfer) {
- expectRefusal("transfer." + flaw.label(), "a malformed transfer", transfer);
- }
+    expectRefusal("transfer." + flaw.label(), "a malformed transfer", transfer);
+  }
 
- void expectRefusal(String check, String what, Bytes transaction) { try { broadcast(transaction);
-      record(
-          new Event.Inspected(
-              node.name(), check, false, "it accepted " + what));
+  void expectRefusal(String check, String what, Bytes transaction) {
+    try {
+      broadcast(transaction);
+      record(new Event.Inspected(node.name(), check, false, "it accepted " + what));
     } catch (OperatorError refused) {
       // The node must refuse it, or be down.
     }

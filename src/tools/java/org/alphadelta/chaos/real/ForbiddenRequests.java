@@ -1,31 +1,32 @@
 package org.alphadelta.chaos.real;
 
-import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.core.chain.Anchor;
-import java.util.function.BiConsumer;
-import org.alphadelta.ledger.Payload;
-import java.util.List;
-import org.alphadelta.chaos.history.Roster;
-import org.alphadelta.core.PublicKey;
-import org.alphadelta.governance.Ballot;
-import org.alphadelta.core.chain.Role;
-import org.alphadelta.governance.ValidatorChange;
-import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.chaos.behavior.Forger;
-import java.util.Map;
-import org.alphadelta.ledger.Transaction;
-import org.alphadelta.core.chain.Committee;
-import java.util.Optional;
-import org.alphadelta.core.Hash;
-import org.alphadelta.chaos.check.ObservedChain;
-import org.alphadelta.core.chain.ChainParameters;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.governance.ProposalTerms;
-import java.util.LinkedHashMap;
-import org.alphadelta.governance.Application;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import org.alphadelta.chaos.behavior.Forger;
+import org.alphadelta.chaos.check.ObservedChain;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.governance.Application;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
+
 /**
  * Makes correctly signed governance transactions that docs/reference/governance.md forbids. Each
  * stays forbidden whatever later blocks hold, so no race can make a correct node accept it.
@@ -57,7 +58,8 @@ final class ForbiddenRequests {
     return new LinkedHashMap<>(fresh);
   }
 
-  private void onProposal(KeyPair member, Hash id, Minutes.Item<Payload.SubmitProposal> made, Minutes minutes) {
+  private void onProposal(
+      KeyPair member, Hash id, Minutes.Item<Payload.SubmitProposal> made, Minutes minutes) {
     String on = " on proposal " + id.brief();
     PublicKey key = member.publicKey();
     Payload ready = new Payload.AttestReadiness(id, UNKNOWN, UNKNOWN);
@@ -70,7 +72,8 @@ final class ForbiddenRequests {
     } else if (!minutes.ballots(id).containsKey(key)) {
       add("a readiness report without a vote" + on, member, ready);
     }
-    if (alpha.height() > made.height() + alpha.parameters(made.height()).votingPeriod() && key.equals(made.sender())) {
+    if (alpha.height() > made.height() + alpha.parameters(made.height()).votingPeriod()
+        && key.equals(made.sender())) {
       add("a late withdrawal" + on, member, new Payload.WithdrawProposal(id));
     }
     if (!key.equals(made.sender())) {
@@ -87,12 +90,28 @@ final class ForbiddenRequests {
   }
 
   private static Payload variant(ProposalTerms t, long activation, Hash delta, int governors) {
-    return new Payload.SubmitProposal(new ProposalTerms(t.sourceNetwork(), t.targetNetwork(), t.targetGeneration(), activation,
-        t.alphaExpectedHash(), t.alphaParams(), delta, t.deltaParams(), t.deltaMinAlphaBlocks(), governors, t.minPublicValidators(),
-        t.readinessRequired(), t.alphaHeader(), t.deltaHeader(), t.successor(), t.rationale()));
+    return new Payload.SubmitProposal(
+        new ProposalTerms(
+            t.sourceNetwork(),
+            t.targetNetwork(),
+            t.targetGeneration(),
+            activation,
+            t.alphaExpectedHash(),
+            t.alphaParams(),
+            delta,
+            t.deltaParams(),
+            t.deltaMinAlphaBlocks(),
+            governors,
+            t.minPublicValidators(),
+            t.readinessRequired(),
+            t.alphaHeader(),
+            t.deltaHeader(),
+            t.successor(),
+            t.rationale()));
   }
 
-  private void onChange(KeyPair member, Hash id, Minutes.Item<Payload.ProposeChange> made, Minutes minutes) {
+  private void onChange(
+      KeyPair member, Hash id, Minutes.Item<Payload.ProposeChange> made, Minutes minutes) {
     String on = " on change " + id.brief();
     Payload yes = new Payload.VoteOnChange(id, Ballot.YES);
     Anchor block = Anchor.of(alpha.block(made.height()).orElseThrow().block().header());
@@ -111,26 +130,42 @@ final class ForbiddenRequests {
     PublicKey key = member.publicKey();
     ChainParameters same = alpha.parameters(alpha.height() + 1);
     BiConsumer<String, ValidatorChange> propose =
-        (what, change) -> add(what + " from a " + committee.role(key).orElseThrow().label() + " validator", member, new Payload.ProposeChange(change));
+        (what, change) ->
+            add(
+                what + " from a " + committee.role(key).orElseThrow().label() + " validator",
+                member,
+                new Payload.ProposeChange(change));
     add("a vote on no proposal", member, new Payload.CastVote(UNKNOWN, Ballot.YES));
     add("a vote on no change", member, new Payload.VoteOnChange(UNKNOWN, Ballot.YES));
     // Applications are dear to sign, so this is done once for each committee and role.
     if (!tried.add(committee.hash() + " " + committee.role(key))) {
       return;
     }
-    propose.accept("an outsider's removal", new ValidatorChange.Remove(OUTSIDER.publicKey(), Optional.empty()));
-    propose.accept("its own promotion", new ValidatorChange.SetRole(key, Role.GOVERNOR, Optional.empty()));
-    propose.accept("unchanged parameters", new ValidatorChange.SetParameters(same, same, Optional.empty()));
-    propose.accept("a member's application", admission(Application.sign(alpha.id(), member, Optional.empty())));
-    propose.accept("an application to rotate", admission(Application.sign(alpha.id(), OUTSIDER, Optional.of(key))));
-    ChainId other = new ChainId(alpha.id().network(), alpha.id().generation(), ChainKind.ALPHA, UNKNOWN);
-    propose.accept("another chain's application", admission(Application.sign(other, OUTSIDER, Optional.empty())));
+    propose.accept(
+        "an outsider's removal",
+        new ValidatorChange.Remove(OUTSIDER.publicKey(), Optional.empty()));
+    propose.accept(
+        "its own promotion", new ValidatorChange.SetRole(key, Role.GOVERNOR, Optional.empty()));
+    propose.accept(
+        "unchanged parameters", new ValidatorChange.SetParameters(same, same, Optional.empty()));
+    propose.accept(
+        "a member's application",
+        admission(Application.sign(alpha.id(), member, Optional.empty())));
+    propose.accept(
+        "an application to rotate",
+        admission(Application.sign(alpha.id(), OUTSIDER, Optional.of(key))));
+    ChainId other =
+        new ChainId(alpha.id().network(), alpha.id().generation(), ChainKind.ALPHA, UNKNOWN);
+    propose.accept(
+        "another chain's application",
+        admission(Application.sign(other, OUTSIDER, Optional.empty())));
     for (KeyPair peer : validators) {
       PublicKey its = peer.publicKey();
       if (committee.contains(its) && !its.equals(key)) {
         propose.accept("another's departure", new ValidatorChange.Leave(its));
       } else if (alpha.founders().contains(its) && !committee.contains(its)) {
-        propose.accept("a retired key", admission(Application.sign(alpha.id(), peer, Optional.empty())));
+        propose.accept(
+            "a retired key", admission(Application.sign(alpha.id(), peer, Optional.empty())));
       }
     }
   }
@@ -142,8 +177,10 @@ final class ForbiddenRequests {
   private void add(String what, KeyPair sender, Payload payload) {
     if (tried.add(what)) {
       PublicKey key = sender.publicKey();
-      alpha.state()
-          .map(state -> new Transaction(alpha.id(), key, state.account(key).nextSequence(), payload))
+      alpha
+          .state()
+          .map(
+              state -> new Transaction(alpha.id(), key, state.account(key).nextSequence(), payload))
           .ifPresent(one -> fresh.put(what, SignedTransaction.sign(one, sender)));
     }
   }

@@ -1,9 +1,5 @@
 package org.alphadelta.chaos.real;
 
-import org.alphadelta.chaos.scenario.Rule;
-import org.alphadelta.store.chain.SnapshotFiles;
-import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.chaos.scenario.Span;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +18,8 @@ import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.Address;
@@ -32,6 +30,8 @@ import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.simulator.Simulation;
 import org.alphadelta.ledger.Payload;
+import org.alphadelta.store.chain.SnapshotFiles;
+import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
@@ -268,12 +268,17 @@ final class Life {
           maintenance(node).listArchives();
         }
         boolean needsSnapshot = mustJoinFromSnapshot(operation, number);
-join(node, crew.stage().pinned(operation), pins(operation));
-if (needsSnapshot) {
-  crew.awaitWorking(List.of(node));
-  boolean hasOne = snapshots(node).begin(run.homes().pair(crew.stage().pair())).isPresent();
-  crew.record(new Event.Inspected(node, "join.snapshot", hasOne, hasOne ? "" : "it prunes, but took none of its peers' snapshots"));
-}
+        join(node, crew.stage().pinned(operation), pins(operation));
+        if (needsSnapshot) {
+          crew.awaitWorking(List.of(node));
+          boolean hasOne = snapshots(node).begin(run.homes().pair(crew.stage().pair())).isPresent();
+          crew.record(
+              new Event.Inspected(
+                  node,
+                  "join.snapshot",
+                  hasOne,
+                  hasOne ? "" : "it prunes, but took none of its peers' snapshots"));
+        }
         if (crew.stage().joinsBehind(operation)) {
           crew.awaitLeftBehind(node);
           maintenance(node).cross();
@@ -357,9 +362,11 @@ if (needsSnapshot) {
         && now.deployment().settings().isEmpty()
         && now.deployment().sentries().isEmpty()
         && run.scenario().rules().stream().noneMatch(rule -> rule.does().equals(Rule.RETIRED_KEYS))
-        && run.scenario().faults().stream().noneMatch(rule -> rule.during().orElse(Span.ALL).contains(number))
+        && run.scenario().faults().stream()
+            .noneMatch(rule -> rule.during().orElse(Span.ALL).contains(number))
         && now.signing().stream().anyMatch(run.homes().roster()::isHonest)
-        && now.signing().stream().allMatch(node -> snapshots(node).offered(run.homes().pair(now.pair())).isPresent());
+        && now.signing().stream()
+            .allMatch(node -> snapshots(node).offered(run.homes().pair(now.pair())).isPresent());
   }
 
   private SnapshotFiles snapshots(String node) {

@@ -61,7 +61,7 @@ final class LogAudit {
                 () -> new LogClaims(run.scenario(), node, run.facts().chains()).check(log));
         run.record(new Event.Inspected(node, "log.true", flaw.isEmpty(), flaw.orElse("")));
       }
-StepTimes.of(run.scenario(), honest, log).forEach(run::record);
+      StepTimes.of(run.scenario(), honest, log).forEach(run::record);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,23 +1,24 @@
 package org.alphadelta.chaos.real;
 
-import java.util.TreeSet;
-import org.alphadelta.ledger.Payload;
-import java.util.List;
 import com.google.common.collect.Maps;
-import org.alphadelta.core.PublicKey;
-import org.alphadelta.governance.Ballot;
+import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
-import org.alphadelta.ledger.Transaction;
-import java.util.TreeMap;
-import org.alphadelta.core.Hash;
-import java.util.function.Predicate;
-import org.alphadelta.chaos.check.ObservedChain;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.CommittedBlock;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.check.ObservedChain;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.ledger.CommittedBlock;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
+
 /** The governance transactions of an Alpha chain up to a height, read without the node's rules. */
 record Minutes(List<Item<Payload>> all) {
   record Item<P>(long height, Transaction transaction, P payload) {
@@ -32,10 +33,12 @@ record Minutes(List<Item<Payload>> all) {
             .mapToObj(alpha::block)
             .flatMap(Optional::stream)
             .map(CommittedBlock::block)
-            .flatMap(block -> block.transactions().stream()
-                .filter(one -> !one.isTransfer())
-                .map(SignedTransaction::transaction)
-                .map(one -> new Item<>(block.height(), one, one.payload())))
+            .flatMap(
+                block ->
+                    block.transactions().stream()
+                        .filter(one -> !one.isTransfer())
+                        .map(SignedTransaction::transaction)
+                        .map(one -> new Item<>(block.height(), one, one.payload())))
             .toList());
   }
 
@@ -46,13 +49,21 @@ record Minutes(List<Item<Payload>> all) {
   }
 
   Map<Hash, Item<Payload.SubmitProposal>> proposals() {
-    return Maps.uniqueIndex(only(Payload.SubmitProposal.class).toList(),
-        one -> one.payload().terms().id(one.transaction().chain(), one.sender(), one.transaction().sequence()));
+    return Maps.uniqueIndex(
+        only(Payload.SubmitProposal.class).toList(),
+        one ->
+            one.payload()
+                .terms()
+                .id(one.transaction().chain(), one.sender(), one.transaction().sequence()));
   }
 
   Map<Hash, Item<Payload.ProposeChange>> changes() {
-    return Maps.uniqueIndex(only(Payload.ProposeChange.class).toList(),
-        one -> one.payload().change().id(one.transaction().chain(), one.sender(), one.transaction().sequence()));
+    return Maps.uniqueIndex(
+        only(Payload.ProposeChange.class).toList(),
+        one ->
+            one.payload()
+                .change()
+                .id(one.transaction().chain(), one.sender(), one.transaction().sequence()));
   }
 
   /** Returns the last ballot of each voter on a proposal or a change. */
@@ -73,11 +84,13 @@ record Minutes(List<Item<Payload>> all) {
   }
 
   Set<PublicKey> senders(Predicate<Payload> test) {
-    return new TreeSet<>(all.stream().filter(one -> test.test(one.payload())).map(Item::sender).toList());
+    return new TreeSet<>(
+        all.stream().filter(one -> test.test(one.payload())).map(Item::sender).toList());
   }
 
   /** Returns the validators that have reported their readiness, with whichever hashes. */
   Set<PublicKey> reporters(Hash id) {
-    return senders(one -> one instanceof Payload.AttestReadiness ready && ready.proposal().equals(id));
+    return senders(
+        one -> one instanceof Payload.AttestReadiness ready && ready.proposal().equals(id));
   }
 }

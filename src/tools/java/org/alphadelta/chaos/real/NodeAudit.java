@@ -1,18 +1,5 @@
 package org.alphadelta.chaos.real;
 
-import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.store.genesis.AttestationFile;
-import org.alphadelta.core.chain.ValidatorNames;
-import org.alphadelta.governance.ProposalStatus;
-import org.alphadelta.genesis.UpgradeCertificate;
-import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
-import org.alphadelta.api.json.GenesisApi.GovernorsJson;
-import org.alphadelta.store.genesis.CertificateStore;
-import org.alphadelta.api.json.GovernanceApi.ProposalJson;
-import org.alphadelta.core.Hash;
-import java.util.OptionalLong;
-import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.api.json.ValidatorApi.NamesJson;
 import com.google.common.collect.Sets;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -30,6 +18,9 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.EventApi.ConditionEventJson;
 import org.alphadelta.api.json.EventApi.PeerEventJson;
+import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
+import org.alphadelta.api.json.GenesisApi.GovernorsJson;
+import org.alphadelta.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.api.json.GovernanceApi.ProposalsJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.ChainStatusJson;
@@ -45,6 +36,7 @@ import org.alphadelta.api.json.NodeApi.UpgradeJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeListJson;
+import org.alphadelta.api.json.ValidatorApi.NamesJson;
 import org.alphadelta.api.json.ValidatorApi.ValidatorsJson;
 import org.alphadelta.chaos.check.NoFalseAlarm;
 import org.alphadelta.chaos.check.ObservedChain;
@@ -54,12 +46,17 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.cli.client.EventReader;
 import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.journal.EventCodecs;
@@ -68,6 +65,9 @@ import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.genesis.AttestationFile;
+import org.alphadelta.store.genesis.CertificateStore;
 
 /**
  * Asks a running node at the end of a life what an operator would ask, and compares the answers
@@ -125,7 +125,7 @@ final class NodeAudit {
     inspect("journal.complete", this::journal);
     inspect("metrics.true", this::metrics);
     inspect("changes.true", this::changes);
-inspect("genesis.kept", this::genesis);
+    inspect("genesis.kept", this::genesis);
     inspect("events.true", this::events);
     inspect("accounts.proven", this::proofs);
   }
@@ -390,17 +390,54 @@ inspect("genesis.kept", this::genesis);
     if (effective.nextSkip().isPresent()) {
       return;
     }
-    List<ChangeDetailJson> all = effective.changes().stream().map(one -> get("/v1/validators/changes/" + one.changeId().hex(), ChangeDetailJson.class)).toList();
+    List<ChangeDetailJson> all =
+        effective.changes().stream()
+            .map(
+                one ->
+                    get("/v1/validators/changes/" + one.changeId().hex(), ChangeDetailJson.class))
+            .toList();
     for (ChainKind kind : ChainKind.values()) {
-      expect("the heights of the changes of " + kind,
-          all.stream().map(one -> kind == ChainKind.ALPHA ? one.change().effectiveHeight() : one.deltaEffectiveHeight()).flatMap(Optional::stream).sorted().toList(),
-          observed(kind, chain -> LongStream.rangeClosed(2, chain.height() + 1).filter(at -> !chain.committee(at).equals(chain.committee(at - 1))).boxed().toList()));
+      expect(
+          "the heights of the changes of " + kind,
+          all.stream()
+              .map(
+                  one ->
+                      kind == ChainKind.ALPHA
+                          ? one.change().effectiveHeight()
+                          : one.deltaEffectiveHeight())
+              .flatMap(Optional::stream)
+              .sorted()
+              .toList(),
+          observed(
+              kind,
+              chain ->
+                  LongStream.rangeClosed(2, chain.height() + 1)
+                      .filter(at -> !chain.committee(at).equals(chain.committee(at - 1)))
+                      .boxed()
+                      .toList()));
     }
     ValidatorNames known = get("/v1/validators/names", NamesJson.class).toNames();
-    for (var member : get("/v1/validators", ValidatorsJson.class).alpha().stream().flatMap(one -> one.validators().stream()).toList()) {
-      expect("the first height of " + member.address(), OptionalLong.of(member.since()),
-          observed(ChainKind.ALPHA, chain -> LongStream.rangeClosed(1, chain.height() + 1).filter(at -> chain.committee(at).contains(member.key())).findFirst()));
-      member.name().ifPresent(name -> expect("the name of " + member.address(), Optional.ofNullable(known.names().get(member.key())), Optional.of(name)));
+    for (var member :
+        get("/v1/validators", ValidatorsJson.class).alpha().stream()
+            .flatMap(one -> one.validators().stream())
+            .toList()) {
+      expect(
+          "the first height of " + member.address(),
+          OptionalLong.of(member.since()),
+          observed(
+              ChainKind.ALPHA,
+              chain ->
+                  LongStream.rangeClosed(1, chain.height() + 1)
+                      .filter(at -> chain.committee(at).contains(member.key()))
+                      .findFirst()));
+      member
+          .name()
+          .ifPresent(
+              name ->
+                  expect(
+                      "the name of " + member.address(),
+                      Optional.ofNullable(known.names().get(member.key())),
+                      Optional.of(name)));
     }
   }
 
@@ -408,20 +445,49 @@ inspect("genesis.kept", this::genesis);
   private void genesis() {
     GenesisPairId pair = run.homes().pair(crew.stage().pair());
     Committee founders = observed(ChainKind.ALPHA, ObservedChain::founders);
-    GenesisCertificateJson served = get("/network/genesis/certificate", GenesisCertificateJson.class);
+    GenesisCertificateJson served =
+        get("/network/genesis/certificate", GenesisCertificateJson.class);
     Set<String> attested = names(served.attestations().stream().map(one -> one.governor()));
-    expect("the working founders whose attestations it lacks",
-        founders.keys(Role.GOVERNOR).stream().filter(committee(ChainKind.ALPHA)::contains).map(run.homes().roster()::nameOf)
-            .filter(name -> working().contains(name) && !attested.contains(name) && attested.size() < GovernanceAudit.needed(founders)).toList(),
+    expect(
+        "the working founders whose attestations it lacks",
+        founders.keys(Role.GOVERNOR).stream()
+            .filter(committee(ChainKind.ALPHA)::contains)
+            .map(run.homes().roster()::nameOf)
+            .filter(
+                name ->
+                    working().contains(name)
+                        && !attested.contains(name)
+                        && attested.size() < GovernanceAudit.needed(founders))
+            .toList(),
         List.of());
-    expect("the attestations on its disk", new AttestationFile(new FileDisk(), node.layout(), pair).read().size(), served.attestations().size());
+    expect(
+        "the attestations on its disk",
+        new AttestationFile(new FileDisk(), node.layout(), pair).read().size(),
+        served.attestations().size());
     GovernorsJson governors = get("/network/governors", GovernorsJson.class);
-    expect("the attestations that a joiner needs", governors.needed(), GovernanceAudit.needed(founders));
-    expect("the governors that have attested", names(governors.governors().stream().filter(one -> one.attested()).map(one -> one.address())), attested);
-    Set<Hash> proven = new TreeSet<>(served.upgrades().stream().map(one -> one.proposalId()).toList());
-    expect("the certificates that are not on its disk",
-        Sets.difference(proven, Set.copyOf(new CertificateStore(new FileDisk(), node.layout()).all().stream().map(UpgradeCertificate::proposal).toList())), Set.of());
-    expect("whether it lacks a certificate after a swap", proven.isEmpty() && node.member().has("succession", "activated"), false);
+    expect(
+        "the attestations that a joiner needs",
+        governors.needed(),
+        GovernanceAudit.needed(founders));
+    expect(
+        "the governors that have attested",
+        names(
+            governors.governors().stream().filter(one -> one.attested()).map(one -> one.address())),
+        attested);
+    Set<Hash> proven =
+        new TreeSet<>(served.upgrades().stream().map(one -> one.proposalId()).toList());
+    expect(
+        "the certificates that are not on its disk",
+        Sets.difference(
+            proven,
+            Set.copyOf(
+                new CertificateStore(new FileDisk(), node.layout())
+                    .all().stream().map(UpgradeCertificate::proposal).toList())),
+        Set.of());
+    expect(
+        "whether it lacks a certificate after a swap",
+        proven.isEmpty() && node.member().has("succession", "activated"),
+        false);
   }
 
   private static List<Transaction> transactions(ObservedChain chain) {
@@ -455,9 +521,16 @@ inspect("genesis.kept", this::genesis);
     ChangeListJson listed = get("/v1/validators/changes", ChangeListJson.class);
     if (listed.nextSkip().isEmpty()) {
       List<ChangeJson> all = listed.changes();
-      expectEvents("validators", "ballot-counted", all.stream().mapToLong(one -> one.votes().size()).sum());
-      expectEvents("validators", "sync-confirmed", all.stream().filter(one -> one.confirmedAtHeight().isPresent()).count());
-      expectEvents("validators", "change-closed", all.stream().filter(one -> !one.status().isPending()).count() - changes);
+      expectEvents(
+          "validators", "ballot-counted", all.stream().mapToLong(one -> one.votes().size()).sum());
+      expectEvents(
+          "validators",
+          "sync-confirmed",
+          all.stream().filter(one -> one.confirmedAtHeight().isPresent()).count());
+      expectEvents(
+          "validators",
+          "change-closed",
+          all.stream().filter(one -> !one.status().isPending()).count() - changes);
     }
     for (String step : List.of("change-scheduled", "change-effective", "delta-followed")) {
       expectEvents("validators", step, changes);

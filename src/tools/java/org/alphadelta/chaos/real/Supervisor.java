@@ -142,7 +142,8 @@ final class Supervisor implements AutoCloseable {
 
   private void play(BooleanSupplier stop) throws InterruptedException {
     GovernanceAudit audit = new GovernanceAudit(run, facts);
-try (clients; audit) {
+    try (clients;
+        audit) {
       loop.startClock();
       narrator.started(scene);
       run.logbook().log(MergedLog.CLOCK_STARTED);

@@ -150,8 +150,12 @@ public final class Features implements Consumer<Entry> {
     has.put("no-margin", Tolerance.of(model.committee.members().size()) == 0);
     has.put("proposed", model.proposed.isPresent());
     has.put(operation.pins() + "-pins", operation.kind() == Operation.Kind.JOIN);
-    has.put("snapshot", operation.kind() == Operation.Kind.JOIN && model.hasSnapshot() && model.deployment.pruned().contains(node));
-has.put("trading", model.trades);
+    has.put(
+        "snapshot",
+        operation.kind() == Operation.Kind.JOIN
+            && model.hasSnapshot()
+            && model.deployment.pruned().contains(node));
+    has.put("trading", model.trades);
     has.put("lagging", model.lagging.contains(node));
     List<Operation> past = model.past;
     has.put(

@@ -183,9 +183,9 @@ public final class LifeGenerator {
       return operations(RIVALS, model, false).limit(2).toList();
     }
     if (model.hasSnapshot() && model.deployment.pruned().containsAll(newNames(1))) {
- return operations(List.of(Kind.JOIN), model, false).limit(2).toList();
-}
-if (last.kind() == Kind.LAG) {
+      return operations(List.of(Kind.JOIN), model, false).limit(2).toList();
+    }
+    if (last.kind() == Kind.LAG) {
       return List.of(Operation.of(dice.among(List.of(Kind.PAY, Kind.EXCHANGE)), last.node()));
     }
     boolean wasRejected =

@@ -1,7 +1,5 @@
 package org.alphadelta.chaos.search;
 
-import java.util.HashMap;
-import java.util.regex.Pattern;
 import com.google.common.base.Splitter;
 import com.google.common.collect.EvictingQueue;
 import com.google.common.collect.Maps;
@@ -10,9 +8,9 @@ import com.google.common.collect.Sets;
 import com.google.common.collect.TreeMultiset;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -20,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.Catalog;
@@ -40,6 +39,9 @@ public final class LifeGuide implements Explorer.Guide {
   /** Each operation and each feature is a theme, and is worth this many new pairs. */
   private static final int PAIRS_PER_THEME = 3;
 
+  /** An essential operation counts as much as this many essential circumstances. */
+  private static final int OPERATION_WEIGHT = 3;
+
   /** These themes reach the most code, and go before all others. Each matches pairs. */
   private static final List<Pattern> ESSENTIAL =
       Stream.of(
@@ -58,7 +60,8 @@ public final class LifeGuide implements Explorer.Guide {
               ".* (remove|leave|role)",
               ".* set-parameters",
               ".* join",
-              "snapshot . join", "(snapshot|forged-snapshot) . join",
+              "snapshot . join",
+              "(snapshot|forged-snapshot) . join",
               "inheriting . (join|add|replace|lose-disk)",
               "changed . join",
               "(.*genesis.*|lying-governors|rogue-delta) . join",
@@ -70,7 +73,8 @@ public final class LifeGuide implements Explorer.Guide {
               "(partition|drop) .*",
               "invalid-block .*",
               ".*(equivocat|double-).*",
-              "no-margin .*", "sentry .*",
+              "no-margin .*",
+              "sentry .*",
               "signer .*")
           .map(Pattern::compile)
           .toList();
@@ -133,7 +137,11 @@ public final class LifeGuide implements Explorer.Guide {
     Set<String> added = Sets.difference(themes(pairs), done);
     return new Candidate(
         life,
-        ESSENTIAL.stream().map(Pattern::pattern).filter(added::contains).count(),
+        ESSENTIAL.stream()
+            .map(Pattern::pattern)
+            .filter(added::contains)
+            .mapToLong(theme -> theme.startsWith(".* ") ? OPERATION_WEIGHT : 1)
+            .sum(),
         (novelty(pairs) + PAIRS_PER_THEME * added.size()) / nodes(life));
   }
 

@@ -182,12 +182,21 @@ final class LifeModel {
   }
 
   /** Returns whether the newest chains have probably run long enough for a snapshot. */
-boolean hasSnapshot() {
- return past.reversed().stream().takeWhile(one -> !one.kind().proposes() && one.kind() != Kind.RESTART)
-   .mapToLong(one -> one.kind() == Kind.SET_PARAMETERS ? 25 : one.change().isPresent() ? 15 : one.arguments().number("blocks").orElse(0)).sum() >= 25;
-}
+  boolean hasSnapshot() {
+    return past.reversed().stream()
+            .takeWhile(one -> !one.kind().proposes() && one.kind() != Kind.RESTART)
+            .mapToLong(
+                one ->
+                    one.kind() == Kind.SET_PARAMETERS
+                        ? 25
+                        : one.change().isPresent()
+                            ? 15
+                            : one.arguments().number("blocks").orElse(0))
+            .sum()
+        >= 25;
+  }
 
-boolean isUpgrading() {
+  boolean isUpgrading() {
     return proposed.filter(Proposal::passes).isPresent();
   }
 
