@@ -34,4 +34,28 @@ class LogAuditTest {
     assertThat(LogAudit.of(scenario, List.of("v1"), log).stream().allMatch(Event.Inspected::ok))
         .isEqualTo(isClean);
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      node.stopping now      | 1  | node.stopped told to stop                  | true
+      node.stopping now      | 10 | node.stopped told to stop                  | false
+      condition.started x: y | 10 | condition.ended x (node) ended after 9 s.  | true
+      condition.started x: y | 10 | condition.ended x (node) ended after 50 s. | false
+      peer.connected v2      | 10 | condition.ended x (node) ended after 9 s.  | false
+      """)
+  void aLineMustFitTheEarlierLines(String first, long seconds, String second, boolean fits) {
+    Scenario scenario =
+        ChaosCatalog.builtIn().read(new ScenarioSource("log", "seed = 1"), Set.of());
+    MergedLog log =
+        new MergedLog(
+            List.of(
+                new MergedLog.Line(0, "v1", "INFO", "node.starting adn"),
+                new MergedLog.Line(0, "v1", "INFO", first),
+                new MergedLog.Line(1_000 * seconds, "v1", "INFO", second)));
+    assertThat(NodeAudit.flaw(() -> new LogClaims(scenario, "v1", List.of()).check(log)).isEmpty())
+        .isEqualTo(fits);
+  }
 }

@@ -3,10 +3,6 @@ package org.alphadelta.chaos.real;
 import static org.alphadelta.chaos.real.NodeAudit.expect;
 
 import com.google.common.collect.Sets;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -128,7 +124,8 @@ final class Drill {
         validators.stream().map(one -> run.homes().roster().nameOf(one.key())).toList());
   }
 
-  private static ConditionJson raised(StatusJson status, String codes, String subject) {
+  /** Returns a condition that the status must have. {@code subject} may be only the beginning. */
+  static ConditionJson raised(StatusJson status, String codes, String subject) {
     return status.conditions().stream()
         .filter(one -> one.code().matches(codes) && one.subject().startsWith(subject))
         .findFirst()
@@ -197,20 +194,11 @@ final class Drill {
     expect("whether its journal has a condition", machine.has("node", "condition-started"), true);
     expect(
         "whether its log has the stall",
-        logged(machine.name(), "condition.started chain-stalled"),
+        !stage.deployment().settings().isEmpty()
+            || run.logged(machine.name()).contains("condition.started chain-stalled"),
         true);
     expect(
         "the stall in its metrics", Scrape.of(machine).sum("adn_condition", "chain-stalled"), 1L);
-  }
-
-  private boolean logged(String machine, String text) {
-    try {
-      // Other settings may change the log's level or format.
-      return !stage.deployment().settings().isEmpty()
-          || Files.readString(run.log(machine), StandardCharsets.ISO_8859_1).contains(text);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   private static void isolated(StatusJson status) {

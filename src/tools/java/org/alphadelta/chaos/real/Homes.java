@@ -58,7 +58,9 @@ final class Homes {
   private static final List<String> PRUNING =
       List.of("adn.ledger.keep-blocks=" + Deployment.KEPT_BLOCKS, "adn.state.keep-heights=100");
 
-  private static final List<String> SNAPSHOTS = List.of("adn.state.snapshot-heights=25");
+  static final int SNAPSHOT_HEIGHTS = 25;
+  private static final List<String> SNAPSHOTS =
+      List.of("adn.state.snapshot-heights=" + SNAPSHOT_HEIGHTS);
 
   /** A genesis that the operators have created after the first. */
   private record Draft(GenesisPair genesis, Path folder) {}

@@ -14,6 +14,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.EventApi.ConditionEventJson;
@@ -42,6 +43,7 @@ import org.alphadelta.chaos.check.NoFalseAlarm;
 import org.alphadelta.chaos.check.ObservedChain;
 import org.alphadelta.chaos.check.RunFacts;
 import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.cli.client.EventReader;
@@ -93,6 +95,8 @@ final class NodeAudit {
   /** Protobuf's tag and length before the chain, with which each governance event begins. */
   private static final String FIRST_HASH_FIELD = "0a20";
 
+  private static final Pattern SNAPSHOT = Pattern.compile("snapshot written: alpha (\\d+)");
+
   private final RunContext run;
   private final Crew crew;
   private final RunFacts facts;
@@ -126,6 +130,11 @@ final class NodeAudit {
     inspect("metrics.true", this::metrics);
     inspect("changes.true", this::changes);
     inspect("genesis.kept", this::genesis);
+    if (!run.scenario().deployment().pruned().isEmpty()
+        && run.scenario().deployment().settings().isEmpty()
+        && node.node().part() != Roster.Part.JOINER) {
+      inspect("snapshots.written", this::snapshots);
+    }
     inspect("events.true", this::events);
     inspect("accounts.proven", this::proofs);
   }
@@ -264,6 +273,19 @@ final class NodeAudit {
         .block();
   }
 
+  private void snapshots() {
+    long written =
+        SNAPSHOT
+            .matcher(run.logged(node.name()))
+            .results()
+            .mapToLong(line -> Long.parseLong(line.group(1)))
+            .reduce(0, (earlier, later) -> later);
+    expect(
+        "whether its last snapshot, at Alpha height " + written + ", is recent",
+        written + 2 * Homes.SNAPSHOT_HEIGHTS >= observed(ChainKind.ALPHA, ObservedChain::height),
+        true);
+  }
+
   /** The counters must have grown by the blocks between two scrapes. */
   private void metrics() {
     Scrape now = Scrape.of(node.member());
@@ -319,8 +341,7 @@ final class NodeAudit {
       }
     }
     // After a wrong clock or a lie, timestamps may say nothing about the pace.
-    if (run.scenario().byzantine().isEmpty()
-        && run.scenario().faults().stream().noneMatch(rule -> rule.does().contains("clock"))) {
+    if (run.scenario().byzantine().isEmpty() && run.scenario().hasTrueClocks()) {
       long empty = blocks.stream().skip(1).filter(one -> one.transactions().isEmpty()).count();
       long interval = crew.inForce().blockIntervalMillis();
       expect(

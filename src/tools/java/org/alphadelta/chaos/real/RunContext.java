@@ -1,5 +1,9 @@
 package org.alphadelta.chaos.real;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -35,6 +39,15 @@ record RunContext(
   /** Returns the log file of a process. */
   Path log(String name) {
     return homes.directory().resolveSibling("logs").resolve(name + ".log");
+  }
+
+  /** Returns the log of a process so far. A scenario's own settings may change its format. */
+  String logged(String name) {
+    try {
+      return Files.readString(log(name), StandardCharsets.ISO_8859_1);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /**

@@ -7,16 +7,24 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.api.json.NodeApi.ChainStatusJson;
 import org.alphadelta.api.json.NodeApi.ConditionJson;
 import org.alphadelta.api.json.NodeApi.LivenessJson;
+import org.alphadelta.api.json.NodeApi.NumberJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.chaos.check.ObservedChain;
 import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.core.Labeled;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.governance.GovernanceState;
+import org.alphadelta.governance.Proposal;
+import org.alphadelta.governance.Tally;
+import org.alphadelta.governance.ValidatorChange;
 
 /**
  * Compares each status of one simulated honest process with the blocks up to the heights that the
@@ -63,9 +71,13 @@ final class StatusAudit {
     wrong.forEach(
         (subject, how) -> {
           if (wrongReports.merge(subject, 1, Integer::sum) == WRONG_REPORTS) {
-            run.record(new Event.Inspected(node, "status.true", false, subject + ": " + how));
+            report(subject + ": " + how);
           }
         });
+  }
+
+  private void report(String flaw) {
+    run.record(new Event.Inspected(node, "status.true", false, flaw));
   }
 
   /** {@code expected} is a value, or several with "|" between them. */
@@ -80,12 +92,9 @@ final class StatusAudit {
         .anyMatch(one -> one.code().equals(code) && one.subject().startsWith(subject));
   }
 
-  private boolean hasTrueClocks() {
-    return run.scenario().faults().stream().noneMatch(rule -> rule.does().contains("clock"));
-  }
-
   private void conditions(StatusJson status) {
-    for (ConditionJson one : hasTrueClocks() ? status.conditions() : List.<ConditionJson>of()) {
+    for (ConditionJson one :
+        run.scenario().hasTrueClocks() ? status.conditions() : List.<ConditionJson>of()) {
       Instant since = Instant.parse(one.since());
       Duration delay =
           Labeled.of(ConditionCode.class, one.code())
@@ -93,12 +102,7 @@ final class StatusAudit {
               .orElse(Duration.ZERO);
       if (since.isBefore(started.minusSeconds(SLACK_SECONDS))
           || since.plus(delay).isAfter(Instant.now().plusSeconds(1))) {
-        run.record(
-            new Event.Inspected(
-                node,
-                "status.true",
-                false,
-                "it reported " + one.code() + " too early, or with a wrong start time"));
+        report("it reported " + one.code() + " too early, or with a wrong start time");
       }
     }
     expect("whether it names offenders", !status.offenders().isEmpty(), status.evidence() > 0);
@@ -136,6 +140,13 @@ final class StatusAudit {
     if (status.chain(shown.chain()).equals(Optional.of(shown))) {
       if (shown.chain() == ChainKind.ALPHA) {
         upgrade(status, chain, hasSplit);
+        // These conditions have no delay, so they must fit the very block that the status names.
+        chain
+            .state()
+            .filter(any -> shown.height() == chain.height() && !hasSplit)
+            .flatMap(
+                state -> NodeAudit.flaw(() -> ballots(status, shown, state.governance(), chain)))
+            .ifPresent(this::report);
       }
       if (run.facts().alphaOf(chain.name()).split().isEmpty()) {
         String usual =
@@ -160,6 +171,66 @@ final class StatusAudit {
             .isPresent()) {
       expect("its activity after the upgrade" + of, shown.activity(), "stopped|archived");
       expect("the online validators after the upgrade" + of, liveness.online(), 0);
+    }
+  }
+
+  private void ballots(
+      StatusJson status, ChainStatusJson alpha, GovernanceState state, ObservedChain chain) {
+    Committee committee = chain.committee(alpha.height() + 1);
+    Roster.Node self = run.homes().roster().find(node).orElseThrow();
+    PublicKey key = self.keyIn(committee);
+    boolean isMember =
+        !alpha.role().equals("observer")
+            && status.validator().filter(own -> own.key().equals(key)).isPresent();
+    for (Proposal open : state.open()) {
+      long left = Math.max(0, open.votingEndsHeight() - alpha.height());
+      String codes = "vote-needed|proposal-open";
+      if (left == 0 || state.vote(open.id(), key).isPresent()) {
+        codes = "proposal-open";
+      } else if (isMember
+          && Tally.canStillPass(
+              open,
+              state,
+              committee,
+              chain.parameters(alpha.height() + 1).freeze(),
+              alpha.height())) {
+        codes = "vote-needed";
+      }
+      NodeAudit.expect(
+          "the numbers of proposal " + open.id().brief(),
+          Drill.raised(status, codes, open.id().hex()).numbers(),
+          List.of(
+              new NumberJson("voting_ends_height", open.votingEndsHeight()),
+              new NumberJson("activation_height", open.terms().activationHeight()),
+              new NumberJson("blocks_left", left),
+              new NumberJson("drops_balances", open.terms().alphaHeader().inherits() ? 0 : 1)));
+    }
+    if (status.scheduled().filter(one -> one.activationHeight() > alpha.height()).isPresent()) {
+      Drill.raised(status, "upgrade-scheduled", "");
+    }
+    Stream.concat(state.changes().open().stream(), state.changes().scheduled().stream())
+        .filter(any -> isMember)
+        .forEach(
+            one -> {
+              Optional<PublicKey> concerned = one.change().member();
+              if (concerned.filter(self.keys()::contains).isEmpty()) {
+                Drill.raised(
+                    status,
+                    one.awaitsVoteOf(key, committee)
+                        ? "change-vote-needed"
+                        : "change-pending|new-quorum-missing|rules-unknown",
+                    one.id().hex());
+              } else if (concerned.get().equals(key)
+                  && !(one.change() instanceof ValidatorChange.Rotate)) {
+                Drill.raised(status, "change-concerns-validator", one.id().hex());
+              }
+            });
+    if (!self.isIn(committee)) {
+      status
+          .validator()
+          .flatMap(own -> state.changes().ended(own.key()))
+          .filter(end -> !(end.change() instanceof ValidatorChange.Rotate))
+          .ifPresent(end -> Drill.raised(status, "validator-removed", end.id().hex()));
     }
   }
 

@@ -76,6 +76,9 @@ final class Supervisor implements AutoCloseable {
     this.life = new Life(run, crew, clients, narrator);
 
     this.finishLine = new FinishLine(run, nodes);
+    if (Simulation.isActive() && Pace.applies(run.scenario())) {
+      run.subscribe(new Pace(run)::follow);
+    }
     run.subscribe(new SlowStarters(run, brake, plan.schedule())::follow);
   }
 

@@ -228,4 +228,9 @@ public record Scenario(
   public Scenario withRules(List<Rule> other) {
     return ScenarioDraft.of(this, d -> d.rules = other);
   }
+
+  /** Returns whether no fault changes a machine's clock. */
+  public boolean hasTrueClocks() {
+    return faults().stream().noneMatch(rule -> rule.does().contains("clock"));
+  }
 }
