@@ -12,13 +12,13 @@ import org.alphadelta.chaos.check.ObservedChain;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Role;
-import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.governance.Application;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalTerms;
@@ -32,7 +32,7 @@ import org.alphadelta.ledger.Transaction;
  * stays forbidden whatever later blocks hold, so no race can make a correct node accept it.
  */
 final class ForbiddenRequests {
-  private static final KeyPair OUTSIDER = Roster.keysOf("outsider");
+  private static final Signer OUTSIDER = Roster.keysOf("outsider");
   private static final Hash UNKNOWN = Forger.wrongHash();
 
   private final ObservedChain alpha;
@@ -44,11 +44,11 @@ final class ForbiddenRequests {
   }
 
   /** Returns the requests that the newest blocks make possible, by their descriptions. */
-  Map<String, SignedTransaction> next(List<KeyPair> validators) {
+  Map<String, SignedTransaction> next(List<Signer> validators) {
     fresh.clear();
     Minutes minutes = Minutes.of(alpha, alpha.height());
     Committee committee = alpha.committee(alpha.height() + 1);
-    for (KeyPair member : validators) {
+    for (Signer member : validators) {
       if (committee.contains(member.publicKey())) {
         minutes.proposals().forEach((id, one) -> onProposal(member, id, one, minutes));
         minutes.changes().forEach((id, one) -> onChange(member, id, one, minutes));
@@ -59,7 +59,7 @@ final class ForbiddenRequests {
   }
 
   private void onProposal(
-      KeyPair member, Hash id, Minutes.Item<Payload.SubmitProposal> made, Minutes minutes) {
+      Signer member, Hash id, Minutes.Item<Payload.SubmitProposal> made, Minutes minutes) {
     String on = " on proposal " + id.brief();
     PublicKey key = member.publicKey();
     Payload ready = new Payload.AttestReadiness(id, UNKNOWN, UNKNOWN);
@@ -111,7 +111,7 @@ final class ForbiddenRequests {
   }
 
   private void onChange(
-      KeyPair member, Hash id, Minutes.Item<Payload.ProposeChange> made, Minutes minutes) {
+      Signer member, Hash id, Minutes.Item<Payload.ProposeChange> made, Minutes minutes) {
     String on = " on change " + id.brief();
     Payload yes = new Payload.VoteOnChange(id, Ballot.YES);
     Anchor block = Anchor.of(alpha.block(made.height()).orElseThrow().block().header());
@@ -126,13 +126,17 @@ final class ForbiddenRequests {
     }
   }
 
-  private void newChanges(KeyPair member, Committee committee, List<KeyPair> validators) {
+  private void newChanges(Signer member, Committee committee, List<Signer> validators) {
     PublicKey key = member.publicKey();
     ChainParameters same = alpha.parameters(alpha.height() + 1);
     BiConsumer<String, ValidatorChange> propose =
         (what, change) ->
             add(
-                what + " from a " + committee.role(key).orElseThrow().label() + " validator",
+                what
+                    + " from the role "
+                    + committee.role(key).orElseThrow().label()
+                    + " of committee "
+                    + committee.hash().brief(),
                 member,
                 new Payload.ProposeChange(change));
     add("a vote on no proposal", member, new Payload.CastVote(UNKNOWN, Ballot.YES));
@@ -159,7 +163,7 @@ final class ForbiddenRequests {
     propose.accept(
         "another chain's application",
         admission(Application.sign(other, OUTSIDER, Optional.empty())));
-    for (KeyPair peer : validators) {
+    for (Signer peer : validators) {
       PublicKey its = peer.publicKey();
       if (committee.contains(its) && !its.equals(key)) {
         propose.accept("another's departure", new ValidatorChange.Leave(its));
@@ -174,7 +178,7 @@ final class ForbiddenRequests {
     return new ValidatorChange.Add(application, Role.PUBLIC, Optional.empty());
   }
 
-  private void add(String what, KeyPair sender, Payload payload) {
+  private void add(String what, Signer sender, Payload payload) {
     if (tried.add(what)) {
       PublicKey key = sender.publicKey();
       alpha

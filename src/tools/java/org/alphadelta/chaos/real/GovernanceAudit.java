@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -23,19 +24,19 @@ import org.alphadelta.api.json.GovernanceApi.RuleJson;
 import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeJson;
+import org.alphadelta.chaos.attack.KeyFiles;
 import org.alphadelta.chaos.check.ObservedChain;
 import org.alphadelta.chaos.check.RunFacts;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Role;
-import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ChangeStatus;
 import org.alphadelta.governance.ProposalStatus;
@@ -57,7 +58,7 @@ final class GovernanceAudit implements AutoCloseable {
 
   private final RunContext run;
   private final RunFacts facts;
-  private final List<KeyPair> validators;
+  private final Map<PublicKey, Signer> signers = new TreeMap<>();
   private final BlockingQueue<Event.BlockStored> due = new ArrayBlockingQueue<>(1);
   private final Map<ChainName, Long> heights = new EnumMap<>(ChainName.class);
   private final Map<ChainName, ForbiddenRequests> forbidden = new EnumMap<>(ChainName.class);
@@ -70,7 +71,7 @@ final class GovernanceAudit implements AutoCloseable {
   GovernanceAudit(RunContext run, RunFacts facts) {
     this.run = run;
     this.facts = facts;
-    this.validators = Homes.names(run.scenario()).stream().map(Roster::keysOf).toList();
+
     if (Simulation.isActive() && run.scenario().isLife()) {
       run.subscribe(this::follow);
     }
@@ -121,13 +122,21 @@ final class GovernanceAudit implements AutoCloseable {
           .filter(json -> !json.change().status().isPending())
           .ifPresent(json -> settled.put(node, id));
     }
+    for (PublicKey key : run.loop().ask(() -> alpha.committee(alpha.height() + 1).keys())) {
+      run.homes()
+          .roster()
+          .find(key)
+          .filter(any -> !signers.containsKey(key))
+          .flatMap(owner -> KeyFiles.find(run.homes().node(owner.name()).path(), key))
+          .ifPresent(signer -> signers.put(key, signer));
+    }
     ForbiddenRequests requests =
         forbidden.computeIfAbsent(alpha.name(), any -> new ForbiddenRequests(alpha));
     run.loop()
         .ask(
             () ->
                 alpha.split().isEmpty() && alpha.height() <= alpha.stored(node)
-                    ? requests.next(validators)
+                    ? requests.next(List.copyOf(signers.values()))
                     : Map.<String, SignedTransaction>of())
         .forEach(
             (what, request) ->
