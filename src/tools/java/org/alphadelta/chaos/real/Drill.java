@@ -63,7 +63,7 @@ final class Drill {
     if (honest.size() < quorum) {
       throw NotDone.stalled();
     }
-    crew.awaitWorking(running);
+    crew.awaitWorking(honest);
     Collections.rotate(honest, draws.of("first").below(honest.size()));
     List<String> kept = honest.subList(0, quorum);
     stop(node -> members.contains(node) && !kept.contains(node));
