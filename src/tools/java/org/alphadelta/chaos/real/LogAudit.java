@@ -36,6 +36,8 @@ final class LogAudit {
           LogCode.CHAIN_BLOCK_FAILED,
           LogCode.CHAIN_OLD_FAULT,
           LogCode.PEER_BAD_DATA,
+          LogCode.PEER_BANNED,
+          LogCode.PEER_ADDRESS_FILE,
           LogCode.GENESIS_UNUSABLE,
           LogCode.GENESIS_INHERITANCE_DISPUTED,
           LogCode.GENESIS_ATTESTED_TWICE,
@@ -96,6 +98,7 @@ final class LogAudit {
    */
   private static boolean hasTrueCause(String line, Scenario scenario) {
     return line.endsWith(" timed out")
+        || (line.startsWith("peer.untrusted-") && line.contains(Outsider.HOST))
         || line.endsWith(": the node is stopping")
         || ((line.contains("frame-unasked") || line.endsWith("(malformed)"))
             && scenario.faults().stream().anyMatch(rule -> rule.does().equals("duplicate")))

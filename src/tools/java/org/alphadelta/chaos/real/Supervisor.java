@@ -126,6 +126,7 @@ final class Supervisor implements AutoCloseable {
       life.verifyJournals();
       if (Simulation.isActive()) {
         LogAudit.ofAll(run);
+        traffic.audit().report();
       }
       narrate(narrator::finished);
     }
@@ -174,6 +175,7 @@ final class Supervisor implements AutoCloseable {
         EndCause cause = life.live(plan::calm) ? EndCause.FINISHED : EndCause.TIME_LIMIT;
         if (cause == EndCause.FINISHED && Simulation.isActive()) {
           NodeAudit.ofAll(run, crew, facts);
+          Outsider.visitOne(run, crew, facts);
         }
         loop.execute(
             cause == EndCause.FINISHED

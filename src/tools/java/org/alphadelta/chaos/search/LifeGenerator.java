@@ -236,7 +236,7 @@ public final class LifeGenerator {
         network,
         new Deployment(
             dice.among(List.of(NetworkId.DEVNET, NetworkId.TESTNET, NetworkId.TESTNET)),
-            hasFaults && dice.oneIn(3),
+            hasFaults && dice.oneIn(2),
             real ? each(2, special) : List.of(),
             pruned,
             Deployment.DEFAULT.machines(),
