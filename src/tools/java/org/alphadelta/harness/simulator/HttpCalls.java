@@ -42,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HttpCalls {
 
+  /** Like the real server, a closing port waits for its requests, before the stores close. */
+  private static final Duration DRAIN = Duration.ofMillis(100);
+
   private static final Duration STREAM_POLL = Duration.ofMillis(250);
 
   private HttpCalls() {}
@@ -83,6 +86,8 @@ public final class HttpCalls {
     @Override
     public void close() {
       listening.close();
+      listening.changes.awaitUninterruptibly(
+          DRAIN.toNanos(), () -> listening.requestsInProgress == 0);
     }
   }
 
@@ -146,21 +151,15 @@ public final class HttpCalls {
       Loopback.Port port, HttpRequest request, CompletableFuture<Answer> head, OutputStream body) {
     try (body) {
       port.changes.await(WaitList.FOREVER, () -> port.isClosed() || port.gateway.isPresent());
-      HttpGateway gateway = port.gateway.orElseThrow(ConnectException::new);
-      Answer first =
-          gateway.answerUnlimited(
-              call(request, request.headers().firstValue("Last-Event-ID")),
-              request.headers()::firstValue);
+
+      Answer first = answer(port, request, request.headers().firstValue("Last-Event-ID"));
       head.complete(first);
       body.write(first.body().toArray());
       for (Optional<EventStream.Sequel> at = first.sequel(); at.isPresent() && !port.isClosed(); ) {
         body.write(": keep-alive\n\n".getBytes(UTF_8));
         TimeCalls.sleep(STREAM_POLL);
         if (at.get().hasNews().getAsBoolean()) {
-          Answer next =
-              gateway.answerUnlimited(
-                  call(request, Optional.of(at.get().lastEventId())),
-                  request.headers()::firstValue);
+          Answer next = answer(port, request, Optional.of(at.get().lastEventId()));
           if (next.sequel().isPresent()) {
             body.write(next.body().toArray());
             at = next.sequel();
@@ -169,6 +168,20 @@ public final class HttpCalls {
       }
     } catch (IOException | InterruptedException closed) {
       // The client has left, or sees the end of the stream.
+    }
+  }
+
+  private static Answer answer(
+      Loopback.Port port, HttpRequest request, Optional<String> lastEventId)
+      throws ConnectException {
+    HttpGateway gateway =
+        port.gateway.filter(any -> !port.isClosed()).orElseThrow(ConnectException::new);
+    port.requestsInProgress++;
+    try {
+      return gateway.answerUnlimited(call(request, lastEventId), request.headers()::firstValue);
+    } finally {
+      port.requestsInProgress--;
+      port.changes.wakeAll();
     }
   }
 

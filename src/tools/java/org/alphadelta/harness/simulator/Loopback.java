@@ -89,6 +89,8 @@ final class Loopback {
     /** Present once an HTTP port serves. Its requests are calls, not bytes. */
     Optional<HttpGateway> gateway = Optional.empty();
 
+    int requestsInProgress;
+
     private final Deque<End> backlog = new ArrayDeque<>();
 
     private Port(SocketAddress address) {
