@@ -42,6 +42,9 @@ public final class LifeGuide implements Explorer.Guide {
   /** An essential operation counts as much as this many essential circumstances. */
   private static final int OPERATION_WEIGHT = 3;
 
+  /** Circumstances are essential only in so many first lives, because they make a life dear. */
+  private static final int DENSE_LIVES = 10;
+
   /** These themes reach the most code, and go before all others. Each matches pairs. */
   private static final List<Pattern> ESSENTIAL =
       Stream.of(
@@ -95,6 +98,7 @@ public final class LifeGuide implements Explorer.Guide {
   private final Queue<Set<String>> lastThemes = EvictingQueue.create(REMEMBERED);
   private final Map<String, List<String>> themesOfPair = new HashMap<>();
   private final Multiset<String> tried = TreeMultiset.create();
+  private long begun;
 
   public LifeGuide(Catalog catalog, Predicate<Scenario> canRun, long seed) {
     this.catalog = catalog;
@@ -140,7 +144,8 @@ public final class LifeGuide implements Explorer.Guide {
         ESSENTIAL.stream()
             .map(Pattern::pattern)
             .filter(added::contains)
-            .mapToLong(theme -> theme.startsWith(".* ") ? OPERATION_WEIGHT : 1)
+            .mapToLong(
+                theme -> theme.startsWith(".* ") ? OPERATION_WEIGHT : begun < DENSE_LIVES ? 1 : 0)
             .sum(),
         (novelty(pairs) + PAIRS_PER_THEME * added.size()) / nodes(life));
   }
@@ -167,6 +172,7 @@ public final class LifeGuide implements Explorer.Guide {
 
   private Explorer.Trial trial(Scenario life) {
     Features features = new Features(life);
+    begun++;
     recent.add(features);
     Set<String> planned = Features.planned(life);
     tried.addAll(planned);
