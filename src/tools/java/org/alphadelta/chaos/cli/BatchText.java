@@ -44,7 +44,9 @@ final class BatchText {
     return runs > MAX_DETAILED_RUNS
         ? List.of(headline)
         : List.of(
-            headline, INDENT + run.path("summary").asText(), INDENT + run.path("report").asText());
+            headline,
+            INDENT + run.path("summary").asText(),
+            INDENT + run.path("report").asText("Its files were not kept."));
   }
 
   private static String totals(List<JsonNode> runs) {
