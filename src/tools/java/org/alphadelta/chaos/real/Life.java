@@ -1,5 +1,8 @@
 package org.alphadelta.chaos.real;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.attack.Attacks;
 import org.alphadelta.chaos.check.NoFalseAlarm;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.OperationOutcome;
@@ -30,6 +34,7 @@ import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.simulator.Simulation;
 import org.alphadelta.ledger.Payload;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -271,7 +276,7 @@ final class Life {
         join(node, crew.stage().pinned(operation), pins(operation));
         if (needsSnapshot) {
           crew.awaitWorking(List.of(node));
-          boolean hasOne = snapshots(node).begin(run.homes().pair(crew.stage().pair())).isPresent();
+          boolean hasOne = hasLogged(node, LogCode.GENESIS_SNAPSHOT_FETCHED);
           crew.record(
               new Event.Inspected(
                   node,
@@ -361,12 +366,25 @@ final class Life {
         && now.open().isEmpty()
         && now.deployment().settings().isEmpty()
         && now.deployment().sentries().isEmpty()
-        && run.scenario().rules().stream().noneMatch(rule -> rule.does().equals(Rule.RETIRED_KEYS))
+        && run.scenario().rules().stream()
+            .noneMatch(
+                rule ->
+                    rule.does().equals(Rule.RETIRED_KEYS)
+                        || (Attacks.aimsAtJoiners(rule.does())
+                            && rule.during().orElse(Span.ALL).contains(number)))
         && run.scenario().faults().stream()
             .noneMatch(rule -> rule.during().orElse(Span.ALL).contains(number))
         && now.signing().stream().anyMatch(run.homes().roster()::isHonest)
         && now.signing().stream()
             .allMatch(node -> snapshots(node).offered(run.homes().pair(now.pair())).isPresent());
+  }
+
+  private boolean hasLogged(String node, LogCode code) {
+    try {
+      return Files.readString(run.log(node), StandardCharsets.ISO_8859_1).contains(code.code());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private SnapshotFiles snapshots(String node) {
