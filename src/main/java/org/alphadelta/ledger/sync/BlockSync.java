@@ -175,6 +175,9 @@ public final class BlockSync<P> {
   }
 
   public void claimed(P peer, long height) {
+    if (height < lacks.getOrDefault(peer, 0L)) {
+      lacks.remove(peer); // it is not ahead after all
+    }
     states.computeIfPresent(
         peer, (p, s) -> new PeerState(Math.max(s.claim(), height), s.askedFrom(), s.askedMillis()));
   }
@@ -200,13 +203,17 @@ public final class BlockSync<P> {
         : Math.max(0, claims[(claims.length - 1) / 2] - head.height());
   }
 
-  /** Counts the peers that lack the next block. Untrusted peers count only if there is no other. */
+  /**
+   * Counts the peers that lack the next block. Untrusted peers count only if there is no other, and
+   * never for a member: any stranger could hide the outage of its committee.
+   */
   public Gap gap(ChainHead head) {
     if (!lacks.containsValue(head.nextHeight()) || !offers.isEmpty()) {
       return Gap.NONE;
     }
     List<P> trusted = peers().stream().filter(untrusted.negate()).toList();
-    List<P> counted = trusted.isEmpty() ? peers() : trusted;
+    boolean isMember = head.committee().keys().stream().anyMatch(own);
+    List<P> counted = trusted.isEmpty() && !isMember ? peers() : trusted;
     long pruned =
         counted.stream()
             .filter(peer -> lacks.getOrDefault(peer, 0L) == head.nextHeight())

@@ -75,6 +75,27 @@ class BlockSyncTest {
   }
 
   @Test
+  void aStrangerCannotPassOffTheStallOfAMemberAsPrunedBlocks() {
+    for (boolean isMember : List.of(false, true)) {
+      BlockSync<String> alone = new BlockSync<>(key -> isMember, peer -> true, peer -> peer, 0);
+      alone.joined("liar");
+      alone.claimed("liar", FAR);
+      alone.answered(alone.due(genesis, START).orElseThrow().peer(), List.of(), genesis, START);
+      assertThat(alone.gap(genesis).isConfirmed()).isEqualTo(!isMember);
+    }
+  }
+
+  @Test
+  void aPeerThatNoLongerClaimsABlockHasNotPrunedIt() {
+    joined("a", FAR);
+    sync.answered(due(genesis, START).orElseThrow(), List.of(), genesis, START);
+    sync.claimed("a", 1);
+    assertThat(sync.gap(genesis).isConfirmed()).isTrue();
+    sync.claimed("a", 0);
+    assertThat(sync.gap(genesis)).isEqualTo(BlockSync.Gap.NONE);
+  }
+
+  @Test
   void waitsForConsensusWhenOneBlockBehind() {
     joined("a", 1);
     assertThat(due(genesis, BlockSync.PATIENCE_MILLIS - 1)).isEmpty();
