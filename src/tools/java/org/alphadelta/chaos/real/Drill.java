@@ -18,6 +18,7 @@ import org.alphadelta.api.json.NodeApi.MissingJson;
 import org.alphadelta.api.json.NodeApi.NumberJson;
 import org.alphadelta.api.json.NodeApi.ReadyJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.chain.Address;
@@ -80,7 +81,9 @@ final class Drill {
     }
     stop(last::equals);
     witnesses.forEach(node -> demand(node, status -> stalled(node, status)));
+    // No operator can stop an outsider, which stays a peer.
     if (quorum > 1
+        && !hasOutsiders()
         && !stage.isClustered(kept.getFirst())
         && draws.of("alone").below(running.size()) == 0) {
       String alone = kept.getFirst();
@@ -89,6 +92,11 @@ final class Drill {
     }
     signer.ifPresent(host -> host.release(Crew.OPERATOR));
     stopped.forEach(node -> crew.machines(node).forEach(crew::start));
+  }
+
+  private boolean hasOutsiders() {
+    return run.homes().roster().nodes().stream()
+        .anyMatch(node -> node.part() == Roster.Part.OUTSIDER);
   }
 
   private void stop(Predicate<String> which) {
