@@ -1,8 +1,5 @@
 package org.alphadelta.chaos.real;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -276,7 +273,7 @@ final class Life {
         join(node, crew.stage().pinned(operation), pins(operation));
         if (needsSnapshot) {
           crew.awaitWorking(List.of(node));
-          boolean hasOne = hasLogged(node, LogCode.GENESIS_SNAPSHOT_FETCHED);
+          boolean hasOne = run.logged(node).contains(LogCode.GENESIS_SNAPSHOT_FETCHED.code());
           crew.record(
               new Event.Inspected(
                   node,
@@ -377,14 +374,6 @@ final class Life {
         && now.signing().stream().anyMatch(run.homes().roster()::isHonest)
         && now.signing().stream()
             .allMatch(node -> snapshots(node).offered(run.homes().pair(now.pair())).isPresent());
-  }
-
-  private boolean hasLogged(String node, LogCode code) {
-    try {
-      return Files.readString(run.log(node), StandardCharsets.ISO_8859_1).contains(code.code());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   private SnapshotFiles snapshots(String node) {

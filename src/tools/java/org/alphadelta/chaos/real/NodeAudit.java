@@ -536,9 +536,17 @@ final class NodeAudit {
     expectEvents("validators", "change-proposed", count(included, Payload.ProposeChange.class));
     expectEvents("governor", "readiness-recorded", count(included, Payload.AttestReadiness.class));
     List<ProposalJson> proposals = get("/v1/proposals", ProposalsJson.class).proposals();
-    long closed = proposals.stream().filter(one -> one.status() != ProposalStatus.OPEN).count();
-    expectEvents("governor", "status-recorded", closed);
-    expectEvents("ratifier", "proposal-closed", closed);
+    List<ProposalJson> closed =
+        proposals.stream().filter(one -> one.status() != ProposalStatus.OPEN).toList();
+    expectEvents("governor", "status-recorded", closed.size());
+    // This event names a block, which a node lacks if it has started from a later snapshot.
+    long start = startHeight();
+    long witnessed = closed.stream().filter(one -> one.createdAtHeight() >= start).count();
+    long found = countEvents("ratifier", "proposal-closed");
+    expect(
+        "the number of events proposal-closed",
+        found,
+        Math.clamp(found, witnessed, (long) closed.size()));
     ChangeListJson listed = get("/v1/validators/changes", ChangeListJson.class);
     if (listed.nextSkip().isEmpty()) {
       List<ChangeJson> all = listed.changes();
@@ -558,16 +566,28 @@ final class NodeAudit {
     }
   }
 
+  /** Returns the Alpha height of the latest snapshot from which the node has started, or 0. */
+  private long startHeight() {
+    String chain = observed(ChainKind.ALPHA, alpha -> alpha.id().genesis().brief());
+    return Pattern.compile(chain + ".* from a snapshot of alpha (\\d+)")
+        .matcher(run.logged(node.name()))
+        .results()
+        .mapToLong(line -> Long.parseLong(line.group(1)))
+        .max()
+        .orElse(0);
+  }
+
   private void expectEvents(String stream, String kind, long expected) {
+    expect("the number of events " + kind, countEvents(stream, kind), expected);
+  }
+
+  private long countEvents(String stream, String kind) {
     String chain = observed(ChainKind.ALPHA, alpha -> alpha.id().genesis().hex());
-    expect(
-        "the number of events " + kind,
-        node.member()
-            .events(stream)
-            .filter(event -> EventCodecs.kind(event.manifest()).equals(kind))
-            .filter(event -> event.payload().hex().startsWith(FIRST_HASH_FIELD + chain))
-            .count(),
-        expected);
+    return node.member()
+        .events(stream)
+        .filter(event -> EventCodecs.kind(event.manifest()).equals(kind))
+        .filter(event -> event.payload().hex().startsWith(FIRST_HASH_FIELD + chain))
+        .count();
   }
 
   /**
