@@ -102,7 +102,12 @@ final class TrueConditions extends NamedProperty {
           hasLiars || faults.stream().anyMatch(fault -> fault.matches(".*(clock|pause|delay).*"));
       case HISTORIES_DIFFER, HISTORY_CONTESTED, GENESIS_DIFFERS, RULES_UNKNOWN -> hasLiars;
       case SHARE_EXHAUSTED, SNAPSHOT_FAILED, MEMPOOL_STUCK, LINK_SLOW ->
-          hasLiars || !faults.isEmpty() || scenario.deployment().relays();
+          hasLiars
+              || !faults.isEmpty()
+              || scenario.deployment().relays()
+              // A node that catches up may prune the block of an unfinished snapshot.
+              || (code == ConditionCode.SNAPSHOT_FAILED
+                  && scenario.deployment().pruned().contains(node));
       default -> true;
     };
   }

@@ -85,6 +85,7 @@ final class LogAudit {
                       .filter(
                           line ->
                               line.source().equals(node) && !hasTrueCause(line.text(), scenario))
+                      .filter(line -> !outranSnapshot(line, scenario))
                       .filter(line -> has(line, OWN_ERRORS) || (!hasLies && accuses(line)))
                       .map(line -> "it logged " + line.text())
                       .findFirst();
@@ -104,6 +105,12 @@ final class LogAudit {
             && scenario.faults().stream().anyMatch(rule -> rule.does().equals("duplicate")))
         || (line.startsWith(LogCode.GENESIS_CERTIFICATE_INVALID.code())
             && scenario.life().stream().anyMatch(one -> one.kind() == Operation.Kind.RESTART));
+  }
+
+  /** A node that catches up may prune the block of a snapshot that it is still writing. */
+  private static boolean outranSnapshot(MergedLog.Line line, Scenario scenario) {
+    return line.text().contains("its blocks were pruned before it was written")
+        && scenario.deployment().pruned().contains(scenario.nodeOf(line.source()));
   }
 
   private static boolean breaksDisk(Rule rule, String node) {
