@@ -77,7 +77,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     }
   }
 
-  public record Broadcast(SignedTransaction transaction, ActorRef<CommandResult> replyTo)
+  public record Broadcast(
+      SignedTransaction transaction, boolean isLocal, ActorRef<CommandResult> replyTo)
       implements Command {}
 
   public record AskView(ChainKind kind, ActorRef<Optional<LedgerView>> replyTo)
@@ -302,10 +303,10 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
               .ifPresentOrElse(
                   chain -> chain.mempool().tell(new Mempool.Submit(draft, replyTo)),
                   () -> replyTo.ifPresent(to -> to.tell(notOpen(kind))));
-      case Broadcast(SignedTransaction transaction, ActorRef<CommandResult> replyTo) ->
+      case Broadcast(SignedTransaction transaction, boolean isLocal, var replyTo) ->
           to(transaction.transaction().chain().kind())
               .ifPresentOrElse(
-                  chain -> chain.broadcast(transaction, replyTo),
+                  chain -> chain.broadcast(transaction, isLocal, replyTo),
                   () -> replyTo.tell(notOpen(transaction.transaction().chain().kind())));
       case AskView poll -> views.answer(poll, chains.isStarted(poll.kind()));
       case Certify(Hash proposal, List<SignedAttestation> attestations, var replyTo) ->

@@ -80,8 +80,8 @@ record OpenChain(
   }
 
   /** Submits an already signed transaction. */
-  void broadcast(SignedTransaction transaction, ActorRef<CommandResult> replyTo) {
-    peerSide.relay().tell(new TransactionRelay.Submit(transaction, false, replyTo));
+  void broadcast(SignedTransaction transaction, boolean isLocal, ActorRef<CommandResult> replyTo) {
+    peerSide.relay().tell(new TransactionRelay.Submit(transaction, isLocal, replyTo));
   }
 
   /**

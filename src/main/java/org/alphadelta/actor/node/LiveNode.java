@@ -160,7 +160,7 @@ public final class LiveNode implements NodePort {
         services.relays().of(transaction.transaction().chain());
     return relay.isPresent()
         ? ask(relay.get(), replyTo -> new TransactionRelay.Submit(transaction, isLocal, replyTo))
-        : ask(replyTo -> new NodeQueries.Broadcast(transaction, replyTo));
+        : ask(replyTo -> new NodeQueries.Broadcast(transaction, isLocal, replyTo));
   }
 
   @Override

@@ -51,7 +51,7 @@ record NodeQueries(
   record AskView(PairSelector pair, ChainKind kind, ActorRef<Optional<LedgerView>> replyTo)
       implements Query {}
 
-  record Broadcast(SignedTransaction transaction, ActorRef<CommandResult> replyTo)
+  record Broadcast(SignedTransaction transaction, boolean isLocal, ActorRef<CommandResult> replyTo)
       implements Query {}
 
   record Submit(ChainKind kind, Draft draft, ActorRef<CommandResult> replyTo) implements Query {}
@@ -138,7 +138,9 @@ record NodeQueries(
         .workingOn(chain)
         .ifPresentOrElse(
             pair ->
-                pair.tell(new ChainPair.Broadcast(broadcast.transaction(), broadcast.replyTo())),
+                pair.tell(
+                    new ChainPair.Broadcast(
+                        broadcast.transaction(), broadcast.isLocal(), broadcast.replyTo())),
             () ->
                 broadcast
                     .replyTo()
