@@ -64,6 +64,12 @@ class BlockBatchTest {
   }
 
   @Test
+  void aFullBatchHasNoRoom() {
+    assertThat(BlockBatch.hasRoom(BlockBatch.MAX_BLOCKS - 1, 0)).isTrue();
+    assertThat(BlockBatch.hasRoom(BlockBatch.MAX_BLOCKS, 0)).isFalse();
+  }
+
+  @Test
   void refusesABlockThatTheNextOneDoesNotName() {
     Block other = TestChains.edit(alpha(5, 5).first(), "proposer", v(2));
     assertThat(refusal(head, withFifth(other))).isEqualTo("sync-broken-link");

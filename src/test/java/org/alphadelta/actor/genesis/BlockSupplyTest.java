@@ -36,6 +36,8 @@ class BlockSupplyTest {
     }
     assertThat(supply.isPruned()).isEqualTo(pruned);
     assertThat(supply.isGone()).isEqualTo(gone);
+    assertThat(supply.lacksBlockAfter(7)).isEqualTo(pruned);
+    assertThat(supply.lacksBlockAfter(8)).isFalse();
   }
 
   private static PeerConnection peer(char kind) {
