@@ -47,6 +47,8 @@ class WallClockTest {
               "whether an address is dated in the future"),
           Map.entry("org.alphadelta.signer.serve.SigningPolicy", "the same at the signer"),
           Map.entry("org.alphadelta.chaos.real.Logbook", "the time of a line, as nodes log it"),
+          Map.entry("org.alphadelta.chaos.real.Pace", "judges the times of simulated blocks"),
+          Map.entry("org.alphadelta.chaos.real.StatusAudit", "and those of simulated conditions"),
           Map.entry("org.alphadelta.bench.AgeBench", "the time of a block"),
           Map.entry("org.alphadelta.harness.played.PlayedChain", "the time of a block"),
           Map.entry("org.alphadelta.cli.backup.BackupCreate", "when a backup was made"),
