@@ -4,10 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.GenesisApi.PairJson;
@@ -27,6 +29,7 @@ import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.harness.Terminal;
+import org.alphadelta.harness.Waiting;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.signing.SigningOrigin;
@@ -38,6 +41,8 @@ import org.alphadelta.store.signing.SigningOrigin;
 record Maintenance(RunContext run, Crew crew, NodeHome node) {
 
   private static final int DROP_ATTEMPTS = 5;
+
+  private static final Duration WITNESS_PATIENCE = Duration.ofSeconds(30);
 
   /** A node leaves barred chains after 15 s without a block. */
   private static final long WATCH_MILLIS = 20_000;
@@ -112,10 +117,13 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
   }
 
   private boolean isLastCopy() {
-    return crew.isMember(node.name())
-        && !isClustered()
-        && crew.stage().running().stream()
-            .noneMatch(other -> !other.equals(node.name()) && crew.place(other) == place());
+    return crew.isMember(node.name()) && !isClustered() && !hasOtherCopy(place());
+  }
+
+  private boolean hasOtherCopy(PairName pair) {
+    String own = run.scenario().nodeOf(node.name());
+    return crew.stage().running().stream()
+        .anyMatch(other -> !other.equals(own) && crew.place(other) == pair);
   }
 
   /** A validator that lost the only copy of its chains would have to sign their heights again. */
@@ -507,22 +515,12 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
    * operator accepts the risk.
    */
   private List<String> evidence(PairName pair) {
-    Optional<GenesisPairId> id = Optional.of(requireNonNull(run.homes().pairs().get(pair)).id());
     List<String> options =
         new ArrayList<>(
             crew.canDecide(pair, run.scenario().nodeOf(node.name()))
                 ? List.of()
                 : List.of("--accept-double-signing"));
-    crew.choose(
-            others(pair)
-                .filter(
-                    other ->
-                        other
-                            .member()
-                            .status()
-                            .flatMap(StatusJson::pair)
-                            .map(PairJson::id)
-                            .equals(id)))
+    awaitWitness(pair)
         .ifPresent(other -> options.addAll(List.of("--node", other.rest().toString())));
     // A private node cannot dial an archive for the genesis of an earlier upgrade.
     if (isBehindMainnetSentries() && crew.stage().older().size() > 1) {
@@ -532,6 +530,20 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
           .forEach(archive -> options.addAll(List.of("--node", archive.node().toString())));
     }
     return options;
+  }
+
+  /**
+   * Chooses another node that runs these chains. If a fault has taken them all down, the operator
+   * waits, because a recovery without a node would sign heights again.
+   */
+  private Optional<NodeHome> awaitWitness(PairName pair) {
+    Optional<GenesisPairId> id = Optional.of(requireNonNull(run.homes().pairs().get(pair)).id());
+    Function<NodeHome, Optional<GenesisPairId>> runs =
+        other -> other.member().status().flatMap(StatusJson::pair).map(PairJson::id);
+    Waiting.until(
+        WITNESS_PATIENCE,
+        () -> !hasOtherCopy(pair) || others(pair).map(runs).anyMatch(Optional::isPresent));
+    return crew.choose(others(pair).filter(other -> runs.apply(other).equals(id)));
   }
 
   private boolean isBehindMainnetSentries() {
