@@ -309,6 +309,10 @@ final class SnapshotSearch {
       ready.forEach(ahead::remove);
       ready.forEach(this::ask);
     }
+    if (ticks == OFFER_TIMEOUT_TICKS - ASK_AGAIN_TICKS) {
+      // While a silent peer was awaited, the offered snapshot may have been replaced.
+      best.map(Offer::from).filter(peers.all()::contains).ifPresent(this::ask);
+    }
     // The quickest offer may be a liar's old one, so every peer gets its time to answer.
     boolean answered = !poll.awaitsAny() && ahead.isEmpty();
     boolean hopes = best.isEmpty() && (minBlocks == 0 || isNeeded() || abandoned > 0);

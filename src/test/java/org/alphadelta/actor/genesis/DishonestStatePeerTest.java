@@ -417,6 +417,19 @@ class DishonestStatePeerTest {
   }
 
   @Test
+  void aSilentPeerDoesNotLetAnOfferGoStale() {
+    Server honest = new Server("honest").offering(snapshotAt(5_000));
+    Server silent = new Server("silent");
+    search();
+    runUntil(() -> !awaited.orElse("").contains("validator changes"));
+    servers.remove(silent);
+    runUntil(() -> honest.wasAsked(SnapshotRequest.class));
+    PairSnapshot next = snapshotAt(6_000);
+    honest.offering(next);
+    assertBeginsWith(next);
+  }
+
+  @Test
   void aFarOlderOfferLosesEvenToAPeerThatHasStalledOnce() {
     new Server("liar").offering(snapshotAt(5_000));
     Server honest = withholding("honest", snapshotAt(100_000));
