@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import org.alphadelta.actor.Vitals;
 import org.alphadelta.actor.chain.MemberHeights;
 import org.alphadelta.actor.machine.ClusterTls;
 import org.alphadelta.actor.machine.HolderRoute;
@@ -90,6 +91,7 @@ final class ClusteredNode {
   private final KnownEndpoints endpoints = new KnownEndpoints();
   private final NodeMetrics metrics = new NodeMetrics();
   private final HolderRoute route = new HolderRoute();
+  private final Vitals vitals = Vitals.HEALTHY;
   private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
   private volatile boolean stopping;
 
