@@ -25,6 +25,7 @@ import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.wire.ListenAddress;
 
 /**
  * A thread that runs on each machine of a clustered validator. It polls the database to see whether
@@ -109,6 +110,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private volatile SeatStatus status;
   private volatile Optional<String> server = Optional.empty();
   private volatile MemberHeights heights = new MemberHeights(clock);
+  private volatile List<ListenAddress> addresses = List.of();
   private volatile Optional<Listed> self = Optional.empty();
   private volatile List<Listed> listed = List.of();
   private volatile Others others = new Others(List.of(), 0);
@@ -433,6 +435,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private void doHousekeeping(MachineSession session) throws SQLException {
     session.requireUniqueNodeKey(home, identity.node());
     listed = session.listed();
+    addresses = session.addresses();
     roster = session.roster();
     olderHolderHeights = holderHeights;
     holderHeights = session.holderHeights();
@@ -457,6 +460,11 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   @Override
   public List<Listed> listed() {
     return listed;
+  }
+
+  @Override
+  public List<ListenAddress> addresses() {
+    return addresses;
   }
 
   @Override

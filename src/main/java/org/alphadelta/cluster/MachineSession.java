@@ -47,7 +47,7 @@ public record MachineSession(Connection open, String name, String process) imple
 
   private static final String ROSTER =
       """
-      SELECT name, process <> '' AND seen_at > clock_timestamp() - interval '3 s', trouble = '',
+      SELECT name, process <> '' AND seen_at > clock_timestamp() - interval '3 s', nullif(trouble, ''),
         (SELECT greatest(0, max(value::bigint - (own.heights ->> key)::bigint))
           FROM seat JOIN machine signing ON signing.name = holder, jsonb_each_text(signing.heights))
       FROM machine own ORDER BY name
@@ -178,18 +178,30 @@ public record MachineSession(Connection open, String name, String process) imple
                 new ListenAddress(row.getString(1), row.getInt(2)), row.getBoolean(3)));
   }
 
+  List<ListenAddress> addresses() throws SQLException {
+    return Sql.rows(
+        open,
+        "SELECT host, port FROM machine WHERE port <> 0 ORDER BY name",
+        row -> new ListenAddress(row.getString(1), row.getInt(2)));
+  }
+
   /** Returns all machines, and the age of the validator's last signature. */
   SeatStatus.Roster roster() throws SQLException {
     List<SeatStatus.Member> members = Sql.rows(open, ROSTER, MachineSession::member);
     String age = "SELECT (1000 * extract(epoch FROM clock_timestamp() - last_signature()))::bigint";
     return new SeatStatus.Roster(
         List.copyOf(members),
-        Sql.row(open, age, row -> Optional.ofNullable(row.getObject(1, Long.class))));
+        Sql.row(open, age, row -> Optional.ofNullable(row.getObject(1, Long.class))),
+        List.of());
   }
 
   private static SeatStatus.Member member(ResultSet row) throws SQLException {
     boolean runs = row.getBoolean(2);
-    return new SeatStatus.Member(row.getString(1), runs, runs && row.getBoolean(3), row.getLong(4));
+    return new SeatStatus.Member(
+        row.getString(1),
+        runs,
+        Optional.ofNullable(row.getString(3)).filter(any -> runs),
+        row.getLong(4));
   }
 
   /** Returns the heights in the signing machine's last heartbeat, by genesis hash. */

@@ -74,8 +74,9 @@ class SeatHandoffTest {
 
   @Test
   void aMachineThatCannotSignLeavesOnlyAnOrdinaryVacancyToAReadyMachine() {
-    List<SeatStatus.Member> ready = List.of(new SeatStatus.Member("m2", true, true, 0));
-    List<SeatStatus.Member> unready = List.of(new SeatStatus.Member("m2", true, false, 0));
+    List<SeatStatus.Member> ready = List.of(new SeatStatus.Member("m2", true, Optional.empty(), 0));
+    List<SeatStatus.Member> unready =
+        List.of(new SeatStatus.Member("m2", true, Optional.of("cold"), 0));
     SeatPoll checked = poll(SeatPoll.Continuity.CHECKED);
     SeatPoll witnessed = poll(SeatPoll.Continuity.ENDS_WITH_OWN_HEARTBEAT);
 

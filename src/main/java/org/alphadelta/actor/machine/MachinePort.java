@@ -25,6 +25,9 @@ public interface MachinePort {
    */
   List<Listed> listed();
 
+  /** Returns the last known address of every machine, whether or not it seems to run. */
+  List<ListenAddress> addresses();
+
   /**
    * Sets the entry that this machine publishes in the shared database's list of running machines.
    */

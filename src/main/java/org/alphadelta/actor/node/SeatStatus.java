@@ -37,19 +37,42 @@ public record SeatStatus(
    *
    * @param signedMillisAgo the age of the validator's last signature on any chain, by the
    *     database's clock; empty if there was none
+   * @param takeovers the latest takeovers, newest first
    */
-  public record Roster(List<Member> members, Optional<Long> signedMillisAgo) {
+  public record Roster(
+      List<Member> members, Optional<Long> signedMillisAgo, List<Takeover> takeovers) {
     /** The roster while the database does not respond. */
-    public static final Roster UNKNOWN = new Roster(List.of(), Optional.empty());
+    public static final Roster UNKNOWN = new Roster(List.of(), Optional.empty(), List.of());
   }
 
   /**
    * One machine of the validator.
    *
-   * @param ready whether it runs and reports nothing that keeps it from signing
+   * @param whyNotReady what a running machine reports that keeps it from signing
    * @param blocksBehind how far it is behind the signing machine, on the chains that both have
    */
-  public record Member(String name, boolean running, boolean ready, long blocksBehind) {}
+  public record Member(
+      String name, boolean running, Optional<String> whyNotReady, long blocksBehind) {
+    public boolean ready() {
+      return running && whyNotReady.isEmpty();
+    }
+  }
+
+  /**
+   * A machine has taken the seat in order to sign.
+   *
+   * @param previous the machine that signed before
+   * @param timeMillis the Unix time, by the database's clock
+   * @param missedHeights the Alpha heights between the last reported vote before and the first vote
+   *     after; empty until both are known on one chain
+   */
+  public record Takeover(
+      long epoch,
+      String machine,
+      Optional<String> previous,
+      String reason,
+      long timeMillis,
+      Optional<Long> missedHeights) {}
 
   /** Returns whether this machine holds the seat (the right to sign) and can sign. */
   public boolean held() {

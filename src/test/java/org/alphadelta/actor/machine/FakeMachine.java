@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.alphadelta.wire.ListenAddress;
 
 /** A machine whose database is a few maps that it shares with the others. */
 final class FakeMachine implements MachinePort {
@@ -41,6 +42,11 @@ final class FakeMachine implements MachinePort {
   @Override
   public List<Listed> listed() {
     return List.copyOf(tables.machines().values());
+  }
+
+  @Override
+  public List<ListenAddress> addresses() {
+    return listed().stream().map(Listed::address).toList();
   }
 
   @Override
