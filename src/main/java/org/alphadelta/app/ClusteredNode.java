@@ -27,6 +27,7 @@ import org.alphadelta.cluster.ClusterKey;
 import org.alphadelta.cluster.ClusterSettings;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.HeldSeat;
+import org.alphadelta.cluster.JournalTail;
 import org.alphadelta.cluster.MachinePoller;
 import org.alphadelta.cluster.Seat;
 import org.alphadelta.cluster.SeatHandoff;
@@ -85,6 +86,7 @@ final class ClusteredNode {
   private final NodeConfig holding;
   private final NodeConfig following;
   private final Database database;
+  private final JournalTail journal;
   private final SeatCandidate candidate;
   private final MachinePoller machines;
   private final Membership membership;
@@ -121,6 +123,7 @@ final class ClusteredNode {
             Map.of(ConfigKeys.ROLE.key(), NodeConfig.NodeRole.OBSERVER.label()),
             context);
     this.database = new Database(ClusterSettings.of(config));
+    this.journal = new JournalTail();
     MembershipSettings finding = ClusterSettings.membership(config.settings());
     PortCheck.requireFree(config, LogCode.NODE_WAITING::log);
     KeyPair clusterKey = ClusterKey.read(config);
