@@ -94,7 +94,10 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
   /** Returns the keys whose values have changed since the last call for this home. */
   List<String> changedKeys() {
     return new SettingsMemory(config.home().root().resolve("run/settings"))
-        .replace(config.settings().entries());
+        .replace(config.settings().entries()).stream()
+            // Version 0.2.0 stored the role "observer" for a standby.
+            .filter(key -> !(config.clustered() && key.equals(ConfigKeys.ROLE.key())))
+            .toList();
   }
 
   ActorSystemSetup akka(NodeStorage storage) {

@@ -43,14 +43,28 @@ record NodeHistory(
 
   /**
    * Describes how the node's previous run ended: with an exit code and a reason, or without a
-   * journaled stop.
+   * journaled stop. A holder that has lost the seat cannot journal its stop, and a standby's
+   * journal pauses while its machine holds the seat. Neither is a sign of a kill.
+   *
+   * @param change the taking or loss of the seat that has caused this start
    */
-  String lastEnd() {
+  String lastEnd(Optional<NodeEvent> change) {
+    if (change.filter(NodeEvent.SeatLost.class::isInstance).isPresent()) {
+      return "this same process held the seat";
+    }
     if (last.isEmpty()) {
       return "nothing is recorded";
     }
-    return last.get() instanceof NodeEvent.NodeStopped stopped
-        ? "exit code " + stopped.exitCode() + ", " + stopped.reason()
+    if (last.get() instanceof NodeEvent.NodeStopped stopped) {
+      if (stopped.reason().equals(NodeEvent.NodeStopped.TAKING_SEAT)) {
+        return "its process ended after it had taken the seat";
+      }
+      return stopped.goesOn()
+          ? "it left the seat (" + stopped.cause() + ")"
+          : "exit code " + stopped.exitCode() + ", " + stopped.reason();
+    }
+    return change.isPresent()
+        ? "it lost the seat before it could record its end"
         : "no end is recorded, so it was killed or the machine stopped";
   }
 

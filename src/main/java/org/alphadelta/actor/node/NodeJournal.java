@@ -100,10 +100,11 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
       case Ending ending -> {
         if (!ended) {
           ended = true;
+          var stopped = new NodeEvent.NodeStopped(ending.exitCode(), ending.reason());
           if (setup.start().seat().change().orElse(null) instanceof NodeEvent.SeatTaken taken) {
-            events.add(new NodeEvent.SeatLost(taken.machine(), taken.epoch(), ending.reason()));
+            events.add(new NodeEvent.SeatLost(taken.machine(), taken.epoch(), stopped.cause()));
           }
-          events.add(new NodeEvent.NodeStopped(ending.exitCode(), ending.reason()));
+          events.add(stopped);
         }
         yield persist(journal, events, after -> ending.replyTo().tell(Done.getInstance()));
       }
@@ -127,7 +128,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
               setup.build(),
               setup.version(),
               setup.start().configuration(),
-              history.lastEnd(),
+              history.lastEnd(setup.start().seat().change()),
               setup.start().recovered(),
               setup.start().changedSettings().get()));
       setup.start().seat().change().ifPresent(events::add);

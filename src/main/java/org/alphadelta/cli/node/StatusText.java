@@ -34,7 +34,13 @@ final class StatusText {
     text.row("genesis", genesis(status.genesis()));
     text.row(
         "validator",
-        status.validator().map(key -> key.address().toString()).orElse("none (observer)"));
+        status
+            .validator()
+            .map(key -> key.address().toString())
+            .orElse(
+                status.seat().isPresent()
+                    ? "standby of a clustered validator"
+                    : "none (observer)"));
     text.row("node key", status.nodeKey().hex());
     status.seat().ifPresent(seat -> text.row("seat", seat.sentence()));
     text.row("peers", status.peers() + listed(", STALE: ", status.stalePeers()));

@@ -52,6 +52,8 @@ public final class ConditionStory {
   /** Says how the previous run ended, and when the current one began. */
   private String restart = "";
 
+  private boolean heldSeat;
+
   private ConditionStory(EventCodecs codecs) {
     this.codecs = codecs;
   }
@@ -101,11 +103,16 @@ public final class ConditionStory {
       case NodeEvent.NodeStarted started -> {
         restart =
             stop.map(at -> "the node stopped at " + time(at))
-                    .orElse("the node was killed or its machine stopped")
+                    .orElse(
+                        heldSeat
+                            ? "the machine lost the seat"
+                            : "the node was killed or its machine stopped")
                 + ". It started again at "
                 + time(record);
         stop = Optional.empty();
+        heldSeat = false;
       }
+      case NodeEvent.SeatTaken taken -> heldSeat = true;
       default -> {}
     }
   }

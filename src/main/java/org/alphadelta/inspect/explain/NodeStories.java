@@ -80,6 +80,7 @@ public final class NodeStories {
     private final EventCodecs codecs;
     private Optional<JournalRecord> before = Optional.empty();
     private boolean running;
+    private boolean heldSeat;
     private Story story = Story.NONE;
 
     private Ends(Optional<EventId> wanted, EventCodecs codecs) {
@@ -104,11 +105,16 @@ public final class NodeStories {
         if (stopped) {
           draft.lead(codecs.sentence(record), record.id());
         } else {
-          draft.lead("The node was killed, or its machine stopped.", record.id());
+          draft.lead(
+              heldSeat
+                  ? "The machine lost the seat before it could record why."
+                  : "The node was killed, or its machine stopped.",
+              record.id());
           draft.say(record);
         }
         story = draft.story();
       }
+      heldSeat = event instanceof NodeEvent.SeatTaken || (heldSeat && !started);
       running = started || (running && !stopped);
       before = Optional.of(record);
     }
