@@ -10,6 +10,7 @@ tests:
       - {series: 'adn_condition{code="database-trouble", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="key-stolen", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="new-quorum-missing", severity="critical"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="node-stuck", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="signer-away", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="signer-refuses", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="other-network", severity="critical"}', values: 0x11 1x5 0x5}
@@ -65,6 +66,7 @@ tests:
           - {labels: '{alertname="AdnDatabaseTrouble", code="database-trouble"}', value: 1}
           - {labels: '{alertname="AdnKeyStolen", code="key-stolen"}', value: 1}
           - {labels: '{alertname="AdnNewQuorumMissing", code="new-quorum-missing"}', value: 1}
+          - {labels: '{alertname="AdnNodeStuck", code="node-stuck"}', value: 1}
           - {labels: '{alertname="AdnSignerAway", code="signer-away"}', value: 1}
           - {labels: '{alertname="AdnSignerRefuses", code="signer-refuses"}', value: 1}
           - {labels: '{alertname="AdnOtherNetwork", code="other-network"}', value: 1}

@@ -102,6 +102,14 @@ groups:
           next_step: "Start or connect the validators that are not seen. The chains stall until enough of them run."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/add-a-validator.md"
 
+      - alert: AdnNodeStuck
+        expr: adn_condition{code="node-stuck"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} has a disk or an actor that does not respond."
+          next_step: "Check the disk that it names. If it names an actor, take a thread dump and restart the node."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/resources.md"
+
       - alert: AdnSignerAway
         expr: adn_condition{code="signer-away"} == 1
         for: 15s

@@ -75,6 +75,11 @@ public record NodeEnvironment(
     return new Standings(rule, keys, pins(), current);
   }
 
+  /** Like {@link ValidatorKeys#onChange}, also for a node without keys. */
+  public Runnable onKeyChange(Runnable listener) {
+    return keys.map(held -> held.onChange(listener)).orElse(() -> {});
+  }
+
   public NodeEnvironment withKeys(Optional<ValidatorKeys> other) {
     return new NodeEnvironment(
         disk, home, verifier, checks, other, trust, budget, metrics, gateways, stores);

@@ -6,7 +6,7 @@ import java.util.Optional;
 public interface Vitals {
   Vitals HEALTHY = Optional::empty;
 
-  /** Returns a sentence, without paths, about an actor or disk that has not responded for 5 s. */
+  /** Returns a sentence, without paths, about an actor or disk that does not respond. */
   Optional<String> stuck();
 
   /** Returns true during work that may rightly keep a node from voting, such as its start. */

@@ -5,13 +5,12 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import org.alphadelta.actor.Vitals;
+import org.alphadelta.actor.Watchdog;
 import org.alphadelta.actor.chain.MemberHeights;
 import org.alphadelta.actor.machine.ClusterTls;
 import org.alphadelta.actor.machine.HolderRoute;
@@ -22,7 +21,6 @@ import org.alphadelta.actor.node.SeatReport;
 import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.actor.peer.KnownEndpoints;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cluster.ClusterKey;
 import org.alphadelta.cluster.ClusterSettings;
 import org.alphadelta.cluster.Database;
@@ -35,7 +33,6 @@ import org.alphadelta.cluster.SeatLost;
 import org.alphadelta.cluster.SharedHome;
 import org.alphadelta.cluster.SharedJournal;
 import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
@@ -47,13 +44,14 @@ import org.alphadelta.genesis.Pins;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.journal.NodeEvent.NodeStopped;
 import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.log.LogCode;
-import org.alphadelta.metrics.NodeMetrics;
 import org.alphadelta.serial.AdnSerialization;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.Underway;
 import org.alphadelta.store.signing.AnchorFile;
 import org.jspecify.annotations.Nullable;
 
@@ -78,22 +76,19 @@ final class ClusteredNode {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
 
   private final CliContext context;
-  private final Pins pins;
   private final NodeProcess.Keys keys;
   private final HomeLayout home;
   private final NodeWiring wiring;
   private final Disk disk;
-  private final NodeConfig holding;
-  private final NodeConfig following;
+  private final NodeProcess.Definition definition;
   private final Database database;
   private final JournalTail journal;
   private final SeatCandidate candidate;
   private final MachinePoller machines;
   private final Membership membership;
   private final KnownEndpoints endpoints = new KnownEndpoints();
-  private final NodeMetrics metrics = new NodeMetrics();
   private final HolderRoute route = new HolderRoute();
-  private final Vitals vitals = Vitals.HEALTHY;
+  private final Watchdog vitals;
   private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
   private volatile boolean stopping;
 
@@ -111,17 +106,12 @@ final class ClusteredNode {
       CliContext context, NodeConfig config, Pins pins, NodeProcess.Keys keys, NodeWiring wiring)
       throws IOException, ConfigException, KeyFileException {
     this.context = context;
-    this.pins = pins;
     this.keys = keys;
     this.home = config.home();
     this.wiring = wiring;
     this.disk = wiring.disk();
-    this.holding = config;
-    this.following =
-        HomeFiles.config(
-            config.home(),
-            Map.of(ConfigKeys.ROLE.key(), NodeConfig.NodeRole.OBSERVER.label()),
-            context);
+    this.definition = new NodeProcess.Definition(context, config, pins);
+    this.vitals = definition.watchdog();
     this.database = new Database(ClusterSettings.of(config));
     this.journal = new JournalTail();
     MembershipSettings finding = ClusterSettings.membership(config.settings());
@@ -178,7 +168,8 @@ final class ClusteredNode {
 
   private int run() throws IOException {
     Thread.ofPlatform().daemon().name("journal-warm-up").start(this::warmUp);
-    try (membership;
+    try (Watchdog running = vitals.start();
+        membership;
         machines) {
       return alternateRoles();
     } finally {
@@ -234,7 +225,7 @@ final class ClusteredNode {
     NodeIncarnation incarnation =
         new NodeIncarnation(
             new NodeProcess(
-                new NodeProcess.Definition(context, following, pins, metrics),
+                definition,
                 new NodeProcess.Keys(keys.node(), Optional.empty(), keys.self()),
                 NodeStorage.local(disk, own)
                     .among(
@@ -251,7 +242,7 @@ final class ClusteredNode {
         recovered,
         () -> {
           taken.set(candidate.take());
-          incarnation.over("restarting to take the seat ");
+          incarnation.over(NodeStopped.TAKING_SEAT);
         });
   }
 
@@ -265,28 +256,31 @@ final class ClusteredNode {
     SharedHome shared = taken.shared();
     try {
       shared.putFollowedAside(keys.validator().orElseThrow().identity());
-      List<String> recovered =
-          StartCheck.run(shared.disk(), home, new SharedJournal(seat), shared.blocks());
+      List<String> recovered;
+      try (Underway checking = Underway.longWork()) {
+        recovered = StartCheck.run(shared.disk(), home, new SharedJournal(seat), shared.blocks());
+      }
       LogCode.SEAT_TAKEN.log("this machine holds the seat at epoch " + seat.seat().epoch());
       MemberHeights heights = machines.nextHeights();
       NodeIncarnation incarnation = new NodeIncarnation(validator(taken, heights));
       AtomicReference<String> successor = new AtomicReference<>(SeatHandoff.ANY);
       onStop(() -> {}); // awaitHandoff ends the node, at a moment that costs no vote
-      seat.lost().thenAccept(why -> incarnation.over("the seat is lost"));
+      seat.lost().thenAccept(why -> incarnation.over(NodeStopped.GOES_ON + why));
       Optional<Node.Stop> end =
           incarnation.run(
               recovered,
               () -> {
                 successor.set(awaitHandoff(seat, heights));
                 incarnation.over(
-                    stopping ? "told to stop" : "handing the seat to machine " + successor.get());
+                    stopping ? "told to stop" : NodeStopped.GOES_ON + handoff(successor));
               });
       end.ifPresent(why -> requireHeld(seat, why));
       machines.nextHeights(); // the stopped node's heights would make this machine look ready
       seat.giveUpTo(Objects.requireNonNull(successor.get()));
       LogCode.SEAT_GIVEN_UP.log("this machine has given up the seat");
       change.set(
-          Optional.of(new NodeEvent.SeatLost(database.machine(), seat.seat().epoch(), "given up")));
+          Optional.of(
+              new NodeEvent.SeatLost(database.machine(), seat.seat().epoch(), handoff(successor))));
       if (end.isEmpty() && !SeatHandoff.ANY.equals(successor.get())) {
         Uninterruptibles.sleepUninterruptibly(NEW_HOLDER_FIRST);
       }
@@ -318,6 +312,10 @@ final class ClusteredNode {
     }
   }
 
+  private static String handoff(AtomicReference<String> successor) {
+    return "handing the seat to machine " + successor.get();
+  }
+
   private void lost(long epoch, String why) {
     if (machines.lost(why)) {
       LogCode.SEAT_LOST.log(
@@ -331,7 +329,7 @@ final class ClusteredNode {
   private NodeProcess validator(SeatCandidate.Taken taken, MemberHeights heights) {
     Seat seat = taken.seat().seat();
     return new NodeProcess(
-        new NodeProcess.Definition(context, holding, pins, metrics),
+        definition,
         keys,
         new NodeStorage(
             taken.shared().disk(),

@@ -2,7 +2,10 @@ package org.alphadelta.app;
 
 import akka.actor.typed.ActorSystem;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
+import org.alphadelta.actor.health.Facts;
+import org.alphadelta.actor.health.MachineGauges;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 
 /**
@@ -15,16 +18,32 @@ final class FreeSpaceMonitor {
    */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-  private FreeSpaceMonitor() {}
+  private final FreeSpaceCheck freeSpace;
+  private volatile List<Facts.Volume> volumes;
+
+  FreeSpaceMonitor(FreeSpaceCheck freeSpace) {
+    this.freeSpace = freeSpace;
+    this.volumes = MachineGauges.volumes(freeSpace);
+  }
+
+  /** Returns the last measurement, so that the status does not hang with a disk. */
+  List<Facts.Volume> volumes() {
+    return volumes;
+  }
 
   /** Starts polling each volume. {@code stop} receives the reason when too little space is left. */
-  static void start(ActorSystem<?> system, FreeSpaceCheck freeSpace, Consumer<String> stop) {
+  void start(ActorSystem<?> system, Consumer<String> stop) {
     system
         .scheduler()
         .scheduleWithFixedDelay(
             Duration.ZERO,
             POLL_INTERVAL,
-            () -> freeSpace.shortage().ifPresent(stop),
+            () -> {
+              volumes = MachineGauges.volumes(freeSpace);
+              if (volumes.stream().anyMatch(one -> one.freeMib() < FreeSpaceCheck.FLOOR_MIB)) {
+                freeSpace.shortage().ifPresent(stop);
+              }
+            },
             system.executionContext());
   }
 }

@@ -2,6 +2,7 @@ package org.alphadelta.app;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -52,7 +53,8 @@ final class NodeIncarnation {
       return Optional.of(node.runToEnd(recovered)).filter(why -> !why.equals(over.get()));
     } finally {
       beside.interrupt();
-      Uninterruptibles.joinUninterruptibly(beside);
+      Uninterruptibles.joinUninterruptibly(beside, Duration.ofSeconds(1));
+      node.awaitStop(() -> !beside.isAlive());
     }
   }
 

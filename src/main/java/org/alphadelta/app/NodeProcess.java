@@ -17,9 +17,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.actor.AnchorWriter;
+import org.alphadelta.actor.Hang;
 import org.alphadelta.actor.JournalLog;
 import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.NodeEnvironment;
@@ -27,6 +29,7 @@ import org.alphadelta.actor.ProposalBudget;
 import org.alphadelta.actor.Replies;
 import org.alphadelta.actor.StreamStates;
 import org.alphadelta.actor.UpgradeProtocol;
+import org.alphadelta.actor.Watchdog;
 import org.alphadelta.actor.chain.ChainSettings;
 import org.alphadelta.actor.node.ArchivedChains;
 import org.alphadelta.actor.node.LiveNode;
@@ -53,6 +56,7 @@ import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
@@ -68,6 +72,7 @@ import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.Underway;
 import org.alphadelta.store.genesis.ParameterStore;
 import org.alphadelta.store.leveldb.LevelEngine;
 import org.alphadelta.store.leveldb.NativeLibrary;
@@ -94,6 +99,7 @@ final class NodeProcess {
   private final FreeSpaceCheck freeSpace;
   private final Disk disk;
   private final NodeMetrics metrics;
+  private final Watchdog watchdog;
   private final SignatureVerifier verifier;
   private final NodeWiring wiring;
   private final InstantSource clock;
@@ -125,16 +131,21 @@ final class NodeProcess {
   /**
    * What a node starts with: the build of adn, the configuration, and the validators that the
    * operator trusts to vouch for the genesis ({@code pins}). All nodes of a process share {@code
-   * metrics}.
+   * metrics} and {@code watchdog}.
    */
   record Definition(
-      CliContext context, NodeConfig config, Pins pins, NodeMetrics metrics, boolean isArchive) {
-    Definition(CliContext context, NodeConfig config, Pins pins, NodeMetrics metrics) {
-      this(context, config, pins, metrics, false);
+      CliContext context,
+      NodeConfig config,
+      Pins pins,
+      NodeMetrics metrics,
+      Watchdog watchdog,
+      boolean isArchive) {
+    Definition(CliContext context, NodeConfig config, Pins pins, boolean isArchive) {
+      this(context, config, pins, new NodeMetrics(), new Watchdog(config.home()), isArchive);
     }
 
     Definition(CliContext context, NodeConfig config, Pins pins) {
-      this(context, config, pins, new NodeMetrics());
+      this(context, config, pins, false);
     }
   }
 
@@ -154,6 +165,7 @@ final class NodeProcess {
     this.upgrades = upgrades;
     this.storage = storage;
     this.metrics = definition.metrics();
+    this.watchdog = definition.watchdog();
     this.disk = new TimedDisk(storage.disk(), metrics.disk(), MonotonicClock.system());
     this.home = storage.home();
     this.verifier = new VerifiedSignatures(wiring.verifier());
@@ -186,7 +198,9 @@ final class NodeProcess {
    *     crash
    */
   int run(List<String> recovered) throws IOException {
-    return exit(runToEnd(recovered));
+    try (Watchdog running = watchdog.start()) {
+      return exit(runToEnd(recovered));
+    }
   }
 
   /**
@@ -232,13 +246,14 @@ final class NodeProcess {
             Thread.ofPlatform().daemon().name("native-load")::start);
     NodeTls tls = NodeTls.of(nodeKey);
     PeerSettings peers = settings.peers(peerPort(), tls, storage.others().endpoints(), wiring);
+    FreeSpaceMonitor space = new FreeSpaceMonitor(freeSpace);
     ActorSystem<Node.Command> system =
-        ActorSystem.create(Node.create(setup(peers, recovered)), "adn", settings.akka(storage));
+        ActorSystem.create(
+            Node.create(setup(peers, recovered, space)), "adn", settings.akka(storage));
 
     shutdown.follow(system);
-    FreeSpaceMonitor.start(
-        system, freeSpace, shortage -> shutdown.begin(ExitCode.NO_ROOM, shortage));
-    try {
+    space.start(system, shortage -> shutdown.begin(ExitCode.NO_ROOM, shortage));
+    try (Underway starting = Underway.longWork()) {
       signatures.join();
       open(system, peers, rest);
     } catch (BindFailure e) {
@@ -404,11 +419,39 @@ final class NodeProcess {
     try {
       shutdown.end(system);
       anchor.close();
+      awaitStop(() -> watchdog.stuck().isEmpty());
       Files.deleteIfExists(home.admin());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException | IOException e) {
       LogCode.NODE_UNCLEAN_STOP.log("the node did not shut down cleanly: " + e);
+      if (config.clustered() && e instanceof TimeoutException) {
+        try (Underway stopping = Underway.actor("system")) {
+          awaitStop(system.getWhenTerminated().toCompletableFuture()::isDone);
+        }
+        end(system);
+      }
+    }
+  }
+
+  /**
+   * Waits for a part of a clustered machine's node to stop. The next node must never start beside a
+   * thread that may still write this one's files.
+   *
+   * @throws OperatorError if the process must exit, because a disk or an actor hangs
+   */
+  void awaitStop(BooleanSupplier stopped) {
+    Optional<Hang> fatal = config.clustered() ? watchdog.await(stopped) : Optional.empty();
+    if (fatal.isPresent()) {
+      String line =
+          "the node cannot stop, because "
+              + fatal.get().sentence()
+              + ". See "
+              + ConditionCode.NODE_STUCK.page();
+      throw shutdown
+          .safetyStop()
+          .map(why -> OperatorError.safetyStop(why.line() + "; " + line))
+          .orElseGet(() -> new OperatorError(ExitCode.FAILURE, line));
     }
   }
 
@@ -416,7 +459,7 @@ final class NodeProcess {
     return config.settings().get(ConfigKeys.ACCOUNT_INDEX).orElse(self.isEmpty());
   }
 
-  private NodeSetup setup(PeerSettings peers, List<String> recovered) {
+  private NodeSetup setup(PeerSettings peers, List<String> recovered, FreeSpaceMonitor space) {
     ProposalBudget budget =
         new ProposalBudget(
             config.settings().get(ConfigKeys.PROPOSAL_MIB),
@@ -463,7 +506,8 @@ final class NodeProcess {
             recovered,
             anchor.before(),
             storage.others().seat()),
-        freeSpace,
+        space::volumes,
+        watchdog,
         names,
         running -> network = running,
         shutdown::begin);

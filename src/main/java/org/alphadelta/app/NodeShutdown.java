@@ -4,6 +4,7 @@ import akka.Done;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorSystem;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -30,6 +31,14 @@ final class NodeShutdown {
 
   void begin(Node.Stop why) {
     reason.complete(why);
+  }
+
+  /** Returns the reason if a safety stop has begun. */
+  Optional<Node.Stop> safetyStop() {
+    return Optional.of(reason)
+        .filter(CompletableFuture::isDone)
+        .map(CompletableFuture::join)
+        .filter(why -> why.exitCode() == ExitCode.SAFETY_STOP);
   }
 
   /** Blocks until a shutdown is requested, and returns its reason. */

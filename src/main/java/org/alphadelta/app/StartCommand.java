@@ -36,7 +36,6 @@ import org.alphadelta.home.StartCheck;
 import org.alphadelta.home.Takeover;
 import org.alphadelta.log.LogAppender;
 import org.alphadelta.log.LogCode;
-import org.alphadelta.metrics.NodeMetrics;
 import org.alphadelta.store.chain.Retention;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
@@ -282,7 +281,7 @@ final class StartCommand extends AdnCommand {
               .filter(first -> served.filter(pair -> pair.isLaterThan(first)).isPresent());
       Pins pins = earlier.map(first -> takeover.pins(pinned, first)).orElse(proven);
       return new NodeProcess(
-              new NodeProcess.Definition(context(), config, pins, new NodeMetrics(), true),
+              new NodeProcess.Definition(context(), config, pins, true),
               new NodeProcess.Keys(KeyPair.generate(shell().random()), Optional.empty()),
               NodeStorage.local(disk, existing),
               wiring,

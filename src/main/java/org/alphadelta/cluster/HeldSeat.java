@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.alphadelta.store.disk.Underway;
 
 /**
  * The database session through which this machine holds the seat, the exclusive right to sign for a
@@ -59,7 +60,7 @@ public final class HeldSeat implements AutoCloseable {
     if (closed) {
       throw new SeatLost(lost.getNow("this machine has released it"));
     }
-    try {
+    try (Underway waiting = Underway.remote()) {
       T result = work.on(connection);
       Replication.requireConfirmed(connection.getWarnings());
       connection.clearWarnings();

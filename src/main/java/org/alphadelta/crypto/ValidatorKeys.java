@@ -157,9 +157,13 @@ public final class ValidatorKeys {
     return areRemote() && !isConfirmed;
   }
 
-  /** Registers a listener for later keys and for {@link #confirm}. It must not block. */
-  public void onChange(Runnable listener) {
+  /**
+   * Registers a listener for later keys and for {@link #confirm}. It must not block. Returns the
+   * action that removes it, which an actor must run when it stops: the keys outlive a node.
+   */
+  public Runnable onChange(Runnable listener) {
     listeners.add(listener);
+    return () -> listeners.remove(listener);
   }
 
   public KeyRotation rotation() {

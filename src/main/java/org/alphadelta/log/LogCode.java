@@ -43,6 +43,7 @@ public enum LogCode {
   NODE_STOPPED(INFO, ALL, "The node has stopped as planned. Gives the reason."),
   NODE_FAILED(ERROR, ALL, "The node cannot start or continue, and exits. Gives the next step."),
   NODE_UNCLEAN_STOP(WARN, FEW, "The shutdown did not finish. The next start recovers."),
+  NODE_UNRESPONSIVE(WARN, FEW, "A disk or an actor of this node does not respond."),
   NODE_ACTOR_FAILED(DEBUG, MANY, "An actor has failed, so the node stops."),
   NODE_THREAD_FAILED(ERROR, FEW, "A thread has ended with an exception. Report it as a bug."),
   NODE_SIGN_STATE_CREATED(INFO, ALL, "The validator's key may now sign on a chain."),

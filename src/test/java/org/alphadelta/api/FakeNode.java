@@ -13,6 +13,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.LongStream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.CommandResult;
+import org.alphadelta.actor.Hang;
 import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.chain.LedgerView;
@@ -75,6 +76,8 @@ import org.alphadelta.metrics.NodeMetrics;
  * receives.
  */
 public final class FakeNode implements NodePort {
+  volatile Optional<Hang> hang = Optional.empty();
+
   /** The sequence number of the next own transaction, which is ahead of the state. */
   static final long POOLED_SEQUENCE = 3;
 
@@ -151,6 +154,11 @@ public final class FakeNode implements NodePort {
   public ValidatorNames names() {
     return new ValidatorNames(
         new TreeMap<>(Map.of(world.key(4).publicKey(), new DisplayName("dave"))));
+  }
+
+  @Override
+  public Optional<Hang> hang() {
+    return hang;
   }
 
   @Override

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.CommandResult;
+import org.alphadelta.actor.Hang;
 import org.alphadelta.api.http.BindFailure;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.HttpOperation;
@@ -146,6 +147,20 @@ class RestServerTest {
   @Test
   void rejectsAnUnknownMethodWithProblemDetails() {
     problem(servers.method("BREW", "/livez"), 501, "malformed-request");
+  }
+
+  @Test
+  void livezFailsOnlyAfterAMinuteOfAHang() {
+    try {
+      servers.node.hang = Optional.of(new Hang("the disk of chains/", 59, Hang.Level.STUCK));
+      assertThat(servers.get("/livez").statusCode()).isEqualTo(200);
+      servers.node.hang = Optional.of(new Hang("the disk of chains/", 60, Hang.Level.DEAD));
+      HttpResponse<String> answer = servers.get("/livez");
+      assertThat(answer.statusCode()).isEqualTo(503);
+      assertThat(answer.body()).contains("chains/");
+    } finally {
+      servers.node.hang = Optional.empty();
+    }
   }
 
   @Test

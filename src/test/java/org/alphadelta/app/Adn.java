@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.harness.Launch;
+import org.alphadelta.harness.simulator.SimulatedProcess;
 
 /** Runs adn commands, either in this JVM or as processes of the built jar. */
 final class Adn {
@@ -201,6 +202,10 @@ final class Adn {
     /** Returns the exit code. The node must have exited. */
     int exitCode() {
       return process.exitValue();
+    }
+
+    SimulatedProcess simulated() {
+      return (SimulatedProcess) process;
     }
 
     long pid() {

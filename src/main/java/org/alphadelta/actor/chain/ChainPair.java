@@ -19,6 +19,7 @@ import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.Replies;
 import org.alphadelta.actor.UpgradeProtocol;
+import org.alphadelta.actor.Watchdog;
 import org.alphadelta.actor.WithTimers;
 import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.core.Hash;
@@ -206,6 +207,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private final PairMonitor monitor;
   private final RaisedWatermarks watermarks;
   private final PairReports reports;
+  private final Runnable unsubscribe;
   private final ActorRef<SnapshotWriter.Command> snapshots;
 
   private Standings standings;
@@ -226,9 +228,12 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   public static Behavior<Command> create(
       GenesisPair pair, Standings standings, ChainEnvironment environment, PairLinks links) {
-    return WithTimers.setup(
-        (context, timers) ->
-            new ChainPair(context, timers, new Setup(pair, environment, links), standings));
+    return Watchdog.watched(
+        Command.class,
+        "chain-pair",
+        WithTimers.setup(
+            (context, timers) ->
+                new ChainPair(context, timers, new Setup(pair, environment, links), standings)));
   }
 
   private record Setup(GenesisPair pair, ChainEnvironment environment, PairLinks links) {}
@@ -267,16 +272,18 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
             "snapshots",
             DispatcherSelector.blocking());
     ActorRef<Command> self = context.getSelf();
-    environment.node().keys().ifPresent(keys -> keys.onChange(() -> self.tell(new KeysChanged())));
     this.chains = new PairChains(opener, kind -> self.tell(new Loaded(kind)));
     links.serve(pair, chains.open(), isClosed);
     timers.startTimerWithFixedDelay(new PollDue(), POLL_INTERVAL);
     timers.startTimerWithFixedDelay(new ReleaseDue(), RELEASE_AFTER);
+    // This comes last, because an actor whose constructor fails gets no PostStop.
+    this.unsubscribe = environment.node().onKeyChange(() -> self.tell(new KeysChanged()));
   }
 
   @Override
   public Behavior<Command> onSignal(Signal signal) {
     if (signal instanceof PostStop) {
+      unsubscribe.run();
       chains.close();
       return this;
     }

@@ -2,8 +2,11 @@ package org.alphadelta.actor.chain;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.PostStop;
+import akka.actor.typed.Signal;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.List;
@@ -221,6 +224,14 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       case Elapsed elapsed -> run(new EngineInput.Elapse(elapsed.timeout()));
     }
     return this;
+  }
+
+  @Override
+  public Behavior<Command> onSignal(Signal signal) {
+    if (signal instanceof PostStop) { // the channel outlives this node
+      signer.ifPresent(channel -> channel.onAnswer(() -> {}));
+    }
+    return Behaviors.unhandled();
   }
 
   private Progress progress() {

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.alphadelta.actor.CommandResult;
+import org.alphadelta.actor.Watchdog;
 import org.alphadelta.actor.peer.Recipient;
 import org.alphadelta.consensus.engine.Engine;
 import org.alphadelta.consensus.engine.EngineConfig;
@@ -44,6 +45,7 @@ import org.alphadelta.store.chain.ChainStart;
 import org.alphadelta.store.chain.InheritedStores;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.chain.SnapshotFiles;
+import org.alphadelta.store.disk.Underway;
 import org.alphadelta.store.signing.FileConsensusLog;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.wire.Destination;
@@ -129,6 +131,12 @@ record OpenChain(
     }
 
     private Loaded load(ChainKind kind, Optional<OpenChain> above) {
+      try (Underway opening = Underway.longWork()) {
+        return openStore(kind, above);
+      }
+    }
+
+    private Loaded openStore(ChainKind kind, Optional<OpenChain> above) {
       stores().prepare(pair, kind, above.map(OpenChain::store));
       LevelBlockStore store =
           LevelBlockStore.open(
@@ -195,6 +203,7 @@ record OpenChain(
               loaded.store(),
               head.origin(),
               spawn(
+                  Consensus.Command.class,
                   Consensus.create(
                       consensus(head.origin(), genesis, blocks, log, state), consensusListener),
                   "consensus",
@@ -227,11 +236,13 @@ record OpenChain(
           ChainSettings.emptyBlockInterval(kind, chain.head().parameters());
       return new Consensus.Blocks(
           spawn(
+              ChainLedger.Command.class,
               ChainLedger.create(environment, chain, ledgers),
               "ledger",
               kind,
               "adn-agreement-dispatcher"),
           spawn(
+              Mempool.Command.class,
               Mempool.create(environment, emptyBlockInterval),
               "mempool",
               kind,
@@ -243,16 +254,19 @@ record OpenChain(
       ChainKind kind = head.kind();
       return new PeerSide(
           spawn(
+              BlockFetcher.Command.class,
               BlockFetcher.create(environment, head, blocks.ledger(), consensusListener.narrow()),
               "fetcher",
               kind,
               "adn-serving-dispatcher"),
           spawn(
+              BlockServer.Command.class,
               BlockServer.create(kind, store, environment.monotonic()),
               "server",
               kind,
               "adn-serving-dispatcher"),
           spawn(
+              TransactionRelay.Command.class,
               TransactionRelay.create(
                   head.chain(),
                   blocks.mempool(),
@@ -264,10 +278,13 @@ record OpenChain(
     }
 
     private <T> ActorRef<T> spawn(
-        Behavior<T> behavior, String name, ChainKind kind, String dispatcher) {
+        Class<T> type, Behavior<T> behavior, String name, ChainKind kind, String dispatcher) {
+      String full = name + "-" + kind.label();
       ActorRef<T> actor =
           parent.spawn(
-              behavior, name + "-" + kind.label(), DispatcherSelector.fromConfig(dispatcher));
+              Watchdog.watched(type, full, behavior),
+              full,
+              DispatcherSelector.fromConfig(dispatcher));
       parent.watch(actor);
       return actor;
     }

@@ -74,7 +74,7 @@ final class PairChains {
     return Objects.requireNonNull(loading.get(kind)).get();
   }
 
-  /** Closes the stores, and first waits for one that is still loading. */
+  /** Closes the files, and first waits for one that is still loading. */
   void close() {
     open.values().forEach(chain -> opener.environment().node().stores().remove(chain.store()));
     for (ChainKind kind : List.of(ChainKind.DELTA, ChainKind.ALPHA)) {
@@ -83,5 +83,6 @@ final class PairChains {
               LoadingChain::close,
               () -> Optional.ofNullable(open.get(kind)).ifPresent(chain -> chain.store().close()));
     }
+    open.values().forEach(chain -> chain.closeSigning().run());
   }
 }

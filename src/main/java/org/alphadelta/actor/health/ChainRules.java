@@ -101,15 +101,19 @@ final class ChainRules {
     if (waitsForPrunedChain(facts, chain)) {
       return Optional.empty();
     }
+    // A node that does not read its messages cannot tell who has sent none.
+    Optional<String> own = facts.machine().hang().map(hang -> "on this node, " + hang.sentence());
     String sentence =
         lenientFormat(
             "%s is stalled at height %s: no block for %s; %s",
             chain.name(),
             chain.height(),
             Durations.text(now.idleMillis()),
-            cause(facts, chain)
-                + slowLinks(facts, chain)
-                + (chain.gap().pruned() > 0 ? "; " + gap(chain) : ""));
+            own.orElseGet(
+                () ->
+                    cause(facts, chain)
+                        + slowLinks(facts, chain)
+                        + (chain.gap().pruned() > 0 ? "; " + gap(chain) : "")));
     Stream<PublicKey> missing = now.missing().stream().map(Liveness.Missing::validator);
     return Optional.of(
         Condition.of(CHAIN_STALLED, chain.name(), facts.nowMillis() - now.idleMillis(), sentence)
@@ -119,7 +123,10 @@ final class ChainRules {
             .with("not_voting", now.notVoting().size())
             .with("needed", Quorum.agreementNeeded(now.committee()))
             .with("committee", now.committee())
-            .naming(Stream.concat(missing, now.notVoting().stream()).toList()));
+            .naming(
+                own.isPresent()
+                    ? List.of()
+                    : Stream.concat(missing, now.notVoting().stream()).toList()));
   }
 
   private static Condition pruned(Facts facts, Chain chain) {

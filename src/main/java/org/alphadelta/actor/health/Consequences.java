@@ -7,8 +7,11 @@ import static org.alphadelta.core.condition.ConditionCode.DATABASE_TROUBLE;
 import static org.alphadelta.core.condition.ConditionCode.HISTORIES_DIFFER;
 import static org.alphadelta.core.condition.ConditionCode.INHERITANCE_AWAITED;
 import static org.alphadelta.core.condition.ConditionCode.LINKS_MISSING;
+import static org.alphadelta.core.condition.ConditionCode.LINK_SLOW;
 import static org.alphadelta.core.condition.ConditionCode.MARGIN_LOST;
+import static org.alphadelta.core.condition.ConditionCode.NEW_QUORUM_MISSING;
 import static org.alphadelta.core.condition.ConditionCode.NODE_BEHIND;
+import static org.alphadelta.core.condition.ConditionCode.NODE_STUCK;
 import static org.alphadelta.core.condition.ConditionCode.NOT_SIGNING;
 import static org.alphadelta.core.condition.ConditionCode.NO_COMMITTEE_PEERS;
 import static org.alphadelta.core.condition.ConditionCode.OTHER_NETWORK;
@@ -38,6 +41,17 @@ final class Consequences {
   /** The deepest causes come first. An effect explains nothing further. */
   private static final List<Rule> RULES =
       List.of(
+          rule(
+              NODE_STUCK,
+              NOT_SIGNING,
+              CHAIN_STALLED,
+              MARGIN_LOST,
+              NO_COMMITTEE_PEERS,
+              TOO_FEW_PEERS,
+              LINKS_MISSING,
+              LINK_SLOW,
+              NEW_QUORUM_MISSING,
+              NODE_BEHIND),
           rule(DATABASE_TROUBLE, NOT_SIGNING, CHAIN_STALLED, MARGIN_LOST, NO_COMMITTEE_PEERS),
           rule(
               CHAIN_BARRED,

@@ -3,6 +3,7 @@ package org.alphadelta.actor.health;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.alphadelta.actor.Hang;
 import org.alphadelta.actor.chain.Freshness;
 import org.alphadelta.actor.chain.Liveness;
 import org.alphadelta.consensus.signing.Bar;
@@ -238,7 +239,11 @@ public record Facts(
 
   /** The resources of this machine. {@code heap} is in MiB, measured after garbage collection. */
   public record Machine(
-      List<Volume> volumes, Usage heap, Usage descriptors, Optional<Signer> signer) {}
+      List<Volume> volumes,
+      Usage heap,
+      Usage descriptors,
+      Optional<Signer> signer,
+      Optional<Hang> hang) {}
 
   /**
    * The remote signer of this machine, with a sentence for each request that needs approval, and

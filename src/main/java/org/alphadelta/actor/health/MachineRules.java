@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
+import org.alphadelta.actor.Hang;
 import org.alphadelta.actor.health.Facts.Usage;
 import org.alphadelta.core.Durations;
 import org.alphadelta.core.condition.Condition;
@@ -50,6 +51,15 @@ public final class MachineRules {
               .with("used", files.used())
               .with("limit", files.limit()));
     }
+    facts
+        .machine()
+        .hang()
+        .filter(Hang::isStuck)
+        .map(
+            hang ->
+                Condition.of(
+                    ConditionCode.NODE_STUCK, NODE, now - 1000L * hang.seconds(), hang.sentence()))
+        .ifPresent(found::add);
     clock(facts).ifPresent(found::add);
     futureBlock(facts).ifPresent(found::add);
     facts.seat().flatMap(seat -> seat(seat, now)).ifPresent(found::add);

@@ -65,11 +65,13 @@ final class ConditionWatch {
   }
 
   /**
-   * A failed write stops the node, and a report must not cause that. The journal of the machine
-   * that signs for a clustered validator is in the database.
+   * A failed or hung write stops the node, and a report must not cause that. The journal of the
+   * machine that signs for a clustered validator is in the database.
    */
   private boolean canJournal(Facts facts) {
-    return !(signs && facts.seat().flatMap(Facts.Seat::trouble).isPresent())
+    boolean isInDatabase = signs && facts.seat().isPresent();
+    return (isInDatabase || facts.machine().hang().isEmpty())
+        && !(signs && facts.seat().flatMap(Facts.Seat::trouble).isPresent())
         && facts.machine().volumes().stream()
             .allMatch(volume -> volume.freeMib() >= FreeSpaceCheck.FLOOR_MIB);
   }

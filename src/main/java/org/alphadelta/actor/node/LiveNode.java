@@ -15,6 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.actor.CommandResult;
+import org.alphadelta.actor.Hang;
 import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.Replies;
 import org.alphadelta.actor.StreamStates;
@@ -100,6 +101,11 @@ public final class LiveNode implements NodePort {
   @Override
   public ValidatorNames names() {
     return services.names().get();
+  }
+
+  @Override
+  public Optional<Hang> hang() {
+    return services.watchdog().hang();
   }
 
   @Override

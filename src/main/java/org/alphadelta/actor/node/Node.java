@@ -4,6 +4,7 @@ import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.ChildFailed;
+import akka.actor.typed.PostStop;
 import akka.actor.typed.Signal;
 import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.UpgradeProtocol;
+import org.alphadelta.actor.Watchdog;
 import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.actor.chain.EvidenceKeeper;
 import org.alphadelta.actor.chain.OpenRelays;
@@ -42,6 +44,7 @@ import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.metrics.NodeMetrics;
 import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.Underway;
 
 /**
  * The root actor of a node. It starts all other actors, waits until they have replayed their
@@ -69,6 +72,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       OpenRelays relays,
       NodeMetrics metrics,
       NodeFeed feed,
+      Watchdog watchdog,
       Optional<ValidatorKeys> keys,
       Supplier<ValidatorNames> names) {}
 
@@ -143,8 +147,15 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   private final PairLauncher launcher;
   private final DeferredUpgradeCommands deferred = new DeferredUpgradeCommands();
   private final ActorRef<GenesisStore.Stored> fetched;
+  private final Runnable unsubscribe;
   private String loggedProgress = "";
   private boolean failed;
+
+  /**
+   * Lasts from one timer message to the next, so it also shows a lack of threads, or a stop that
+   * hangs.
+   */
+  private Underway nextEvaluation;
 
   public static Behavior<Command> create(NodeSetup setup) {
     return Behaviors.withTimers(
@@ -178,20 +189,24 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
     children
         .peers()
         .tell(new Peers.Report(context.messageAdapter(PeerChange.class, FromPeers::new)));
-    setup
-        .environment()
-        .keys()
-        .ifPresent(
-            keys -> keys.onChange(() -> children.fetcher().tell(new GenesisFetcher.Reconsider())));
     this.fetched = context.messageAdapter(GenesisStore.Stored.class, Fetched::new);
     this.queries =
         new NodeQueries(
             context, children, pairs, board, new ConditionWatch(setup, children.journal(), feed));
     this.launcher = new PairLauncher(context, setup, children, pairs, this::runDeferred);
+    this.unsubscribe =
+        setup
+            .environment()
+            .onKeyChange(() -> children.fetcher().tell(new GenesisFetcher.Reconsider()));
+    this.nextEvaluation = Underway.actor("node");
   }
 
   @Override
   public Behavior<Command> onSignal(Signal signal) {
+    if (signal instanceof PostStop) {
+      unsubscribe.run();
+      nextEvaluation.close();
+    }
     if (signal instanceof ChildFailed failure) {
       return failed(Stop.of(failure.getRef().path().name(), failure.getCause()));
     }
@@ -213,6 +228,10 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
    */
   @Override
   public Behavior<Command> onMessage(Command command) {
+    if (command instanceof Asked(NodeQueries.Evaluate tick)) {
+      nextEvaluation.close();
+      nextEvaluation = Underway.actor("node");
+    }
     boolean question =
         command instanceof Asked || command instanceof AskServices || command instanceof Ending;
     if (failed && (!question || command instanceof Asked(NodeQueries.Evaluate due))) {
@@ -244,6 +263,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
                       children.relays(),
                       setup.environment().metrics(),
                       feed,
+                      setup.watchdog(),
                       setup.environment().keys(),
                       setup.names()::get));
       case Ending(Stop why, ActorRef<Done> replyTo) ->

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.UpgradeProtocol;
+import org.alphadelta.actor.Watchdog;
 import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.actor.chain.EvidenceKeeper;
 import org.alphadelta.actor.chain.OpenRelays;
@@ -52,7 +53,11 @@ record NodeChildren(
   /** Starts and watches all children. */
   static NodeChildren spawn(ActorContext<?> node, NodeSetup setup, Listeners listeners) {
     NodeEnvironment environment = setup.environment();
-    ActorRef<Peers.Command> peers = node.spawn(Peers.create(setup.peers(), environment), "peers");
+    ActorRef<Peers.Command> peers =
+        node.spawn(
+            Watchdog.watched(
+                Peers.Command.class, "peers", Peers.create(setup.peers(), environment)),
+            "peers");
     ActorRef<GenesisStore.Command> genesisStore =
         onDisk(
             node,

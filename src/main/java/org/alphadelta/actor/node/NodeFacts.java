@@ -61,7 +61,8 @@ final class NodeFacts {
                     remote.awaitingApproval(),
                     SignerChannels.of(setup.environment().keys()).flatMap(SignerChannels::refusal)))
             : Optional.empty();
-    return new Facts.Machine(MachineGauges.volumes(setup.room()), heap, descriptors, signer);
+    return new Facts.Machine(
+        setup.volumes().get(), heap, descriptors, signer, setup.watchdog().hang());
   }
 
   Optional<Facts.Seat> seat() {

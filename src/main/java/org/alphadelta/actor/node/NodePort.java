@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.alphadelta.actor.CommandResult;
+import org.alphadelta.actor.Hang;
 import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.genesis.ServedGenesis;
@@ -41,6 +42,9 @@ public interface NodePort extends ValidatorPort {
   CompletionStage<NodeStatus> status();
 
   NodeMetrics metrics();
+
+  /** Returns the disk or actor that does not respond, if any. It waits for neither. */
+  Optional<Hang> hang();
 
   /** Returns the keys with which this process signs; empty on an observer or a standby machine. */
   Optional<ValidatorKeys> keys();

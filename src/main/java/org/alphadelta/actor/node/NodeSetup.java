@@ -1,21 +1,25 @@
 package org.alphadelta.actor.node;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.UpgradeProtocol;
+import org.alphadelta.actor.Watchdog;
 import org.alphadelta.actor.chain.ChainSettings;
+import org.alphadelta.actor.health.Facts;
 import org.alphadelta.actor.peer.PeerSettings;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.genesis.FollowRule;
-import org.alphadelta.store.disk.FreeSpaceCheck;
 
 /**
  * The settings and dependencies with which a node starts.
  *
+ * @param volumes returns the last measurement without waiting for a disk
  * @param names the operator's names for validators; the node adds the keys that its chains name
  * @param runs is called with the network of each chain pair that becomes current, because an
  *     upgrade can change the network
@@ -31,7 +35,8 @@ public record NodeSetup(
     String build,
     String version,
     NodeStart start,
-    FreeSpaceCheck room,
+    Supplier<List<Facts.Volume>> volumes,
+    Watchdog watchdog,
     AtomicReference<ValidatorNames> names,
     Consumer<NetworkId> runs,
     Consumer<Node.Stop> stop) {

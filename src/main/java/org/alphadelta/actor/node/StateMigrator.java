@@ -26,6 +26,7 @@ import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.InheritedStores;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.disk.Underway;
 
 /**
  * Gets the accounts that a pair inherits, first Alpha's and then Delta's, and creates the stores
@@ -121,9 +122,11 @@ final class StateMigrator extends AbstractOnMessageBehavior<StateMigrator.Comman
           fetched.put(found.proof().kind(), found.proof());
       case Tick tick -> tick();
     }
-    for (ChainKind kind : ChainKind.values()) {
-      if (!stores.canOpen(pair.id(), kind) && !obtain(kind, command instanceof Tick)) {
-        return this;
+    try (Underway migrating = Underway.longWork()) {
+      for (ChainKind kind : ChainKind.values()) {
+        if (!stores.canOpen(pair.id(), kind) && !obtain(kind, command instanceof Tick)) {
+          return this;
+        }
       }
     }
     timers.cancelAll();

@@ -350,7 +350,7 @@ final class StatusBoard {
         offences().size(),
         offences().stream().map(Offence::offender).distinct().sorted().toList(),
         divergent(current),
-        setup.room().freeBytes(),
+        setup.volumes().get().stream().mapToLong(Facts.Volume::freeMib).min().orElse(0) << 20,
         conditions,
         setup.start().seat().status().get());
   }
@@ -380,7 +380,10 @@ final class StatusBoard {
         chain.view().height(),
         chain.view().headHash(),
         chain.view().head().chain().genesis(),
-        facts.keyIn(next).flatMap(next::role),
+        facts
+            .keyIn(next)
+            .or(() -> facts.seat().flatMap(standby -> names().ownKey(next)))
+            .flatMap(next::role),
         chain
             .activity()
             .given(

@@ -205,7 +205,7 @@ public interface NodeApi {
       Optional<String> blocked,
       String sentence) {}
 
-  record LiveJson(boolean live) {}
+  record LiveJson(boolean live, Optional<String> reason) {}
 
   /**
    * The response of the health check {@code /readyz}. The lists are present only if the request has

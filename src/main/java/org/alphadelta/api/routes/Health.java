@@ -39,6 +39,9 @@ final class Health {
                 mempool(status),
                 new CheckJson("journal", journalAnswered, journalAnswered ? "ok" : "no response")));
     status.seat().map(Health::seat).ifPresent(checks::add);
+    status.conditions().stream()
+        .filter(one -> one.code() == ConditionCode.NODE_STUCK)
+        .forEach(one -> checks.add(new CheckJson("responsive", false, one.sentence())));
     boolean ready = checks.stream().allMatch(CheckJson::ok);
     ReadyJson json =
         new ReadyJson(

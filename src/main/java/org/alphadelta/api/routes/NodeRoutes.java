@@ -3,13 +3,17 @@ package org.alphadelta.api.routes;
 import static org.alphadelta.api.http.RouteTable.await;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import org.alphadelta.actor.Hang;
 import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.actor.node.NodeStatus;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.HttpOperation;
+import org.alphadelta.api.http.Status;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.ConditionsJson;
 import org.alphadelta.api.json.NodeApi.EvidenceJson;
 import org.alphadelta.api.json.NodeApi.IdentityJson;
@@ -48,7 +52,8 @@ public record NodeRoutes(NodePort node) {
         HttpOperation.get(
                 "/v1/upgrades/{proposal}", "Get the progress of an upgrade", this::upgrade)
             .named("getUpgrade", UpgradeJson.class),
-        HttpOperation.get("/livez", "Check that the process responds", NodeRoutes::live)
+        HttpOperation.get(
+                "/livez", "Check that the node's actors and disks respond", call -> live())
             .named("checkLive", LiveJson.class)
             .vital(),
         HttpOperation.get("/readyz", "Check that the node is ready to serve clients", this::ready)
@@ -79,8 +84,11 @@ public record NodeRoutes(NodePort node) {
     throw NodeClient.unknown("upgrade", proposal.hex(), "a proposal id from GET /v1/upgrades");
   }
 
-  private static Answer live(Call call) {
-    return Answer.ok(new LiveJson(true));
+  private Answer live() {
+    Optional<String> reason = node.hang().filter(Hang::isDead).map(Hang::sentence);
+    return reason.isEmpty()
+        ? Answer.ok(new LiveJson(true, reason))
+        : Answer.of(Status.UNAVAILABLE, Answer.JSON, Json.write(new LiveJson(false, reason)));
   }
 
   private Answer ready(Call call) {

@@ -11,6 +11,7 @@ import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.EventStream;
 import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.NodeApi.LiveJson;
 import org.alphadelta.api.json.NodeApi.ReadyJson;
 import org.alphadelta.api.json.RequestApi.ProblemJson;
 import org.jspecify.annotations.Nullable;
@@ -99,6 +100,11 @@ public final class OpenApi {
     boolean isPost = operation.method() == HttpOperation.Method.POST;
     ObjectNode success = response(json, isPost ? "202" : "200", isPost ? "Accepted" : "OK");
     describeSuccess(contract, success, schemas);
+    if (contract.responses().contains(LiveJson.class)) {
+      ObjectNode hung = response(json, "503", "A disk or an actor has not responded for a minute");
+      content(hung, Answer.JSON, schemas.of(LiveJson.class));
+      content(hung, Answer.PROBLEM_JSON, schemas.of(ProblemJson.class));
+    }
     if (contract.responses().contains(ReadyJson.class)) {
       ObjectNode notReady = response(json, "503", "The node is not ready or did not respond");
       content(notReady, Answer.JSON, schemas.of(ReadyJson.class));

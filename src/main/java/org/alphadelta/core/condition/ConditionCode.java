@@ -13,6 +13,13 @@ import org.alphadelta.core.Labeled;
  * docs/reference/conditions.md is generated from this table.
  */
 public enum ConditionCode implements Labeled {
+  NODE_STUCK(
+      CRITICAL,
+      0,
+      0,
+      "resources",
+      "A disk of this node has not responded for 5 s, or one of its actors for 20 s.",
+      "Check the disk that it names. If it names an actor, take a thread dump and restart the node."),
   DATABASE_TROUBLE(
       CRITICAL,
       3,

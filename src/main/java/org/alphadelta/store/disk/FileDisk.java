@@ -57,7 +57,9 @@ public final class FileDisk implements Disk {
 
   @Override
   public boolean exists(Path path) {
-    return Files.exists(path, LinkOption.NOFOLLOW_LINKS);
+    try (Underway call = Underway.disk(path)) {
+      return Files.exists(path, LinkOption.NOFOLLOW_LINKS);
+    }
   }
 
   @Override
@@ -95,7 +97,7 @@ public final class FileDisk implements Disk {
       at = at.getParent();
     }
     for (Path made : missing) {
-      try {
+      try (Underway call = Underway.disk(made)) {
         Files.createDirectory(made);
       } catch (java.nio.file.FileAlreadyExistsException e) {
         if (!Files.isDirectory(made)) {
@@ -113,7 +115,7 @@ public final class FileDisk implements Disk {
 
   @Override
   public void rename(Path from, Path to) {
-    try {
+    try (Underway call = Underway.disk(to)) {
       if (Files.isSymbolicLink(to)) {
         replaceTarget(from, target(to));
       } else {
@@ -163,7 +165,8 @@ public final class FileDisk implements Disk {
 
   @Override
   public void syncDirectory(Path directory) {
-    try (FileChannel channel = FileChannel.open(directory, READ)) {
+    try (Underway call = Underway.disk(directory);
+        FileChannel channel = FileChannel.open(directory, READ)) {
       channel.force(true);
     } catch (IOException e) {
       throw new DiskFailure("sync directory", directory, e);
@@ -172,7 +175,7 @@ public final class FileDisk implements Disk {
 
   @Override
   public void delete(Path file) {
-    try {
+    try (Underway call = Underway.disk(file)) {
       Files.deleteIfExists(file);
     } catch (IOException e) {
       throw new DiskFailure("delete", file, e);
@@ -180,7 +183,7 @@ public final class FileDisk implements Disk {
   }
 
   private DiskFile channel(String operation, Path file, OpenOption... options) {
-    try {
+    try (Underway call = Underway.disk(file)) {
       return new ChannelFile(file, FileChannel.open(file, Set.of(options), mode));
     } catch (IOException e) {
       throw new DiskFailure(operation, file, e);
@@ -190,7 +193,7 @@ public final class FileDisk implements Disk {
   private record ChannelFile(Path file, FileChannel channel) implements DiskFile {
     @Override
     public long size() {
-      try {
+      try (Underway call = Underway.disk(file)) {
         return channel.size();
       } catch (IOException e) {
         throw new DiskFailure("size", file, e);
@@ -201,7 +204,7 @@ public final class FileDisk implements Disk {
     public Bytes read(long position, int length) {
       ByteBuffer buffer =
           ByteBuffer.allocate((int) Math.min(length, Math.max(0, size() - position)));
-      try {
+      try (Underway call = Underway.disk(file)) {
         while (buffer.hasRemaining()) {
           if (channel.read(buffer, position + buffer.position()) < 0) {
             break;
@@ -216,7 +219,7 @@ public final class FileDisk implements Disk {
     @Override
     public void write(long position, Bytes content) {
       ByteBuffer buffer = ByteBuffer.wrap(content.toArray());
-      try {
+      try (Underway call = Underway.disk(file)) {
         while (buffer.hasRemaining()) {
           channel.write(buffer, position + buffer.position());
         }
@@ -227,7 +230,7 @@ public final class FileDisk implements Disk {
 
     @Override
     public void truncate(long size) {
-      try {
+      try (Underway call = Underway.disk(file)) {
         channel.truncate(size);
       } catch (IOException e) {
         throw new DiskFailure("truncate", file, e);
@@ -236,7 +239,7 @@ public final class FileDisk implements Disk {
 
     @Override
     public void sync() {
-      try {
+      try (Underway call = Underway.disk(file)) {
         // force(false) is fdatasync, which also makes a changed file size durable.
         channel.force(false);
       } catch (IOException e) {
@@ -246,7 +249,7 @@ public final class FileDisk implements Disk {
 
     @Override
     public void close() {
-      try {
+      try (Underway call = Underway.disk(file)) {
         channel.close();
       } catch (IOException e) {
         throw new DiskFailure("close", file, e);

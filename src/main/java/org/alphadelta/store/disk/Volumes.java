@@ -89,7 +89,9 @@ public final class Volumes {
   /** Returns the bytes that this user may still write at {@code path}, which need not exist yet. */
   public static long freeBytes(Path path) {
     // FileStore is not used because it cannot find the mount point in a chroot.
-    return nearestExisting(path).toFile().getUsableSpace();
+    try (Underway call = Underway.disk(path)) {
+      return nearestExisting(path).toFile().getUsableSpace();
+    }
   }
 
   /**

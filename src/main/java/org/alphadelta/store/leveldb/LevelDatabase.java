@@ -20,6 +20,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.disk.Underway;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.DBException;
 import org.iq80.leveldb.DBIterator;
@@ -127,7 +128,7 @@ public final class LevelDatabase implements AutoCloseable {
 
   private Optional<byte[]> get(DB db, byte[] key) {
     for (int attempt = 1; ; attempt++) {
-      try {
+      try (Underway call = Underway.disk(directory)) {
         return Optional.ofNullable(db.get(key, new ReadOptions().verifyChecksums(true)));
       } catch (RuntimeException failure) {
         if (attempt == READ_ATTEMPTS) {
@@ -182,7 +183,9 @@ public final class LevelDatabase implements AutoCloseable {
     failed = true;
     try (WriteBatch batch = db.createWriteBatch()) {
       T written = filling.apply(batch);
-      holding(writing.asWriteLock(), () -> db.write(batch, SYNCED));
+      try (Underway call = Underway.disk(directory)) {
+        holding(writing.asWriteLock(), () -> db.write(batch, SYNCED));
+      }
       failed = false;
       return written;
     } catch (IOException e) {

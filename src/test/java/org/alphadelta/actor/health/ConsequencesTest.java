@@ -4,6 +4,7 @@ import static org.alphadelta.Records.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.alphadelta.actor.Hang;
 import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.governance.Actors;
@@ -27,6 +28,24 @@ class ConsequencesTest {
         .containsExactlyInAnyOrder("chain-barred", "chain-stalled from chain-barred");
     assertThat(shown(SampleFacts.barred(stalled, Bar.STOPPED)))
         .containsExactlyInAnyOrder("chain-barred", "chain-stalled");
+  }
+
+  @Test
+  void aHungNodeBlamesNobodyElse() {
+    Facts stalled = SampleFacts.causing(ConditionCode.CHAIN_STALLED);
+    assertThat(shown(SampleFacts.hung(stalled, Hang.Level.STUCK)))
+        .containsExactly("node-stuck", "chain-stalled from node-stuck");
+    assertThat(shown(SampleFacts.hung(SampleFacts.notSigning(4, Actors.v(4)), Hang.Level.STUCK)))
+        .containsExactly("node-stuck");
+    assertThat(
+            ConditionRules.evaluate(
+                SampleFacts.hung(stalled, Hang.Level.SLOW), (code, subject) -> true))
+        .singleElement()
+        .satisfies(
+            stall -> {
+              assertThat(stall.validators()).isEmpty();
+              assertThat(stall.sentence()).contains("chains/").doesNotContain("missing");
+            });
   }
 
   @Test

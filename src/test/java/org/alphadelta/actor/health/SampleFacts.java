@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.alphadelta.actor.Hang;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.chain.Freshness;
 import org.alphadelta.actor.chain.Liveness;
@@ -90,7 +91,8 @@ public final class SampleFacts {
               List.of(new Facts.Volume("/data", 1_050, 1_000)),
               new Usage(80, 100),
               new Usage(80, 100),
-              Optional.of(new Facts.Signer(true, List.of(), Optional.empty()))),
+              Optional.of(new Facts.Signer(true, List.of(), Optional.empty())),
+              Optional.empty()),
           Optional.of(
               new Facts.Seat(true, Optional.empty(), Optional.empty(), false, Optional.empty())));
 
@@ -136,6 +138,13 @@ public final class SampleFacts {
                 99, GovernanceState.EMPTY.with(proposal), committee, List.of(v(1)), missing, 0)));
   }
 
+  static Facts hung(Facts facts, Hang.Level level) {
+    return with(
+        facts,
+        "machine",
+        with(facts.machine(), "hang", Optional.of(new Hang("the disk of chains/", 5, level))));
+  }
+
   private static Facts signer(Facts.Signer signer) {
     return with(HEALTHY, "machine", with(HEALTHY.machine(), "signer", Optional.of(signer)));
   }
@@ -145,6 +154,7 @@ public final class SampleFacts {
     return switch (code) {
       case DATABASE_ASYNCHRONOUS -> seatWith("asynchronous", "no standby");
       case CANNOT_TAKE_OVER -> seatWith("obstacle", "m2 lacks the key");
+      case NODE_STUCK -> hung(HEALTHY, Hang.Level.STUCK);
       case DATABASE_TROUBLE -> seat(false, Optional.of("no answer"));
       case KEY_STOLEN -> changing(rotation(1, 6), ChangeStatus.OPEN, List.of());
       case NEW_QUORUM_MISSING ->

@@ -21,6 +21,7 @@ import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.UpgradeProtocol;
+import org.alphadelta.actor.Watchdog;
 import org.alphadelta.actor.chain.ChainSettings;
 import org.alphadelta.actor.peer.NoPeers;
 import org.alphadelta.actor.peer.PeerSettings;
@@ -39,7 +40,6 @@ import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.Retention;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.wire.ListenAddress;
@@ -163,7 +163,8 @@ final class SteeredNode implements AutoCloseable {
             List.of(),
             List.of(),
             SeatReport.ONLY_MACHINE),
-        new FreeSpaceCheck(directory, 1),
+        List::of,
+        new Watchdog(new HomeLayout(directory)),
         new AtomicReference<>(ValidatorNames.NONE),
         runs,
         stop);

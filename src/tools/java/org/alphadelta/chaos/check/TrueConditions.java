@@ -97,6 +97,7 @@ final class TrueConditions extends NamedProperty {
       case DATABASE_TROUBLE, DATABASE_ASYNCHRONOUS, CANNOT_TAKE_OVER ->
           !scenario.network().clustered().isEmpty();
       case SIGNER_AWAY, SIGNER_REFUSES, APPROVAL_NEEDED -> scenario.network().hasSigner(node);
+      case NODE_STUCK -> !faults.isEmpty();
       case SENTRY_DOWN -> scenario.deployment().sentries().containsKey(node);
       case CLOCK_WRONG, BLOCK_FROM_FUTURE ->
           hasLiars || faults.stream().anyMatch(fault -> fault.matches(".*(clock|pause|delay).*"));

@@ -68,6 +68,7 @@ public final class SimulatedProcess extends Process {
   private SyncListener syncListener = file -> {};
   private OptionalInt exitCode = OptionalInt.empty();
   private boolean isPaused;
+  private boolean isDiskHung;
   private boolean isExiting;
 
   SimulatedProcess(
@@ -185,6 +186,14 @@ public final class SimulatedProcess extends Process {
   void awaitDisk() {
     new WaitList()
         .awaitUninterruptibly(timing.nextLong(MIN_SYNC_NANOS, MAX_SYNC_NANOS), () -> false);
+    while (isDiskHung) {
+      new WaitList().awaitUninterruptibly(TimeUnit.SECONDS.toNanos(1), () -> false);
+    }
+  }
+
+  /** Holds back every sync of this process, or lets them go on. */
+  public void hangDisk(boolean hung) {
+    isDiskHung = hung;
   }
 
   /** Runs the shutdown hooks and ends the process, unless that has begun already. */

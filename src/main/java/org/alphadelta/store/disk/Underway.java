@@ -1,0 +1,82 @@
+package org.alphadelta.store.disk;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.alphadelta.core.ProcessLocal;
+
+/**
+ * An operation that this process has begun and not finished. A watchdog samples them to notice a
+ * hang, so an operation reads no clock, and an idle node needs no probes. Thread-safe.
+ */
+public final class Underway implements AutoCloseable {
+  public enum Kind {
+    /** One call of the file system or of LevelDB. A failure ends it too. */
+    DISK,
+    /** An actor's handling of one message. */
+    ACTOR,
+    /** Work that takes as long as the data is large. Actors may have to wait for it. */
+    LONG_WORK,
+    /** A wait for another process, which is not this node's fault. */
+    REMOTE
+  }
+
+  private record Table(AtomicLong ids, Map<Long, Underway> open) {}
+
+  private static final ProcessLocal<Table> TABLE =
+      new ProcessLocal<>(() -> new Table(new AtomicLong(), new ConcurrentHashMap<>()));
+
+  private final Table table = TABLE.get();
+  private final long id = table.ids().incrementAndGet();
+  private final Kind kind;
+  private final String subject;
+
+  private Underway(Kind kind, String subject) {
+    this.kind = kind;
+    this.subject = subject;
+  }
+
+  private static Underway begin(Kind kind, String subject) {
+    Underway begun = new Underway(kind, subject);
+    begun.table.open().put(begun.id, begun);
+    return begun;
+  }
+
+  public static Underway disk(Path path) {
+    return begin(Kind.DISK, path.toString());
+  }
+
+  public static Underway actor(String name) {
+    return begin(Kind.ACTOR, name);
+  }
+
+  public static Underway longWork() {
+    return begin(Kind.LONG_WORK, "");
+  }
+
+  public static Underway remote() {
+    return begin(Kind.REMOTE, "");
+  }
+
+  /** Returns the operations of this process, the oldest first. */
+  public static List<Underway> all() {
+    return List.copyOf(new TreeMap<>(TABLE.get().open()).values());
+  }
+
+  public Kind kind() {
+    return kind;
+  }
+
+  /** Returns the path or the actor's name. */
+  public String subject() {
+    return subject;
+  }
+
+  @Override
+  public void close() {
+    table.open().remove(id);
+  }
+}
