@@ -1226,7 +1226,8 @@ class JournalCheck:
     def _payload(self, stream: str, sequence: int, record: Value) -> None:
         manifest = record["manifest"]
         if manifest not in LAYOUTS or "." not in manifest:
-            self.report.event("unknown", stream, sequence, f"this verifier does not know the event type {manifest!r}")
+            kind = "unchecked" if stream == "node" and manifest.startswith("node.info.") else "unknown"
+            self.report.event(kind, stream, sequence, f"this verifier does not know the event type {manifest!r}")
             return
         try:
             require(len(record["payload"]) <= MAX_PAYLOAD, f"the payload is too large: {len(record['payload'])} bytes")

@@ -13,6 +13,7 @@ import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Linked;
+import org.alphadelta.journal.SkippedEvent;
 
 /**
  * The state of an event-sourced actor. It consists of the sequence number and hash of the actor's
@@ -66,6 +67,8 @@ public record Journaled<E extends Canonical, B>(
 
   public Journaled<E, B> after(Linked<E> linked) {
     return new Journaled<>(
-        chain.after(linked), transition.apply(state, linked.event()), transition);
+        chain.after(linked),
+        linked.event() instanceof SkippedEvent ? state : transition.apply(state, linked.event()),
+        transition);
   }
 }

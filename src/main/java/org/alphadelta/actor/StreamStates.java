@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -43,13 +44,11 @@ public final class StreamStates {
     return state == null ? anchored(stream) : state.chain();
   }
 
-  /**
-   * Returns the sequence number of each stream's {@link #end}, also if no actor has replayed it.
-   */
-  public Map<String, Long> ends() {
-    Map<String, Long> ends = new TreeMap<>();
-    atStart.newest().forEach(end -> ends.put(end.stream(), end.sequence()));
-    newest.forEach((stream, state) -> ends.put(stream, state.chain().sequence()));
+  /** Returns each stream's {@link #end}, also if no actor has replayed it. */
+  public SortedMap<String, LinkChain> ends() {
+    SortedMap<String, LinkChain> ends = new TreeMap<>();
+    atStart.newest().forEach(end -> ends.put(end.stream(), end));
+    newest.forEach((stream, state) -> ends.put(stream, state.chain()));
     return ends;
   }
 

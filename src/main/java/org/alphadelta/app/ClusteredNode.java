@@ -25,6 +25,7 @@ import org.alphadelta.cluster.ClusterKey;
 import org.alphadelta.cluster.ClusterSettings;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.HeldSeat;
+import org.alphadelta.cluster.JournalCopier;
 import org.alphadelta.cluster.JournalTail;
 import org.alphadelta.cluster.MachinePoller;
 import org.alphadelta.cluster.Seat;
@@ -83,6 +84,7 @@ final class ClusteredNode {
   private final NodeProcess.Definition definition;
   private final Database database;
   private final JournalTail journal;
+  private final JournalCopier copier;
   private final SeatCandidate candidate;
   private final MachinePoller machines;
   private final Membership membership;
@@ -113,7 +115,13 @@ final class ClusteredNode {
     this.definition = new NodeProcess.Definition(context, config, pins);
     this.vitals = definition.watchdog();
     this.database = new Database(ClusterSettings.of(config));
-    this.journal = new JournalTail();
+    this.journal =
+        new JournalTail(
+            database,
+            keys.validator().orElseThrow().identity(),
+            context.codecs(),
+            context.actors());
+    this.copier = new JournalCopier(journal, database.machine());
     MembershipSettings finding = ClusterSettings.membership(config.settings());
     PortCheck.requireFree(config, LogCode.NODE_WAITING::log);
     KeyPair clusterKey = ClusterKey.read(config);
@@ -168,7 +176,12 @@ final class ClusteredNode {
 
   private int run() throws IOException {
     Thread.ofPlatform().daemon().name("journal-warm-up").start(this::warmUp);
+
+    journal.start();
+    copier.start();
     try (Watchdog running = vitals.start();
+        journal;
+        copier;
         membership;
         machines) {
       return alternateRoles();
@@ -185,6 +198,7 @@ final class ClusteredNode {
     while (true) {
       AtomicReference<SeatCandidate.@Nullable Taken> taken = new AtomicReference<>();
       Optional<Node.Stop> end = unlessStopping(follow(taken));
+      copier.finish(home.follower().journal());
       SeatCandidate.Taken now = taken.get();
       if (end.isEmpty() && now != null) {
         try (HeldSeat seat = now.seat()) {
@@ -231,6 +245,7 @@ final class ClusteredNode {
                     .among(
                         new NodeStorage.OtherMachines(
                             report(change.getAndSet(Optional.empty())),
+                            copier::follow,
                             heights,
                             SharedBlocks.NONE,
                             endpoints,
@@ -255,9 +270,10 @@ final class ClusteredNode {
     HeldSeat seat = taken.seat();
     SharedHome shared = taken.shared();
     try {
-      shared.putFollowedAside(keys.validator().orElseThrow().identity());
       List<String> recovered;
       try (Underway checking = Underway.longWork()) {
+        journal.requireReadable(seat);
+        shared.putFollowedAside(keys.validator().orElseThrow().identity());
         recovered = StartCheck.run(shared.disk(), home, new SharedJournal(seat), shared.blocks());
       }
       LogCode.SEAT_TAKEN.log("this machine holds the seat at epoch " + seat.seat().epoch());
@@ -339,6 +355,7 @@ final class ClusteredNode {
                 report(
                     Optional.of(
                         new NodeEvent.SeatTaken(database.machine(), seat.epoch(), taken.reason()))),
+                own -> journal,
                 heights,
                 taken.shared().blocks(),
                 endpoints,

@@ -392,7 +392,8 @@ final class NodeProcess {
                 archive,
                 Stream.of(home, home.archive())
                     .flatMap(place -> ChainDirectory.dropped(disk, place).stream())
-                    .toList()));
+                    .toList(),
+                storage.others().journal()));
     ListenAddress rest =
         new HttpPorts(context, config, home, shutdown, wiring.http())
             .open(system, node, storage.others().commands().apply(node), restSettings);

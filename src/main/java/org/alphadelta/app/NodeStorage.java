@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.alphadelta.actor.chain.MemberHeights;
+import org.alphadelta.actor.node.JournalView;
 import org.alphadelta.actor.node.SeatReport;
 import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.actor.peer.KnownEndpoints;
@@ -30,6 +31,7 @@ record NodeStorage(Disk disk, HomeLayout home, Map<String, Object> akka, OtherMa
    * What a node needs in order to cooperate with the other machines of a validator that runs on
    * several machines.
    *
+   * @param journal takes the journal that this node writes, and returns the one to show
    * @param heights receives the current heights of the chains
    * @param commands chooses where an operator's commands go. It takes this node's own command
    *     handler, and returns a handler that reaches the machine that currently signs, which may be
@@ -37,6 +39,7 @@ record NodeStorage(Disk disk, HomeLayout home, Map<String, Object> akka, OtherMa
    */
   record OtherMachines(
       SeatReport seat,
+      UnaryOperator<JournalView> journal,
       MemberHeights heights,
       SharedBlocks blocks,
       KnownEndpoints endpoints,
@@ -50,6 +53,7 @@ record NodeStorage(Disk disk, HomeLayout home, Map<String, Object> akka, OtherMa
         Map.of(LEVELDB_DIRECTORY, home.journal().toString()),
         new OtherMachines(
             SeatReport.ONLY_MACHINE,
+            own -> own,
             new MemberHeights(MonotonicClock.system()),
             SharedBlocks.NONE,
             new KnownEndpoints(),

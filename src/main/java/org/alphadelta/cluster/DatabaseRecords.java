@@ -20,35 +20,23 @@ public final class DatabaseRecords {
 
   /** Returns the journal of the validator. It stays readable until the process exits. */
   public static RecordSource journal(NodeConfig config) {
-    return new Reading(new SharedJournal(reader(config)));
+    return new SharedJournal(new Reading(reader(config)));
   }
 
   /**
-   * A read-only view of the validator's journal in the database. {@link SharedJournal} throws
-   * {@link SeatLost} when its session fails. This view reports "database unreachable" instead,
-   * because a reader never had the right to sign.
+   * A read-only view of the validator's journal in the database. {@link HeldSeat} throws {@link
+   * SeatLost} when its session fails. This view reports "database unreachable" instead, because a
+   * reader never had the right to sign.
    */
-  private record Reading(SharedJournal journal) implements RecordSource {
+  private record Reading(HeldSeat reader) implements SharedJournal.Session {
     @Override
-    public List<String> streams() {
+    public <T> List<T> rows(String sql, Sql.Row<T> read, Object... values) {
       try {
-        return journal.streams();
+        return reader.rows(sql, read, values);
       } catch (SeatLost ended) {
-        throw unreachable(ended);
+        throw new OperatorError(
+            ExitCode.UNREACHABLE, "database unreachable: " + ended.getMessage());
       }
-    }
-
-    @Override
-    public void read(String stream, long from, Visitor visitor) {
-      try {
-        journal.read(stream, from, visitor);
-      } catch (SeatLost ended) {
-        throw unreachable(ended);
-      }
-    }
-
-    private static OperatorError unreachable(SeatLost ended) {
-      return new OperatorError(ExitCode.UNREACHABLE, "database unreachable: " + ended.getMessage());
     }
   }
 

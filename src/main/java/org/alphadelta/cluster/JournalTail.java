@@ -1,11 +1,272 @@
 package org.alphadelta.cluster;
 
+import com.google.common.collect.Maps;
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
+import org.alphadelta.actor.Journaled;
+import org.alphadelta.actor.node.JournalView;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.JournalDamage;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.JournalUnavailable;
+import org.alphadelta.journal.LinkChain;
+import org.alphadelta.journal.Streams;
 
-/** Follows the validator's journal in the database, on every machine. */
-public final class JournalTail {
-  /** Returns why this machine could not replay the journal. Reads only memory. */
+/**
+ * The journal that every machine of a cluster shows, whether or not it holds the seat. It polls the
+ * database through a session of its own, so that no reader can cost the holder its seat. It also
+ * replays each new event, to know whether this machine could take over.
+ */
+public final class JournalTail implements JournalView, AutoCloseable {
+  static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
+  /** The SQL states of a missing privilege, and of a corrupted table or index. */
+  private static final Set<String> REFUSALS = Set.of("42501", "XX001", "XX002");
+
+  private final Database database;
+  private final ValidatorId validator;
+  private final TrialReplay replay;
+  private final SharedJournal tables = new SharedJournal(this::rows);
+
+  /**
+   * Runs the reads of HTTP clients, whose number the port limits. Interrupting a client's own
+   * thread would close the session.
+   */
+  private final ExecutorService readers =
+      Executors.newFixedThreadPool(1, Thread.ofPlatform().daemon().name("journal-reads").factory());
+
+  private final ReentrantLock inUse = new ReentrantLock(true);
+  private volatile Optional<Connection> session = Optional.empty();
+  private volatile Map<SharedJournal.End, LinkChain> newest = Map.of();
+  private volatile boolean isAvailable;
+  private volatile boolean isRefused;
+
+  /**
+   * Creates the view. {@code actors} are the initial states of this build's event-sourced actors.
+   */
+  public JournalTail(
+      Database database, ValidatorId validator, EventCodecs codecs, List<Journaled<?, ?>> actors) {
+    this.database = database;
+    this.validator = validator;
+    this.replay = new TrialReplay(codecs, actors);
+  }
+
+  public void start() {
+    Thread.ofPlatform().daemon().name("journal-tail").start(this::run);
+  }
+
+  private void run() {
+    while (!readers.isShutdown()) {
+      poll();
+      Uninterruptibles.sleepUninterruptibly(POLL_INTERVAL);
+    }
+    disconnect();
+  }
+
+  /**
+   * Returns why this machine could not replay the journal, from memory. An outage is no such
+   * reason.
+   */
   public Optional<String> unreadable() {
-    return Optional.empty();
+    return isRefused
+        ? Optional.of("the database refuses to read the journal; see the database's log")
+        : replay.obstacle();
+  }
+
+  /**
+   * Replays the events that the last holder wrote after the last poll.
+   *
+   * @throws SeatLost after giving up the seat, if this machine cannot replay them
+   */
+  public void requireReadable(HeldSeat seat) {
+    SharedJournal journal = new SharedJournal(seat);
+    List<SharedJournal.End> ends = journal.ends();
+    Optional<String> obstacle = advance(journal, ends);
+    if (obstacle.isPresent()) {
+      seat.giveUp();
+      throw seat.lose(obstacle.get());
+    }
+  }
+
+  private Optional<String> advance(SharedJournal journal, List<SharedJournal.End> ends) {
+    return replay.advance(
+        journal,
+        ends.stream()
+            .map(SharedJournal.End::stream)
+            .filter(name -> !Streams.isOfMachine(name))
+            .toList(),
+        Maps.filterKeys(newest, ends::contains).values());
+  }
+
+  void poll() {
+    try {
+      if (session.isEmpty()) {
+        connect();
+      }
+      List<SharedJournal.End> ends = refresh();
+      isAvailable = true;
+      advance(tables, ends);
+      isRefused = false;
+    } catch (SQLException | JournalUnavailable | OperatorError failure) {
+      isAvailable = false; // the machine's poller reports the state of the database
+    }
+  }
+
+  private void connect() throws SQLException {
+    Connection opened = database.watch();
+    try {
+      database.requireNoOther(Database.seat(opened), validator.hex());
+      // Lost copies are made again, so readers need not wait while a replica confirms them.
+      Sql.execute(opened, "SET synchronous_commit = local");
+      session = Optional.of(opened);
+    } catch (SQLException | RuntimeException e) {
+      Database.close(opened);
+      throw e;
+    }
+  }
+
+  private void disconnect() {
+    Optional<Connection> old = session;
+    isAvailable = false;
+    session = Optional.empty();
+    old.ifPresent(Database::close);
+  }
+
+  private <T> List<T> rows(String sql, Sql.Row<T> read, Object... values) {
+    inUse.lock();
+    try {
+      Connection open =
+          session.orElseThrow(() -> new JournalUnavailable(new SQLException("not connected")));
+      return Sql.rows(open, sql, read, values);
+    } catch (SQLException e) {
+      String state = String.valueOf(e.getSQLState());
+      if (REFUSALS.contains(state) && sql.contains("event_journal")) {
+        isRefused = true;
+      }
+      // A refused statement or a full disk (class 53) leaves the session usable.
+      if (!REFUSALS.contains(state) && !state.startsWith("53")) {
+        disconnect();
+      }
+      throw new JournalUnavailable(e);
+    } finally {
+      inUse.unlock();
+    }
+  }
+
+  /** Reads the ends of all streams. The lock keeps an older answer from replacing a newer one. */
+  private List<SharedJournal.End> refresh() {
+    inUse.lock();
+    try {
+      List<SharedJournal.End> ends = new ArrayList<>(tables.ends());
+      ends.addAll(tables.machineEnds());
+      newest =
+          Maps.toMap(ends, end -> Optional.ofNullable(newest.get(end)).orElseGet(() -> read(end)));
+      return ends;
+    } finally {
+      inUse.unlock();
+    }
+  }
+
+  private LinkChain read(SharedJournal.End end) {
+    Optional<Hash> link = tables.link(new EventId(end.stream(), end.sequence()));
+    return new LinkChain(end.stream(), end.sequence(), link.orElse(JournalRecord.NOTHING_BEFORE));
+  }
+
+  /**
+   * Adds records to the copy of a machine's stream, unless that copy no longer ends at {@code
+   * seen}. Record 1 begins a new history.
+   */
+  void append(LinkChain seen, List<JournalRecord> records) {
+    String stream = seen.stream();
+    inUse.lock();
+    try {
+      int history =
+          refresh().stream()
+              .filter(end -> end.stream().equals(stream))
+              .mapToInt(SharedJournal.End::history)
+              .findAny()
+              .orElse(0);
+      if (ends().getOrDefault(stream, LinkChain.start(stream)).equals(seen)) {
+        tables.append(stream, records.getFirst().sequence() == 1 ? history + 1 : history, records);
+        refresh();
+      }
+    } finally {
+      inUse.unlock();
+    }
+  }
+
+  @Override
+  public CompletionStage<List<String>> streams() {
+    return CompletableFuture.supplyAsync(
+        () ->
+            Stream.concat(
+                    refresh().stream().map(SharedJournal.End::stream), replay.written().stream())
+                .distinct()
+                .sorted()
+                .toList(),
+        readers);
+  }
+
+  @Override
+  public CompletionStage<List<JournalRecord>> records(String stream, long from, int limit) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          List<JournalRecord> records =
+              tables.page(stream, from, limit).stream()
+                  .map(
+                      entry ->
+                          entry
+                              .readable()
+                              .orElseThrow(() -> JournalDamage.missing(stream, entry.sequence())))
+                  .toList();
+          LinkChain.requireLinked(stream, from, records);
+          return records;
+        },
+        readers);
+  }
+
+  @Override
+  public SortedMap<String, LinkChain> ends() {
+    return new TreeMap<>(Maps.uniqueIndex(newest.values(), LinkChain::stream));
+  }
+
+  @Override
+  public List<Journaled<?, ?>> states() {
+    return replay.states();
+  }
+
+  @Override
+  public boolean isShared() {
+    return true;
+  }
+
+  @Override
+  public boolean isAvailable() {
+    return isAvailable;
+  }
+
+  /** Does not wait, because the database may hang. The polling thread closes the session. */
+  @Override
+  public void close() {
+    readers.shutdown();
   }
 }

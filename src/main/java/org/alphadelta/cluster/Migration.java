@@ -147,7 +147,7 @@ public final class Migration {
           validator,
           seat -> {
             new SharedHome(disk, home, new PostgresStore(seat)).copyThere();
-            new SharedJournal(seat).copyFrom(journal);
+            SharedJournal.copy(journal, seat);
           });
       remember();
     } catch (SQLException e) {

@@ -1,12 +1,8 @@
 package org.alphadelta.home;
 
 import java.util.Collection;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.journal.EventCodec;
 import org.alphadelta.journal.EventCodecs;
-import org.alphadelta.journal.Streams;
 import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.store.disk.HomeLayout;
 
@@ -15,8 +11,6 @@ import org.alphadelta.store.disk.HomeLayout;
  * so a new event type does not raise the number in the home's {@link FormatFile}.
  */
 final class HomeFormat {
-  /** The mainnet build takes over journals with these events, and only archives them. */
-  private static final String UPGRADE_EVENTS = Streams.SUCCESSION + ".";
 
   private HomeFormat() {}
 
@@ -26,10 +20,8 @@ final class HomeFormat {
    * @throws OperatorError with exit code 11 if it cannot
    */
   static void requireKnown(HomeLayout home, Collection<String> manifests, EventCodecs codecs) {
-    Set<String> known = codecs.all().stream().map(EventCodec::manifest).collect(Collectors.toSet());
-    boolean upgrades = known.stream().anyMatch(name -> name.startsWith(UPGRADE_EVENTS));
     for (String manifest : manifests) {
-      if (!known.contains(manifest) && (upgrades || !manifest.startsWith(UPGRADE_EVENTS))) {
+      if (!codecs.canReplay(manifest)) {
         throw new FormatFile(home).newer("its journal has the event type " + manifest);
       }
     }

@@ -3,17 +3,27 @@ package org.alphadelta.journal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.codec.Canonical;
 
 /**
  * All codecs for journal events that this build of adn knows. Reading finds a codec by the type
  * name stored in a record (its manifest), and writing finds it by the event's class.
  */
 public final class EventCodecs {
+  /**
+   * Marks the event types that older builds may skip. No signature or upgrade may depend on one.
+   */
+  private static final String INFORMATIONAL = Streams.NODE + ".info.";
+
+  /** The mainnet build takes over journals with these events, and only archives them. */
+  private static final String UPGRADE_EVENTS = Streams.SUCCESSION + ".";
+
   private final Map<String, EventCodec<?>> byManifest = new TreeMap<>();
   private final Map<String, EventCodec<?>> byType = new TreeMap<>();
   private final Names names;
@@ -112,5 +122,33 @@ public final class EventCodecs {
     return codec == null
         ? new EventReading.Unknown(record.manifest())
         : codec.read(record.payload(), names);
+  }
+
+  /** Returns whether a build that lacks this record's event type may skip it. */
+  public static boolean isInformational(JournalRecord record) {
+    return record.stream().equals(Streams.NODE) && record.manifest().startsWith(INFORMATIONAL);
+  }
+
+  /** Returns whether this build knows an event type or may skip it, in the type's own stream. */
+  public boolean canReplay(String manifest) {
+    return byManifest.containsKey(manifest)
+        || manifest.startsWith(INFORMATIONAL)
+        || (manifest.startsWith(UPGRADE_EVENTS)
+            && byManifest.keySet().stream().noneMatch(name -> name.startsWith(UPGRADE_EVENTS)));
+  }
+
+  /**
+   * Returns the event for a replay, which may be a {@link SkippedEvent}. Returns empty if the
+   * replay must stop.
+   */
+  public Optional<Canonical> forReplay(JournalRecord record) {
+    return switch (read(record)) {
+      case EventReading.Known known -> Optional.of(known.event());
+      case EventReading.Unknown(String manifest) ->
+          canReplay(manifest) && manifest.startsWith(record.stream() + ".")
+              ? Optional.of(new SkippedEvent(record.payload()))
+              : Optional.empty();
+      case EventReading.Malformed malformed -> Optional.empty();
+    };
   }
 }

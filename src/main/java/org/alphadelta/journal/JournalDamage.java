@@ -10,4 +10,8 @@ public final class JournalDamage extends IllegalStateException {
   public JournalDamage(String what) {
     super("the journal is damaged: " + what + "; see docs/monitoring/damage.md");
   }
+
+  public static JournalDamage missing(String stream, long sequence) {
+    return new JournalDamage("record " + stream + " " + sequence + " is missing or was changed");
+  }
 }

@@ -2,6 +2,7 @@ package org.alphadelta.journal;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.alphadelta.core.Hash;
@@ -82,5 +83,27 @@ public record LinkChain(@Field(1) String stream, @Field(2) long sequence, @Field
               record.expectedLink()));
     }
     return new LinkChain(stream, record.sequence(), record.link());
+  }
+
+  /**
+   * Checks a page of records, and returns the sequence number that follows it.
+   *
+   * @throws JournalDamage if a record is changed or missing
+   */
+  public static long requireLinked(String stream, long from, List<JournalRecord> records) {
+    long next = from;
+    for (int i = 0; i < records.size(); i++) {
+      JournalRecord record = records.get(i);
+      boolean follows =
+          record.sequence() == next
+              && (i == 0 || record.previous().equals(records.get(i - 1).link()));
+      if (!follows
+          || !record.stream().equals(Streams.stored(stream))
+          || !record.link().equals(record.expectedLink())) {
+        throw JournalDamage.missing(stream, next);
+      }
+      next++;
+    }
+    return next;
   }
 }

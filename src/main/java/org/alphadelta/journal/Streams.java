@@ -34,4 +34,36 @@ public final class Streams {
   public static String evidence(ChainKind kind) {
     return "evidence-" + kind.label();
   }
+
+  /** Returns whether a machine of a cluster shows its own stream of this name to the others. */
+  public static boolean isKeptByMachines(String name) {
+    return name.equals(NODE) || name.equals(GENESIS) || isEvidence(name);
+  }
+
+  public static boolean isEvidence(String name) {
+    return name.startsWith("evidence-");
+  }
+
+  /**
+   * Returns the name under which a cluster shows a machine's own stream, such as {@code node@m1}.
+   */
+  public static String ofMachine(String stream, String machine) {
+    return stream + "@" + machine;
+  }
+
+  public static boolean isOfMachine(String name) {
+    return name.contains("@");
+  }
+
+  /** Returns the name without a machine. Only this name is stored and hashed in the records. */
+  public static String stored(String name) {
+    return isOfMachine(name) ? name.substring(0, name.indexOf('@')) : name;
+  }
+
+  /**
+   * Returns the name of {@code stream} on the machine that {@code other} names, if it names one.
+   */
+  public static String beside(String other, String stream) {
+    return stream + other.substring(stored(other).length());
+  }
 }

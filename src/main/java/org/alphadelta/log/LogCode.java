@@ -221,6 +221,8 @@ public enum LogCode {
       MANY,
       "This machine has moved the seat to a machine with more peers, or with the remote signer."),
   SEAT_NOT_MOVED(WARN, FEW, "This machine could not move the seat."),
+  SEAT_JOURNAL_NOT_COPIED(
+      WARN, FEW, "This machine's own journal events do not reach the database."),
   SEAT_SIGNATURES_CHECKED(WARN, MANY, "The database may have lost signatures, and was corrected."),
   CLUSTER_COORDINATOR(INFO, MANY, "Another machine now coordinates the machines."),
   CLUSTER_MEMBERSHIP(WARN, MANY, "This machine has trouble joining the other machines."),

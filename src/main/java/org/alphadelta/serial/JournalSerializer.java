@@ -51,8 +51,16 @@ public final class JournalSerializer extends SerializerWithStringManifest {
     return switch (codecs.read(record)) {
       case EventReading.Known known -> new Linked<>(record, known.event());
       case EventReading.Unknown unknown ->
-          throw new NotSerializableException(
-              place(record) + ": this build has no codec for " + unknown.manifest());
+          new Linked<>(
+              record,
+              codecs
+                  .forReplay(record)
+                  .orElseThrow(
+                      () ->
+                          new NotSerializableException(
+                              place(record)
+                                  + ": this build has no codec for "
+                                  + unknown.manifest())));
       case EventReading.Malformed malformed ->
           throw new NotSerializableException(
               place(record) + ": " + malformed.manifest() + " is malformed: " + malformed.why());

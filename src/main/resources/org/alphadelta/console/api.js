@@ -78,7 +78,7 @@ function announce(topic, detail) {
 /**
  * Calls `listener(data, topic)` for each event until `signal` aborts. Besides the topics of
  * /v1/events (except 'transaction'), there are 'status' (`node` has changed) and 'position' (the
- * stream has started afresh or the tab has none, so events may have been missed).
+ * stream has started afresh or has a gap, or the tab has none, so events may have been missed).
  */
 export function on(topics, listener, signal) {
   for (const topic of topics) {
@@ -137,6 +137,7 @@ function connect() {
     failures = 0;
     announce('position');
   });
+  stream.addEventListener('gap', () => announce('position'));
   stream.addEventListener('error', reconnectLater);
 }
 

@@ -29,6 +29,7 @@ import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.ledger.SplitChains;
@@ -248,5 +249,34 @@ class EventTopicsTest {
   void anIdFromBeforeARestartLeavesAGapAndGetsTheChangesSinceTheStart() {
     peerLeaves();
     assertThat(after("peer", "peer=7")).extracting(Event::type).containsExactly("gap", "peer");
+  }
+
+  @Test
+  void everyIdOfALostHistoryGivesOneGapAndThenTheStreamFromItsStart() {
+    List<GovernorEvent> events = Histories.governor();
+    node.journal = Optional.of(Histories.stream("governor", events.subList(0, 4)));
+    String topics = "proposal,vote,journal";
+    List<Event> read = after(topics, "0");
+    assertThat(read).anyMatch(event -> event.id().contains(".part"));
+
+    for (int length : List.of(0, 2, 4, 6)) {
+      node.journal =
+          Optional.of(Histories.stream("governor", events.reversed().subList(0, length)));
+      for (Event last : read) {
+        List<Event> resumed = after(topics, last.id());
+        assertThat(resumed).as(last.id()).first().extracting(Event::type).isEqualTo("gap");
+        assertThat(resumed.subList(1, resumed.size())).isEqualTo(after(topics, "0"));
+      }
+    }
+  }
+
+  @Test
+  void aBareNumberIsValidUnlessItIsBeyondTheEnd() {
+    node.journal = Optional.of(Histories.decisions(2));
+
+    assertThat(after("journal", "ratifier=1")).extracting(Event::type).containsExactly("journal");
+    assertThat(after("journal", "ratifier=3"))
+        .extracting(Event::type)
+        .containsExactly("gap", "journal", "journal");
   }
 }

@@ -6,11 +6,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Hang;
@@ -19,6 +21,7 @@ import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.actor.governance.Governor;
+import org.alphadelta.actor.node.JournalView;
 import org.alphadelta.actor.node.NodeFeed;
 import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.actor.node.NodeStatus;
@@ -56,6 +59,7 @@ import org.alphadelta.governance.GovernorState;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.journal.Streams;
@@ -101,6 +105,8 @@ public final class FakeNode implements NodePort {
 
   /** Present if the node is a machine of a clustered validator. */
   public volatile Optional<SeatStatus> seat = Optional.empty();
+
+  public volatile JournalView shown = new OwnJournal();
 
   /** The records that replace the usual journal. */
   volatile Optional<List<JournalRecord>> journal = Optional.empty();
@@ -311,34 +317,56 @@ public final class FakeNode implements NodePort {
   }
 
   @Override
-  public CompletionStage<List<String>> journalStreams() {
-    return CompletableFuture.completedFuture(
-        journal.isPresent()
-            ? List.copyOf(journalEnds().keySet())
-            : List.of(Streams.GENESIS, Streams.GOVERNOR));
+  public JournalView journal() {
+    return shown;
   }
 
   @Override
-  public CompletionStage<List<JournalRecord>> journalRecords(
-      String stream, long fromSequence, int limit) {
-    return CompletableFuture.completedFuture(
-        records(stream).stream().filter(r -> r.sequence() >= fromSequence).limit(limit).toList());
+  public CompletionStage<Boolean> journalAnswers() {
+    return CompletableFuture.completedFuture(true);
   }
 
-  @Override
-  public List<Journaled<?, ?>> journalStates() {
-    Journaled<GovernorEvent, GovernorState> state = Governor.start();
-    for (JournalRecord record : records(Streams.GOVERNOR)) {
-      state = state.replay(record, ((EventReading.Known) NodeEvents.codecs().read(record)).event());
+  private final class OwnJournal implements JournalView {
+    @Override
+    public CompletionStage<List<String>> streams() {
+      return CompletableFuture.completedFuture(
+          journal.isPresent()
+              ? List.copyOf(ends().keySet())
+              : List.of(Streams.GENESIS, Streams.GOVERNOR));
     }
-    return List.of(state);
-  }
 
-  @Override
-  public Map<String, Long> journalEnds() {
-    Map<String, Long> ends = new TreeMap<>(Map.of(Streams.GOVERNOR, 1L + votes));
-    journal.ifPresent(all -> all.forEach(record -> ends.put(record.stream(), record.sequence())));
-    return ends;
+    @Override
+    public CompletionStage<List<JournalRecord>> records(
+        String stream, long fromSequence, int limit) {
+      return CompletableFuture.completedFuture(
+          FakeNode.this.records(stream).stream()
+              .filter(r -> r.sequence() >= fromSequence)
+              .limit(limit)
+              .toList());
+    }
+
+    @Override
+    public List<Journaled<?, ?>> states() {
+      Journaled<GovernorEvent, GovernorState> state = Governor.start();
+      for (JournalRecord record : FakeNode.this.records(Streams.GOVERNOR)) {
+        state =
+            state.replay(record, ((EventReading.Known) NodeEvents.codecs().read(record)).event());
+      }
+      return List.of(state);
+    }
+
+    @Override
+    public SortedMap<String, LinkChain> ends() {
+      SortedMap<String, LinkChain> ends = new TreeMap<>();
+      journal
+          .map(List::stream)
+          .orElseGet(
+              () ->
+                  Stream.of(Streams.GENESIS, Streams.GOVERNOR)
+                      .flatMap(name -> FakeNode.this.records(name).stream()))
+          .forEach(r -> ends.put(r.stream(), new LinkChain(r.stream(), r.sequence(), r.link())));
+      return ends;
+    }
   }
 
   @Override

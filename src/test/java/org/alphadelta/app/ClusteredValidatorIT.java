@@ -12,11 +12,15 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.api.EventClient;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.backup.SignStates;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.SharedRecords;
@@ -29,6 +33,7 @@ import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.SystemCommand;
+import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.metrics.Scrape;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -163,10 +168,82 @@ class ClusteredValidatorIT extends OnPostgres {
     until(() -> reachesTheGovernor(sole));
     until(
         () ->
-            sole.get(first, "/v1/journal/streams/node/events?from=1&limit=500")
+            sole.get(first, "/v1/journal/streams/node@m0/events?from=1&limit=500")
                 .body()
                 .findValuesAsText("manifest")
                 .contains("node.seat-lost.1"));
+  }
+
+  @Test
+  @Tag("full")
+  void aClientGetsEveryJournalEventOnceWhileTheSeatLeavesAndReturns() throws IOException {
+    SoleValidator sole = SoleValidator.found(directory);
+    join(sole.home(), 0);
+    Path home = another(sole);
+    join(home, 1);
+    leavesTheSeatWithoutAGenesis(home);
+    SoleValidator.command("genesis", "import", sole.pair().toString(), "--home", home.toString());
+    JournalClient client = new JournalClient();
+    try (sole;
+        Adn.RunningNode first = holding(sole);
+        Adn.RunningNode second = Adn.RunningNode.start(home, directory.resolve("m1.log"))) {
+      until(() -> client.readsTakeovers(ports.get(0), 1));
+      for (String holder : List.of("m1", "m0")) {
+        long takeovers = client.takeovers + 1;
+        until(() -> OnClusterHome.at(home, "cluster seat move " + holder).exitCode() == 0);
+        until(() -> client.readsTakeovers(ports.get(0), takeovers));
+      }
+      String all = "/v1/journal/events?limit=200";
+      until(() -> sole.get(first, all).body().equals(sole.get(second, all).body()));
+      assertThat(
+              sole.get(first, "/v1/journal/streams/node%40m1/events/2")
+                  .body()
+                  .path("intact")
+                  .asBoolean())
+          .isTrue();
+      for (String source : List.of("--home=" + home, "--node=" + second.rest())) {
+        assertThat(SoleValidator.command("journal", "show", source).findValuesAsText("stream"))
+            .contains("node", "node@m0", "node@m1");
+        assertThat(
+                SoleValidator.command("journal", "explain", "stop", "--machine=m0", source)
+                    .toString())
+            .contains("node@m0 ");
+        SoleValidator.command("journal", "verify", source);
+      }
+
+      first.kill();
+      long takeovers = client.takeovers + 1;
+      until(() -> client.readsTakeovers(ports.get(1), takeovers));
+    }
+    assertThat(client.ends).containsKeys("node", "genesis", "node@m0", "node@m1", "genesis@m1");
+    String stored =
+        "SELECT count(*) FROM adn.event_journal WHERE position('node.seat-taken' IN event_payload) > 0";
+    assertThat(Long.parseLong(sql(stored))).isEqualTo(client.takeovers);
+  }
+
+  /** Follows the journal across connections, and demands that each event links to the last one. */
+  private static final class JournalClient {
+    private final Map<String, String> ends = new TreeMap<>();
+    private String lastId = "0";
+    private long takeovers;
+
+    boolean readsTakeovers(int port, long count) throws IOException {
+      try (EventClient events = new EventClient(port, lastId)) {
+        while (takeovers < count) {
+          assertThat(events.next("event: ")).isEqualTo("journal");
+          String id = events.next("id: ");
+          JsonNode event = Json.parse(events.next("data: "));
+          String stream = event.path("stream").asText();
+          assertThat(event.path("previous").asText())
+              .as(id)
+              .isEqualTo(ends.getOrDefault(stream, JournalRecord.NOTHING_BEFORE.hex()));
+          ends.put(stream, event.path("link").asText());
+          lastId = id;
+          takeovers += event.path("manifest").asText().startsWith("node.seat-taken") ? 1 : 0;
+        }
+      }
+      return true;
+    }
   }
 
   /** The second machine gets the blocks of both generations only from the database. */

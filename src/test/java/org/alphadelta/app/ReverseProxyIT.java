@@ -21,6 +21,7 @@ import java.util.stream.LongStream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.api.EventClient;
 import org.alphadelta.harness.Ports;
+import org.alphadelta.journal.Bookmark;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -245,7 +246,8 @@ class ReverseProxyIT {
     for (JsonNode end : ends) {
       String stream = end.path("stream").asText();
       LongStream.rangeClosed(
-              Long.parseLong(seen.getOrDefault(stream, "0")) + 1, end.path("sequence").asLong())
+              Bookmark.parse(seen.getOrDefault(stream, "0")).sequence() + 1,
+              end.path("sequence").asLong())
           .forEach(sequence -> events.add("event " + stream + "=" + sequence));
     }
     return events;

@@ -255,4 +255,23 @@ public final class Histories {
     return new RatifierEvent.ProposalClosed(
         CHAIN, id, height, hash("block " + height), GOVERNORS, PUBLICS, status, Optional.empty());
   }
+
+  /** Returns a stream with one more record, whose event type no build knows. */
+  public static List<JournalRecord> withUnknown(List<JournalRecord> stream, String manifest) {
+    JournalRecord last = stream.getLast();
+    List<JournalRecord> longer = new ArrayList<>(stream);
+    longer.add(
+        new JournalRecord(
+                last.stream(),
+                last.sequence() + 1,
+                last.link(),
+                manifest,
+                Bytes.utf8("new"),
+                last.timeMillis() + 1,
+                last.link(),
+                Optional.empty(),
+                Optional.empty())
+            .linked());
+    return longer;
+  }
 }

@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Family;
+import org.alphadelta.journal.SkippedEvent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -156,6 +157,7 @@ class PublishedSchemaTest {
             .collect(Collectors.toSet());
     values.removeAll(covered);
     values.remove(Envelope.class);
+    values.remove(SkippedEvent.class); // it only carries the bytes of a later version
     assertThat(values).isEmpty();
   }
 

@@ -5,9 +5,11 @@ import com.google.common.base.Throwables;
 import java.io.NotSerializableException;
 import java.time.Duration;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.alphadelta.actor.JournalReplay;
+import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.StreamStates;
 import org.alphadelta.journal.JournalDamage;
 import org.alphadelta.journal.JournalRecord;
@@ -23,7 +25,7 @@ import org.alphadelta.journal.Linked;
  * must have its own hash and link to its predecessor, and the stream must reach the newest record
  * that the node remembers.
  */
-final class JournalQueries {
+final class JournalQueries implements JournalView {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final JournalReplay replay;
@@ -34,19 +36,27 @@ final class JournalQueries {
     this.states = states;
   }
 
-  /** Returns the names of all streams, sorted. Fails if the journal does not answer. */
-  CompletionStage<List<String>> streams() {
+  @Override
+  public SortedMap<String, LinkChain> ends() {
+    return states.ends();
+  }
+
+  @Override
+  public List<Journaled<?, ?>> states() {
+    return states.all();
+  }
+
+  @Override
+  public CompletionStage<List<String>> streams() {
     List<String> names = states.streams();
     return names.isEmpty()
         ? CompletableFuture.completedStage(names)
         : replay.read(names.getFirst(), 1, 0, 0).thenApply(none -> names);
   }
 
-  /**
-   * Returns up to {@code limit} consecutive records, starting at {@code from}. Fails with {@link
-   * JournalDamage} if one of them is changed or missing, or if the stream's newest record is.
-   */
-  CompletionStage<List<JournalRecord>> records(String stream, long from, int limit) {
+  /** Also fails if the stream's newest record is changed or missing. */
+  @Override
+  public CompletionStage<List<JournalRecord>> records(String stream, long from, int limit) {
     // A read snapshot of the pure Java LevelDB can lose a stream's counter to a compaction,
     // although the database is intact. A second read takes a new snapshot.
     return checked(stream, from, limit)
@@ -63,9 +73,9 @@ final class JournalQueries {
         .thenCompose(present -> read(stream, from, Long.MAX_VALUE, limit))
         .thenApply(
             records -> {
-              long next = requireLinked(stream, from, records);
+              long next = LinkChain.requireLinked(stream, from, records);
               if (records.size() < limit && next <= end.sequence()) {
-                throw missing(stream, next);
+                throw JournalDamage.missing(stream, next);
               }
               return records;
             });
@@ -77,32 +87,10 @@ final class JournalQueries {
         .thenApply(
             found -> {
               if (found.stream().map(JournalRecord::link).noneMatch(end.link()::equals)) {
-                throw missing(end.stream(), end.sequence());
+                throw JournalDamage.missing(end.stream(), end.sequence());
               }
               return end;
             });
-  }
-
-  /** Checks a page of records, and returns the sequence number that follows it. */
-  private static long requireLinked(String stream, long from, List<JournalRecord> records) {
-    long next = from;
-    for (int i = 0; i < records.size(); i++) {
-      JournalRecord record = records.get(i);
-      boolean follows =
-          record.sequence() == next
-              && (i == 0 || record.previous().equals(records.get(i - 1).link()));
-      if (!follows
-          || !record.stream().equals(stream)
-          || !record.link().equals(record.expectedLink())) {
-        throw missing(stream, next);
-      }
-      next++;
-    }
-    return next;
-  }
-
-  private static JournalDamage missing(String stream, long sequence) {
-    return new JournalDamage("record " + stream + " " + sequence + " is missing or was changed");
   }
 
   private CompletionStage<List<JournalRecord>> read(String stream, long from, long to, int limit) {

@@ -7,16 +7,15 @@ import akka.actor.typed.RecipientRef;
 import akka.japi.function.Function;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Hang;
-import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.Replies;
 import org.alphadelta.actor.StreamStates;
 import org.alphadelta.actor.chain.LedgerView;
@@ -38,7 +37,6 @@ import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Ballot;
-import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.SignedTransaction;
@@ -57,15 +55,22 @@ public final class LiveNode implements NodePort {
   private final ActorSystem<Node.Command> system;
   private final Supplier<NetworkId> network;
   private final Node.Services services;
-  private final StreamStates states;
+  private final JournalView shown;
   private final JournalQueries journal;
   private final ParameterStore parameters;
   private final ArchivedChains archive;
   private final List<GenesisPairId> dropped;
 
-  /** The files that requests read without an actor. */
+  /**
+   * The files that requests read without an actor.
+   *
+   * @param journal takes the journal that this node writes, and returns the one to show
+   */
   public record Stores(
-      ParameterStore parameters, ArchivedChains archive, List<GenesisPairId> dropped) {}
+      ParameterStore parameters,
+      ArchivedChains archive,
+      List<GenesisPairId> dropped,
+      UnaryOperator<JournalView> journal) {}
 
   public LiveNode(
       ActorSystem<Node.Command> system,
@@ -79,8 +84,9 @@ public final class LiveNode implements NodePort {
     this.system = system;
     this.network = network;
     this.services = services;
-    this.states = states;
+
     this.journal = new JournalQueries(system, states);
+    this.shown = stores.journal().apply(journal);
   }
 
   @Override
@@ -234,24 +240,13 @@ public final class LiveNode implements NodePort {
   }
 
   @Override
-  public CompletionStage<List<String>> journalStreams() {
-    return journal.streams();
+  public JournalView journal() {
+    return shown;
   }
 
   @Override
-  public CompletionStage<List<JournalRecord>> journalRecords(
-      String stream, long fromSequence, int limit) {
-    return journal.records(stream, fromSequence, limit);
-  }
-
-  @Override
-  public List<Journaled<?, ?>> journalStates() {
-    return states.all();
-  }
-
-  @Override
-  public Map<String, Long> journalEnds() {
-    return states.ends();
+  public CompletionStage<Boolean> journalAnswers() {
+    return journal.streams().handle((all, error) -> error == null);
   }
 
   @Override

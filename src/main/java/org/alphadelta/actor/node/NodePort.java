@@ -1,12 +1,10 @@
 package org.alphadelta.actor.node;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Hang;
-import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.consensus.message.Evidence;
@@ -22,7 +20,6 @@ import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
-import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionFate;
@@ -119,20 +116,10 @@ public interface NodePort extends ValidatorPort {
   /** Returns a stored parameter file. Unlike the other methods, this one waits for the disk. */
   Optional<Bytes> parameterFile(Cid cid);
 
-  CompletionStage<List<String>> journalStreams();
+  JournalView journal();
 
-  /** Returns the state of every event-sourced actor as of its newest durable event. */
-  List<Journaled<?, ?>> journalStates();
-
-  /**
-   * Returns up to {@code limit} records of a stream, starting at {@code fromSequence}. Sequence
-   * numbers start at 1. The records are verified. The result fails with {@link
-   * org.alphadelta.journal.JournalDamage} if a record is changed or missing.
-   */
-  CompletionStage<List<JournalRecord>> journalRecords(String stream, long fromSequence, int limit);
-
-  /** Returns the sequence number of each stream's newest durable record, without reading any. */
-  Map<String, Long> journalEnds();
+  /** Returns whether the store to which this node writes its events answers. */
+  CompletionStage<Boolean> journalAnswers();
 
   NodeFeed feed();
 

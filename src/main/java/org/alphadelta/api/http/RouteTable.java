@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.alphadelta.journal.JournalDamage;
+import org.alphadelta.journal.JournalUnavailable;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.disk.StoreDamage;
 
@@ -121,6 +122,12 @@ public final class RouteTable {
               Status.UNEXPECTED,
               "store-damaged",
               "The node's copy of this data is damaged. Ask another node.")
+          .answer();
+    }
+    if (cause instanceof JournalUnavailable) {
+      return Problem.of(
+              Status.UNAVAILABLE, "journal-unavailable", String.valueOf(cause.getMessage()))
+          .withHint("Try again later, or ask another machine.")
           .answer();
     }
     String request = call.method() + " /" + String.join("/", call.segments());

@@ -102,15 +102,18 @@ public final class BrowsingRoutes {
     boolean withFields = call.flag("fields");
     int limit = (int) call.number("limit", DEFAULT_EVENTS, 1, MAX_EVENTS);
     SortedMap<String, Long> ends = journal.ends();
-    JournalCursor start =
+    Optional<JournalCursor> given =
         call.text("cursor")
-            .map(text -> Call.parsed("cursor", text, "the cursor of a page", JournalCursor::parse))
-            .orElse(isForward ? JournalCursor.BEGINNING : new JournalCursor(ends));
+            .map(text -> Call.parsed("cursor", text, "the cursor of a page", JournalCursor::parse));
     EventFilter filter = filter(call);
-    SortedMap<String, Long> position = new TreeMap<>();
-    ends.forEach((stream, end) -> position.put(stream, Math.min(start.of(stream), end)));
-    Map<String, Long> wanted = Maps.filterKeys(position, filter::includes);
     RecordSource records = journal.records();
+    Map<String, Long> origin = Maps.transformValues(ends, end -> isForward ? 0L : end);
+    SortedMap<String, Long> position = new TreeMap<>(origin);
+    List<String> diverged =
+        given.map(cursor -> resume(cursor, ends, records, position)).orElse(List.of());
+    position.putAll(Maps.filterKeys(origin, diverged::contains));
+    JournalCursor start = JournalCursor.at(position, records);
+    Map<String, Long> wanted = Maps.filterKeys(position, filter::includes);
     Timeline timeline =
         isForward ? Timeline.after(records, wanted, ends) : Timeline.before(records, wanted);
 
@@ -133,9 +136,24 @@ public final class BrowsingRoutes {
     return new JournalEntriesJson(
         found,
         start.toString(),
-        new JournalCursor(position).toString(),
+        JournalCursor.at(position, records).toString(),
         timeline.hasNext(),
-        searched);
+        searched,
+        diverged.stream().anyMatch(filter::includes));
+  }
+
+  /**
+   * Moves {@code position} to a client's cursor. Returns the streams whose history differs from the
+   * client's.
+   */
+  private List<String> resume(
+      JournalCursor cursor,
+      Map<String, Long> ends,
+      RecordSource records,
+      Map<String, Long> position) {
+    ends.forEach(
+        (stream, end) -> position.put(stream, Math.min(cursor.of(stream).sequence(), end)));
+    return cursor.differences(JournalCursor.at(position, records), journal.isShared());
   }
 
   /** Unknown streams and types are allowed, and match nothing. */
@@ -177,7 +195,8 @@ public final class BrowsingRoutes {
     String stream = call.pathParam("stream");
     long sequence = Call.number("sequence", call.pathParam("sequence"), 1, Long.MAX_VALUE);
     EventId id = new EventId(stream, sequence);
-    return new EventDetails(journal.records(), journal.ends(), journal.codecs())
+    SortedMap<String, Long> ends = journal.ends();
+    return new EventDetails(journal.records(), ends, journal.codecs())
         .detail(id)
         .orElseThrow(() -> unknown(id));
   }

@@ -1,5 +1,6 @@
 package org.alphadelta.api.journal;
 
+import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,11 +53,13 @@ record EventDetails(RecordSource records, Map<String, Long> ends, EventCodecs co
         record.map(JournalRecord::link),
         record.map(JournalRecord::previous),
         record.map(found -> found.payload().length()),
-        record.filter(found -> found.id().equals(id) && isLinked(found, before)).isPresent(),
+        record
+            .filter(found -> found.id().beside(id.stream()).equals(id) && isLinked(found, before))
+            .isPresent(),
         Optional.of(before).filter(this::exists).map(EventId::toString),
         Optional.of(after).filter(this::exists).map(EventId::toString),
         causes(item),
-        record.map(this::effects).orElse(List.of()));
+        record.map(found -> effects(id, found)).orElse(List.of()));
   }
 
   private boolean exists(EventId id) {
@@ -91,18 +94,18 @@ record EventDetails(RecordSource records, Map<String, Long> ends, EventCodecs co
   }
 
   private Optional<Item> cause(Item effect) {
-    return effect.readable().flatMap(JournalRecord::cause).flatMap(this::find);
+    return effect.cause().flatMap(this::find);
   }
 
   /** Looks at one page of each stream, from about the time of the cause. */
-  private List<JournalEntryJson> effects(JournalRecord cause) {
+  private List<JournalEntryJson> effects(EventId id, JournalRecord cause) {
     List<JournalEntryJson> effects = new ArrayList<>();
     if (cause.correlation().isEmpty()) {
       return effects;
     }
-    for (String stream : ends.keySet()) {
+    for (String stream : Sets.filter(ends.keySet(), name -> cause.id().beside(name).equals(id))) {
       long from =
-          stream.equals(cause.stream())
+          stream.equals(id.stream())
               ? cause.sequence() + 1
               : shortlyBefore(cause.timeMillis(), stream);
       for (StoredEntry entry : records.page(stream, from, Timeline.PAGE)) {
@@ -143,7 +146,7 @@ record EventDetails(RecordSource records, Map<String, Long> ends, EventCodecs co
         reading.map(EventReading::label).orElse("unreadable"),
         cut(item.sentence(codecs), maxSentence),
         record.flatMap(JournalRecord::correlation).map(Object::toString),
-        record.flatMap(JournalRecord::cause).map(Object::toString),
+        item.cause().map(Object::toString),
         record
             .filter(found -> found.payload().length() <= maxPayload)
             .flatMap(found -> reading)

@@ -2,19 +2,23 @@ package org.alphadelta.api.journal;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.alphadelta.core.Digits;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.journal.Bookmark;
+import org.alphadelta.journal.EventId;
 
 /**
  * A place between the events of a journal. Its text is a client's cursor, such as {@code
- * governor:7,node:2}, so the server keeps nothing for a client.
+ * governor:7~1f0c9a44d2e07b35}, so the server keeps nothing for a client.
  *
- * @param older the sequence number of each stream's last event before this place
+ * @param older each stream's last event before this place
  */
-record JournalCursor(SortedMap<String, Long> older) {
-  static final JournalCursor BEGINNING = new JournalCursor(new TreeMap<>());
+record JournalCursor(SortedMap<String, Bookmark> older) {
+
   private static final String NO_STREAM = "0";
 
   /**
@@ -23,20 +27,43 @@ record JournalCursor(SortedMap<String, Long> older) {
    * @throws IllegalArgumentException if the text has any other form
    */
   static JournalCursor parse(String text) {
-    SortedMap<String, Long> older = new TreeMap<>();
+    SortedMap<String, Bookmark> older = new TreeMap<>();
     if (!text.equals(NO_STREAM)) {
       for (String entry : text.split(",", -1)) {
         int colon = entry.indexOf(':');
-        long sequence = Digits.toLong(entry.substring(colon + 1));
-        checkArgument(colon > 0 && sequence >= 0, "not of the form STREAM:NUMBER");
-        older.put(entry.substring(0, colon), sequence);
+        checkArgument(colon > 0, "not of the form STREAM:NUMBER");
+        older.put(entry.substring(0, colon), Bookmark.parse(entry.substring(colon + 1)));
       }
     }
     return new JournalCursor(older);
   }
 
-  long of(String stream) {
-    return older.getOrDefault(stream, 0L);
+  /** Returns the cursor for a position of {@link org.alphadelta.inspect.read.Timeline}. */
+  static JournalCursor at(Map<String, Long> position, RecordSource records) {
+    SortedMap<String, Bookmark> older = new TreeMap<>();
+    position.forEach(
+        (stream, sequence) -> {
+          if (sequence > 0) {
+            older.put(
+                stream,
+                records
+                    .link(new EventId(stream, sequence))
+                    .map(link -> Bookmark.of(sequence, link))
+                    .orElse(Bookmark.of(sequence)));
+          }
+        });
+    return new JournalCursor(older);
+  }
+
+  Bookmark of(String stream) {
+    return older.getOrDefault(stream, Bookmark.of(0));
+  }
+
+  /** Returns the streams in which this cursor does not name the same record as {@code actual}. */
+  List<String> differences(JournalCursor actual, boolean isShared) {
+    return older.keySet().stream()
+        .filter(stream -> !of(stream).isAt(actual.of(stream), isShared))
+        .toList();
   }
 
   @Override

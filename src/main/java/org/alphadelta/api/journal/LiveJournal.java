@@ -1,13 +1,17 @@
 package org.alphadelta.api.journal;
 
+import com.google.common.collect.Maps;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import org.alphadelta.actor.node.JournalView;
 import org.alphadelta.actor.node.NodeFeed;
 import org.alphadelta.actor.node.NodePort;
+import org.alphadelta.core.Hash;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoredEntry;
@@ -15,7 +19,10 @@ import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.inspect.read.VerificationReport;
 import org.alphadelta.inspect.verify.JournalVerifier;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalDamage;
+import org.alphadelta.journal.LinkChain;
+import org.alphadelta.journal.Streams;
 
 /**
  * The journal of the node in this process. A read fails with {@link JournalDamage} as its cause if
@@ -31,38 +38,63 @@ public record LiveJournal(NodePort node, EventCodecs unnamed, JournalVerifier ve
   }
 
   @Override
+  public boolean isShared() {
+    return node.journal().isShared();
+  }
+
+  @Override
   public SortedMap<String, Long> ends() {
-    SortedMap<String, Long> ends = new TreeMap<>(node.journalEnds());
-    ends.values().removeIf(end -> end == 0);
-    return ends;
+    if (isShared()) {
+      answer(node.journal().streams()); // the client may have seen newer events on another machine
+    }
+    return new TreeMap<>(Maps.transformValues(newest(), LinkChain::sequence));
+  }
+
+  private SortedMap<String, LinkChain> newest() {
+    return Maps.filterValues(node.journal().ends(), end -> end.sequence() > 0);
+  }
+
+  private static <T> T answer(CompletionStage<T> read) {
+    return read.toCompletableFuture().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
   }
 
   /** Later events are left out, because their causes may lie in a stream that was read earlier. */
   @Override
   public RecordSource records() {
-    return new Snapshot(node, ends());
+    return new Snapshot(node.journal(), newest());
   }
 
-  private record Snapshot(NodePort node, SortedMap<String, Long> ends) implements RecordSource {
+  private record Snapshot(JournalView journal, SortedMap<String, LinkChain> ends)
+      implements RecordSource {
     @Override
     public List<String> streams() {
+      return allStreams().stream().filter(name -> !Streams.isOfMachine(name)).toList();
+    }
+
+    @Override
+    public List<String> allStreams() {
       return List.copyOf(ends.keySet());
     }
 
     @Override
+    public Optional<Hash> link(EventId id) {
+      LinkChain end = ends.get(id.stream());
+      return end != null && end.sequence() == id.sequence()
+          ? Optional.of(end.link())
+          : RecordSource.super.link(id);
+    }
+
+    @Override
     public List<StoredEntry> page(String stream, long from, int most) {
-      int limit = Math.clamp(ends.getOrDefault(stream, 0L) - from + 1, 0, most);
+      int limit =
+          Math.clamp(
+              ends.getOrDefault(stream, LinkChain.start(stream)).sequence() - from + 1, 0, most);
       // LevelDB would store the name of an unknown stream that it is asked for.
       if (from < 1 || limit == 0) {
         return List.of();
       }
 
-      return node
-          .journalRecords(stream, from, limit)
-          .toCompletableFuture()
-          .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-          .join()
-          .stream()
+      return answer(journal.records(stream, from, limit)).stream()
           .<StoredEntry>map(record -> new StoredEntry.Recorded(record.sequence(), record))
           .toList();
     }

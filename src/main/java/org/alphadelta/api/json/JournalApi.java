@@ -34,7 +34,8 @@ public interface JournalApi {
       @JsonPropertyDescription("The proposal, upgrade or joining that it is about.")
           @JsonInclude(NON_ABSENT)
           Optional<String> correlation,
-      @JsonPropertyDescription("The record that has caused it.") @JsonInclude(NON_ABSENT)
+      @JsonPropertyDescription("The record that has caused it, without a machine's name.")
+          @JsonInclude(NON_ABSENT)
           Optional<String> cause,
       @JsonPropertyDescription("`known`, `unknown` or `malformed`: whether it decodes.")
           String reading,

@@ -37,7 +37,10 @@ public interface JournalViewApi {
       @JsonPropertyDescription("The cursor at which this page began.") String start,
       @JsonPropertyDescription("The cursor at which it ended.") String next,
       @JsonPropertyDescription("Whether events remain to be searched after `next`.") boolean more,
-      @JsonPropertyDescription("The number of events between the two cursors.") long searched) {}
+      @JsonPropertyDescription("The number of events between the two cursors.") long searched,
+      @JsonPropertyDescription(
+              "Whether the cursor was of another history, as after a restore. The streams that differ then begin again.")
+          boolean gap) {}
 
   record JournalDetailJson(
       JournalEntryJson event,

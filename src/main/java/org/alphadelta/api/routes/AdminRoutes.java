@@ -215,7 +215,7 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
   }
 
   private Answer streams(Call call) {
-    return Answer.ok(new StreamsJson(await(node.journalStreams())));
+    return Answer.ok(new StreamsJson(await(node.journal().streams())));
   }
 
   private Answer records(Call call) {

@@ -8,6 +8,7 @@ import org.alphadelta.api.json.EventApi.GapEventJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.Topic;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.journal.Bookmark;
 
 /** The text of some server-sent events for one client, and the position that they reach. */
 final class EventBatch {
@@ -49,12 +50,16 @@ final class EventBatch {
    * @return whether the client now has the whole item
    */
   boolean add(String source, long item, int count, IntFunction<Event> events) {
+    return add(source, Bookmark.of(item), count, events);
+  }
+
+  boolean add(String source, Bookmark item, int count, IntFunction<Event> events) {
     for (long next = cursor.part(source); next < count; next++) {
       if (text.length() >= shareEnd) {
         return false;
       }
       if (next + 1 < count) {
-        cursor.moveWithin(source, next + 1);
+        cursor.moveWithin(source, item, next + 1);
       } else {
         cursor.moveTo(source, item);
       }
@@ -68,6 +73,11 @@ final class EventBatch {
   /** Skips the items up to {@code item}, which the node does not have, and tells the client. */
   void skip(String source, long item, List<Topic> affected, String sentence) {
     cursor.moveTo(source, item);
+    gap(affected, sentence);
+  }
+
+  /** Tells the client that its cursor has jumped. */
+  void gap(List<Topic> affected, String sentence) {
     write("gap", new GapEventJson(affected.stream().filter(this::wants).toList(), sentence));
   }
 

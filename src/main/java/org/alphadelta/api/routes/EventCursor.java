@@ -5,23 +5,27 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.alphadelta.core.Digits;
+import java.util.stream.Stream;
+import org.alphadelta.journal.Bookmark;
+import org.alphadelta.journal.Streams;
 
 /**
  * How far a client has read in each source of events. Its text is the id of a server-sent event,
- * such as {@code alpha-testnet-g0=41,governor=7}, so the node keeps nothing for a client.
+ * such as {@code alpha-testnet-g0=41,governor=7~1f0c9a44d2e07b35}, so the node keeps nothing for a
+ * client.
  *
  * <p>A source is a numbered sequence of items, such as blocks or journal records. One item can
- * yield several events. While a client has only some of them, {@code SOURCE.part} counts those.
+ * yield several events. While a client has only some of them, {@code SOURCE.part} counts those. In
+ * a journal stream, each number has the hash of its item (see {@link Bookmark}).
  */
 final class EventCursor {
-  private static final int MAX_ENTRIES = 64;
+  private static final int MAX_ENTRIES = 256;
   private static final String PART = ".part";
 
   /** The id that names no source. */
   private static final String BEGINNING = "0";
 
-  private final SortedMap<String, Long> seen = new TreeMap<>();
+  private final SortedMap<String, Bookmark> seen = new TreeMap<>();
 
   /**
    * Parses the output of {@link #toString}.
@@ -35,11 +39,10 @@ final class EventCursor {
     }
     for (String entry : id.split(",", MAX_ENTRIES)) {
       int sign = entry.indexOf('=');
-      long number = Digits.toLong(entry.substring(sign + 1));
-      if (sign < 1 || number < 0 || number == Long.MAX_VALUE) {
+      if (sign < 1) {
         throw new IllegalArgumentException("not of the form SOURCE=NUMBER");
       }
-      cursor.seen.put(entry.substring(0, sign), number);
+      cursor.seen.put(entry.substring(0, sign), Bookmark.parse(entry.substring(sign + 1)));
     }
     return cursor;
   }
@@ -50,25 +53,57 @@ final class EventCursor {
 
   /** Returns the number of the last item that the client has in full, or 0. */
   long of(String source) {
-    return seen.getOrDefault(source, 0L);
+    return bookmark(source).sequence();
+  }
+
+  private Bookmark bookmark(String source) {
+    return seen.getOrDefault(source, Bookmark.of(0));
+  }
+
+  /** Returns the last item of which the client has any event. */
+  Bookmark newest(String source) {
+    return part(source) == 0
+        ? bookmark(source)
+        : new Bookmark(of(source) + 1, bookmark(partOf(source)).history());
+  }
+
+  /** Returns the sources that are streams of some journal. */
+  Stream<String> streams() {
+    return seen.keySet().stream()
+        .filter(name -> Streams.isKnown(name) || !bookmark(name).history().isEmpty())
+        .map(
+            name ->
+                name.endsWith(PART) && !Streams.isOfMachine(name)
+                    ? name.substring(0, name.length() - PART.length())
+                    : name);
+  }
+
+  /** The suffix precedes a machine's name, which may itself end in it. */
+  private static String partOf(String source) {
+    return Streams.beside(source, Streams.stored(source) + PART);
   }
 
   /** Returns how many events of the next item the client has. */
   long part(String source) {
-    return of(source + PART);
+    return of(partOf(source));
   }
 
   void moveTo(String source, long item) {
-    seen.put(source, item);
-    seen.remove(source + PART);
+    moveTo(source, Bookmark.of(item));
   }
 
-  void moveWithin(String source, long part) {
-    seen.put(source + PART, part);
+  void moveTo(String source, Bookmark item) {
+    seen.put(source, item);
+    seen.remove(partOf(source));
+  }
+
+  void moveWithin(String source, Bookmark item, long part) {
+    seen.put(partOf(source), new Bookmark(part, item.history()));
   }
 
   void forget(String source) {
     seen.remove(source);
+    seen.remove(partOf(source));
   }
 
   @Override

@@ -2,18 +2,22 @@ package org.alphadelta.api.routes;
 
 import static org.alphadelta.api.http.RouteTable.await;
 
+import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.alphadelta.actor.node.JournalView;
 import org.alphadelta.actor.node.NodeFeed;
 import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.api.json.EventApi.ProposalEventJson;
 import org.alphadelta.api.json.EventApi.UpgradeEventJson;
 import org.alphadelta.api.json.EventApi.VoteEventJson;
 import org.alphadelta.api.json.GenesisApi.PairJson;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.Topic;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -25,21 +29,29 @@ import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.RatifierEvent;
 import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.read.StoredEntry;
 import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.journal.Bookmark;
 import org.alphadelta.journal.Correlation;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.PairStarted;
 import org.alphadelta.journal.Streams;
 
 /**
  * The topics that are read from the journal. Each journal stream is a source of its own. A record
- * yields an event of the topic {@code journal}, and at most one of another topic before it.
+ * yields an event of the topic {@code journal}, and at most one of another topic before it. The own
+ * records of a cluster's machines yield only the former, or each machine would repeat the
+ * validator's news.
  */
 record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
   /** The number of records in one batch. */
   private static final int MAX_RECORDS = 25;
+
+  /** Marks the cursor of a client that came before this machine had ever read its database. */
+  private static final String UNPLACED = "journal-unread";
 
   @Override
   public List<Topic> topics() {
@@ -48,34 +60,92 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
 
   @Override
   public void skipToEnd(EventCursor cursor) {
-    node.journalEnds().forEach(cursor::moveTo);
+    JournalView journal = node.journal();
+    if (!journal.isAvailable() && journal.ends().isEmpty()) {
+      cursor.moveTo(UNPLACED, 1);
+    }
+    journal
+        .ends()
+        .forEach((stream, end) -> cursor.moveTo(stream, Bookmark.of(end.sequence(), end.link())));
   }
 
   @Override
   public boolean hasNews(EventCursor cursor) {
-    return node.journalEnds().entrySet().stream()
-        .anyMatch(end -> end.getValue() > cursor.of(end.getKey()));
+    return node.journal().isAvailable()
+        && (cursor.of(UNPLACED) > 0 || !unfinished(cursor).isEmpty());
+  }
+
+  /** Returns the streams in which the client is anywhere but at the end. */
+  private List<String> unfinished(EventCursor cursor) {
+    Map<String, LinkChain> ends = node.journal().ends();
+    return Stream.concat(ends.keySet().stream(), cursor.streams())
+        .distinct()
+        .filter(
+            stream -> {
+              LinkChain end = ends.getOrDefault(stream, LinkChain.start(stream));
+              return cursor.part(stream) > 0
+                  || !isAt(cursor.newest(stream), end.sequence(), end.link());
+            })
+        .toList();
+  }
+
+  private boolean isAt(Bookmark client, long sequence, Hash link) {
+    return client.isAt(Bookmark.of(sequence, link), node.journal().isShared());
   }
 
   @Override
   public void read(EventBatch batch) {
-    SortedMap<String, Long> position = new TreeMap<>();
-    List<JournalRecord> records = new ArrayList<>();
-    for (String stream : await(node.journalStreams())) {
-      long next = batch.cursor().of(stream) + 1;
-      position.put(stream, next - 1);
-      if (next <= node.journalEnds().getOrDefault(stream, Long.MAX_VALUE)) {
-        records.addAll(await(node.journalRecords(stream, next, MAX_RECORDS)));
+    EventCursor cursor = batch.cursor();
+    List<String> streams = await(node.journal().streams());
+    if (cursor.of(UNPLACED) > 0) {
+      cursor.forget(UNPLACED);
+      skipToEnd(cursor);
+      batch.gap(topics(), "This machine could not read the journal until now.");
+      return;
+    }
+    SortedMap<String, List<StoredEntry>> pages = new TreeMap<>();
+    List<String> diverged = new ArrayList<>();
+    for (String stream : unfinished(cursor)) {
+      // The page begins with the client's own record, so that one read proves and continues its
+      // history.
+      Bookmark newest = cursor.newest(stream);
+      List<JournalRecord> page =
+          streams.contains(stream)
+              ? await(
+                  node.journal().records(stream, Math.max(1, newest.sequence()), 1 + MAX_RECORDS))
+              : List.of();
+      if (newest.sequence() == 0
+          || (!page.isEmpty()
+              && isAt(newest, page.getFirst().sequence(), page.getFirst().link()))) {
+        pages.put(
+            stream, Json.list(page, record -> new StoredEntry.Recorded(record.sequence(), record)));
+      } else {
+        diverged.add(stream);
       }
     }
+    diverged.forEach(cursor::forget);
+    if (diverged.isEmpty()) {
+      send(new RecordSource.Listed(pages), batch);
+    } else if (!diverged.stream().allMatch(Streams::isOfMachine)) {
+      batch.gap(topics(), Bookmark.gap(diverged));
+    } else if (batch.wants(Topic.JOURNAL)) {
+      batch.gap(List.of(Topic.JOURNAL), Bookmark.gap(diverged));
+    }
+  }
+
+  private void send(RecordSource pages, EventBatch batch) {
     EventCodecs named = codecs.on(node.network());
     for (GenesisPairId pair : pairs()) {
       named = named.knowing(pair);
     }
-    Timeline timeline = Timeline.after(RecordSource.of(records), position, Map.of());
-    for (JournalRecord record : timeline.records().limit(MAX_RECORDS).toList()) {
-      List<EventBatch.Event> events = events(record, named, batch);
-      if (!batch.add(record.stream(), record.sequence(), events.size(), events::get)) {
+    Timeline timeline =
+        Timeline.after(pages, Maps.toMap(pages.streams(), batch.cursor()::of), Map.of());
+    for (Timeline.Item item : timeline.items().limit(MAX_RECORDS).toList()) {
+      String stream = item.at().stream();
+      JournalRecord record = item.readable().orElseThrow();
+      List<EventBatch.Event> events = events(stream, record, named, batch);
+      if (!batch.add(
+          stream, Bookmark.of(record.sequence(), record.link()), events.size(), events::get)) {
         return;
       }
     }
@@ -85,13 +155,16 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
     return node.feed().chains().stream().map(NodeFeed.Chain::pair).distinct().toList();
   }
 
-  private List<EventBatch.Event> events(JournalRecord record, EventCodecs named, EventBatch batch) {
+  private List<EventBatch.Event> events(
+      String stream, JournalRecord record, EventCodecs named, EventBatch batch) {
     List<EventBatch.Event> events = new ArrayList<>();
-    if (named.read(record) instanceof EventReading.Known known) {
+    if (!Streams.isOfMachine(stream) && named.read(record) instanceof EventReading.Known known) {
       typed(record, known).filter(event -> batch.wants(event.topic())).ifPresent(events::add);
     }
     if (batch.wants(Topic.JOURNAL)) {
-      events.add(new EventBatch.Event(Topic.JOURNAL, JournalRoutes.event(named, record, true)));
+      events.add(
+          new EventBatch.Event(
+              Topic.JOURNAL, JournalRoutes.event(named, record, Optional.of(stream))));
     }
     return events;
   }

@@ -42,11 +42,12 @@ record JournalPage(String stream, long from, List<JournalRecord> records) {
     String stream = call.pathParam("stream");
     long from = call.number("from", 1, 1, Long.MAX_VALUE);
     int limit = (int) call.number("limit", DEFAULT_RECORDS, 1, MAX_RECORDS);
-    List<String> streams = await(node.journalStreams());
+    List<String> streams = await(node.journal().streams());
     if (!streams.contains(stream)) {
       throw NodeClient.unknown("stream", stream, "one of " + String.join(", ", streams));
     }
-    return new JournalPage(stream, from, bounded(await(node.journalRecords(stream, from, limit))));
+    return new JournalPage(
+        stream, from, bounded(await(node.journal().records(stream, from, limit))));
   }
 
   /** Returns as many leading records as stay within {@link #MAX_BYTES}, but at least one. */

@@ -54,7 +54,7 @@ public final class JournalRoutes {
   }
 
   private Answer streams(Call call) {
-    return Answer.ok(new StreamsJson(await(node.journalStreams())));
+    return Answer.ok(new StreamsJson(await(node.journal().streams())));
   }
 
   private Answer events(Call call) {
@@ -63,10 +63,12 @@ public final class JournalRoutes {
     JournalPage page = JournalPage.read(node, call);
     return Answer.ok(
         new EventsJson(
-            page.stream(), page.next(), Json.list(page.records(), r -> event(named, r, false))));
+            page.stream(),
+            page.next(),
+            Json.list(page.records(), r -> event(named, r, Optional.empty()))));
   }
 
-  static EventJson event(EventCodecs named, JournalRecord record, boolean withStream) {
+  static EventJson event(EventCodecs named, JournalRecord record, Optional<String> stream) {
     return new EventJson(
         record.sequence(),
         record.manifest(),
@@ -78,11 +80,11 @@ public final class JournalRoutes {
         record.cause().map(Object::toString),
         named.read(record).label(),
         named.sentence(record),
-        withStream ? Optional.of(record.stream()) : Optional.empty());
+        stream);
   }
 
   private Answer state(Call call) {
-    var json = new StreamStatesJson(Json.list(node.journalStates(), this::state));
+    var json = new StreamStatesJson(Json.list(node.journal().states(), this::state));
     return Answer.ok(json);
   }
 

@@ -93,7 +93,7 @@ public record NodeRoutes(NodePort node) {
 
   private Answer ready(Call call) {
     boolean verbose = call.flag("verbose");
-    CompletionStage<Boolean> journal = node.journalStreams().handle((all, error) -> error == null);
+    CompletionStage<Boolean> journal = node.journalAnswers();
     return Health.answer(await(node.status()), await(journal), verbose);
   }
 

@@ -41,6 +41,11 @@ final class ContinuityCheck implements RecordSource {
   }
 
   @Override
+  public List<String> allStreams() {
+    return source.allStreams();
+  }
+
+  @Override
   public OptionalLong highest(String stream) {
     return source.highest(stream);
   }
@@ -56,7 +61,7 @@ final class ContinuityCheck implements RecordSource {
             add(Timeline.Skipped.missing(stream, next[0], entry.sequence() - 1).sentence());
           }
           switch (Timeline.Item.of(stream, entry)) {
-            case Timeline.Told told -> check(next[0], told.record());
+            case Timeline.Told told -> check(next[0], told);
             case Timeline.Skipped skipped -> add(skipped.sentence());
           }
           next[0] = entry.sequence() + 1;
@@ -64,8 +69,9 @@ final class ContinuityCheck implements RecordSource {
         });
   }
 
-  private void check(long expected, JournalRecord record) {
-    JournalRecord before = last.put(record.stream(), record);
+  private void check(long expected, Timeline.Told told) {
+    JournalRecord record = told.record();
+    JournalRecord before = last.put(told.at().stream(), record);
     boolean followsAnother =
         before != null
             && before.sequence() + 1 == record.sequence()
@@ -73,7 +79,7 @@ final class ContinuityCheck implements RecordSource {
     if (followsAnother
         || record.sequence() < expected
         || !record.link().equals(record.expectedLink())) {
-      add(record.id() + " has a broken hash link. Run 'adn journal verify'.");
+      add(told.at() + " has a broken hash link. Run 'adn journal verify'.");
     }
   }
 

@@ -124,7 +124,7 @@ final class EventFilterOptions {
    * the stream may have been lost.
    */
   static void require(Journal journal, String stream) {
-    List<String> known = journal.source().streams();
+    List<String> known = journal.source().allStreams();
     if (!known.contains(stream) && !journal.isDamaged()) {
       throw OperatorError.no(
           lenientFormat(

@@ -40,22 +40,24 @@ final class JournalEvent extends JournalVerb {
               + ". 'adn journal streams' shows the length of each stream.");
     }
     return switch (found.get()) {
-      case StoredEntry.Recorded(long sequence, JournalRecord record) -> show(record);
+      case StoredEntry.Recorded(long sequence, JournalRecord record) ->
+          show(new Timeline.Told(wanted, record));
       case StoredEntry.Unreadable(long sequence, String why) ->
           throw OperatorError.no(
               "Event " + wanted + " cannot be read (" + why + "). Run 'adn journal verify'.");
     };
   }
 
-  private int show(JournalRecord record) {
+  private int show(Timeline.Told told) {
+    JournalRecord record = told.record();
     boolean linked = record.link().equals(record.expectedLink());
-    ObjectNode json = RecordJson.write(record, codecs());
+    ObjectNode json = RecordJson.write(told, codecs());
     List<String> lines = new ArrayList<>();
-    lines.add(record.stream() + " " + record.sequence() + ", " + record.manifest());
+    lines.add(told.at() + ", " + record.manifest());
     lines.add(Timeline.time(record.timeMillis()));
     lines.add(codecs().sentence(record));
     record.correlation().map(Correlation::toString).ifPresent(s -> lines.add("belongs to " + s));
-    record.cause().ifPresent(cause -> lines.add("caused by " + cause));
+    told.cause().ifPresent(cause -> lines.add("caused by " + cause));
     lines.add("link " + record.link() + (linked ? "" : ", expected " + record.expectedLink()));
     lines.add("previous link " + record.previous());
     json.path("event").toPrettyString().lines().forEach(lines::add);

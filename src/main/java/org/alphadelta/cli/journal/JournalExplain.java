@@ -12,8 +12,11 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.inspect.explain.BlockTimes;
 import org.alphadelta.inspect.explain.Question;
 import org.alphadelta.inspect.explain.Story;
+import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.Streams;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -55,13 +58,23 @@ final class JournalExplain extends JournalVerb {
               + "height is required. For 'conditions', give a code (default: all).")
   private List<String> words = new ArrayList<>();
 
+  @Option(
+      names = "--machine",
+      paramLabel = "NAME",
+      description =
+          "In a cluster, explain what this machine has recorded as a standby (default: the validator's events).")
+  private Optional<String> machine = Optional.empty();
+
   @Override
   protected int show(Journal journal) {
     Optional<String> id = words.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", words));
     Question question =
         new Question(topic, topic == Question.Topic.VALIDATOR ? id.map(this::key) : id);
     BlockTimes times = home().map(BlockTimes::of).orElse(BlockTimes.UNKNOWN);
-    Story story = question.answer(journal.source(), codecs(), times);
+    String stream = machine.map(name -> Streams.ofMachine(Streams.NODE, name)).orElse(Streams.NODE);
+    machine.ifPresent(name -> EventFilterOptions.require(journal, stream));
+    RecordSource source = machine.map(journal.source()::ofMachine).orElse(journal.source());
+    Story story = question.answer(source, codecs(), times);
     if (story.sentences().isEmpty()) {
       throw OperatorError.no(
           "The journal has no events for "
@@ -69,12 +82,15 @@ final class JournalExplain extends JournalVerb {
               + id.map(text -> " " + text).orElse("")
               + ". 'adn journal explain join' shows where the journal begins.");
     }
-    record Sentence(String text, List<String> events) {}
-    List<Sentence> sentences =
+    List<Story.Sentence> cited =
         Json.list(
             story.sentences(),
-            s -> new Sentence(s.text(), Json.list(s.events(), EventId::toString)));
-    print(Json.list(story.sentences(), Story.Sentence::toString), Map.of("sentences", sentences));
+            s ->
+                new Story.Sentence(s.text(), Json.list(s.events(), event -> event.beside(stream))));
+    record Sentence(String text, List<String> events) {}
+    List<Sentence> sentences =
+        Json.list(cited, s -> new Sentence(s.text(), Json.list(s.events(), EventId::toString)));
+    print(Json.list(cited, Story.Sentence::toString), Map.of("sentences", sentences));
     return ExitCode.DONE;
   }
 

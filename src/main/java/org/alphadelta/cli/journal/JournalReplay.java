@@ -13,12 +13,13 @@ import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.inspect.read.StateJson;
 import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventId;
-import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
+import org.alphadelta.journal.Streams;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -59,6 +60,10 @@ final class JournalReplay extends JournalVerb {
   @Override
   protected int show(Journal journal) {
     context().actors().forEach(actor -> states.put(actor.chain().stream(), actor));
+    if (stream.filter(Streams::isOfMachine).isPresent()) {
+      throw OperatorError.usage(
+          "--stream: only the validator's streams can be replayed. Leave out the machine.");
+    }
     stream.ifPresent(name -> EventFilterOptions.require(journal, name));
     Optional<EventId> event =
         to.filter(TypedIds::isEvent).map(text -> TypedIds.event("--to", text));
@@ -103,11 +108,13 @@ final class JournalReplay extends JournalVerb {
     if (state == null) {
       return;
     }
-    if (!(codecs().read(record) instanceof EventReading.Known known)) {
-      throw OperatorError.cannotTell(record.id() + ": " + codecs().sentence(record));
-    }
+    Canonical event =
+        codecs()
+            .forReplay(record)
+            .orElseThrow(
+                () -> OperatorError.cannotTell(record.id() + ": " + codecs().sentence(record)));
     try {
-      states.put(record.stream(), state.replay(record, known.event()));
+      states.put(record.stream(), state.replay(record, event));
     } catch (IllegalStateException | ClassCastException e) {
       throw OperatorError.no(
           "Cannot replay: event "

@@ -11,13 +11,16 @@ import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.inspect.read.EventFilter;
 import org.alphadelta.inspect.read.RecordJson;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.inspect.read.Timeline.Item;
+import org.alphadelta.journal.Bookmark;
 import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.StoreDamage;
 import picocli.CommandLine.Command;
@@ -73,6 +76,9 @@ final class JournalShow extends JournalVerb {
   /** The last sequence number that has been read in each stream. */
   private final Map<String, Long> position = new TreeMap<>();
 
+  /** The hash of the record at each position, unless that record is unreadable. */
+  private final Map<String, Optional<Hash>> links = new TreeMap<>();
+
   private long shown;
   private String lastError = "";
 
@@ -103,33 +109,57 @@ final class JournalShow extends JournalVerb {
   }
 
   private boolean printExisting(RecordSource source, EventFilter filter) {
-    List<String> streams = source.streams().stream().filter(filter::includes).toList();
+    List<String> streams = source.allStreams().stream().filter(filter::includes).toList();
     if (from.isPresent() || (last.isEmpty() && !follow)) {
       streams.forEach(stream -> position.put(stream, Math.max(0, from.orElse(1L) - 1)));
       return printLater(source, filter);
     }
     streams.forEach(stream -> position.put(stream, source.last(stream)));
+    if (follow) {
+      position.forEach(
+          (stream, end) ->
+              links.put(
+                  stream, end == 0 ? Optional.empty() : source.link(new EventId(stream, end))));
+    }
     List<Item> newest =
-        matching(Timeline.before(source, position), filter)
+        matching(Timeline.before(source, position).items(), filter)
             .limit(last.orElse(NEWEST_BEFORE_FOLLOWING))
             .toList();
     return printAll(newest.reversed().stream());
   }
 
+  /** Goes back to the start of each stream that no longer has the last record that was read. */
+  private void rewindOtherHistories(RecordSource source) {
+    for (Map.Entry<String, Optional<Hash>> link : links.entrySet()) {
+      EventId id = new EventId(link.getKey(), position.getOrDefault(link.getKey(), 0L));
+      if (link.getValue().isPresent() && !link.getValue().equals(source.link(id))) {
+        say("gap: " + Bookmark.gap(List.of(id.stream())));
+        position.put(id.stream(), 0L);
+        link.setValue(Optional.empty());
+      }
+    }
+  }
+
+  private Item remember(Item item) {
+    links.put(item.at().stream(), item.readable().map(JournalRecord::link));
+    return item;
+  }
+
   private boolean printLater(RecordSource source, EventFilter filter) {
-    source.streams().stream()
+    rewindOtherHistories(source);
+    source.allStreams().stream()
         .filter(filter::includes)
         .forEach(stream -> position.putIfAbsent(stream, 0L));
     Timeline timeline = Timeline.after(source, position, Map.of());
     try {
-      return printAll(matching(timeline, filter));
+      return printAll(matching(timeline.items().map(this::remember), filter));
     } finally {
       position.putAll(timeline.position());
     }
   }
 
-  private Stream<Item> matching(Timeline timeline, EventFilter filter) {
-    return timeline.items().filter(item -> filter.matches(item, codecs()));
+  private Stream<Item> matching(Stream<Item> items, EventFilter filter) {
+    return items.filter(item -> filter.matches(item, codecs()));
   }
 
   /** Returns false if the limit is reached or stdout is closed. */
@@ -151,7 +181,7 @@ final class JournalShow extends JournalVerb {
 
   private String json(Item item) {
     return switch (item) {
-      case Timeline.Told told -> RecordJson.write(told.record(), codecs()).toString();
+      case Timeline.Told told -> RecordJson.write(told, codecs()).toString();
       case Timeline.Skipped(EventId at, long end, String why) ->
           Json.write(new Gap(at.stream(), at.sequence(), end, why)).utf8();
     };

@@ -66,7 +66,8 @@ final class JournalStreams extends JournalVerb {
 
   @Override
   protected int show(Journal journal) {
-    List<Row> rows = Json.list(journal.source().streams(), name -> Row.of(journal.source(), name));
+    List<Row> rows =
+        Json.list(journal.source().allStreams(), name -> Row.of(journal.source(), name));
     List<String> lines = new ArrayList<>();
     for (Row row : rows) {
       lines.add(

@@ -30,7 +30,7 @@ final class OpenedJournal implements ServedJournal {
     this.context = context;
     RecordSource source = journal.source();
     this.codecs = Story.named(context.codecs(), source);
-    source.streams().forEach(stream -> ends.put(stream, source.last(stream)));
+    source.allStreams().forEach(stream -> ends.put(stream, source.last(stream)));
     ends.values().removeIf(end -> end == 0);
   }
 

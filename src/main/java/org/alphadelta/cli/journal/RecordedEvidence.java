@@ -7,7 +7,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.consensus.message.Offence;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoredEntry;
 import org.alphadelta.journal.EventReading;
@@ -18,6 +17,8 @@ public final class RecordedEvidence {
   /** More than an honest node keeps. A liar could send records for ever. */
   private static final int MAX_RECORDS = 10_000;
 
+  private static final int MAX_STREAMS = 32;
+
   private RecordedEvidence() {}
 
   /** Returns the evidence of both chains from a node's URL or a home. */
@@ -25,9 +26,11 @@ public final class RecordedEvidence {
     RecordSource source = Journal.of(location, context).source();
     List<Evidence> found = new ArrayList<>();
     AtomicInteger read = new AtomicInteger();
-    for (ChainKind kind : ChainKind.values()) {
+    // A liar could also name streams without end.
+    for (String stream :
+        source.allStreams().stream().filter(Streams::isEvidence).limit(MAX_STREAMS).toList()) {
       source.read(
-          Streams.evidence(kind),
+          stream,
           1,
           entry -> {
             if (entry instanceof StoredEntry.Recorded recorded
@@ -38,6 +41,6 @@ public final class RecordedEvidence {
             return read.incrementAndGet() < MAX_RECORDS;
           });
     }
-    return found;
+    return found.stream().distinct().toList();
   }
 }

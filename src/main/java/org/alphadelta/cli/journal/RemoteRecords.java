@@ -15,9 +15,10 @@ import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.Correlation;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.Streams;
 
 /** Reads the journal of a running node over HTTP, one page at a time. It verifies no hash. */
-record RemoteRecords(NodeHttpClient node, boolean isAdminPort, List<String> streams)
+record RemoteRecords(NodeHttpClient node, boolean isAdminPort, List<String> allStreams)
     implements RecordSource {
   private static final String PUBLIC = "/v1/journal/streams";
   private static final String ADMIN = "/v1/admin/journal/streams";
@@ -29,8 +30,13 @@ record RemoteRecords(NodeHttpClient node, boolean isAdminPort, List<String> stre
   }
 
   @Override
+  public List<String> streams() {
+    return allStreams.stream().filter(name -> !Streams.isOfMachine(name)).toList();
+  }
+
+  @Override
   public void read(String stream, long from, Visitor visitor) {
-    List<JournalRecord> some = streams.contains(stream) ? fetch(stream, from) : List.of();
+    List<JournalRecord> some = allStreams.contains(stream) ? fetch(stream, from) : List.of();
     while (!some.isEmpty()) {
       for (JournalRecord record : some) {
         if (!visitor.take(new StoredEntry.Recorded(record.sequence(), record))) {
@@ -54,7 +60,7 @@ record RemoteRecords(NodeHttpClient node, boolean isAdminPort, List<String> stre
   private JournalRecord record(String stream, EventJson event) {
     try {
       return new JournalRecord(
-          stream,
+          Streams.stored(stream),
           event.sequence(),
           event.previous(),
           event.manifest(),

@@ -7,7 +7,6 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.journal.AnchorMismatch;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalAnchor;
-import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
@@ -64,11 +63,7 @@ public final class AnchorFindings {
   private static List<Finding> of(JournalAnchor anchor, RecordSource source) {
     List<Finding> findings = new ArrayList<>();
     for (LinkChain known : anchor.newest()) {
-      Optional<Hash> link =
-          source
-              .find(new EventId(known.stream(), known.sequence()))
-              .flatMap(StoredEntry::readable)
-              .map(JournalRecord::link);
+      Optional<Hash> link = source.link(new EventId(known.stream(), known.sequence()));
       long last = link.isPresent() ? known.sequence() : last(source, known.stream());
       JournalAnchor.judge(known, last, link).map(AnchorFindings::finding).ifPresent(findings::add);
     }

@@ -41,6 +41,16 @@ public final class RecordJson {
   }
 
   /**
+   * Like {@link #write(JournalRecord, EventCodecs)}, with the names that a cluster gives to a
+   * machine's streams.
+   */
+  public static ObjectNode write(Timeline.Told told, EventCodecs codecs) {
+    ObjectNode json = write(told.record(), codecs).put("stream", told.at().stream());
+    told.cause().ifPresent(cause -> json.put("cause", cause.toString()));
+    return json;
+  }
+
+  /**
    * Converts a journal record to JSON for an export. The JSON has only the record's stored fields,
    * without the decoded event, so that every build of adn produces the same output. The keys are
    * sorted and the values are texts, so {@code toString} gives canonical JSON (RFC 8785).

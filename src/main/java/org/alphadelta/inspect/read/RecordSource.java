@@ -6,8 +6,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.alphadelta.core.Hash;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.Streams;
 
 /**
  * Supplies journal records for inspection. Records are streamed, because a journal may not fit in
@@ -19,8 +21,34 @@ public interface RecordSource {
     boolean take(StoredEntry entry);
   }
 
-  /** Returns the stream names, sorted. */
+  /** Returns the names of the node's streams, sorted. In a cluster, these are the validator's. */
   List<String> streams();
+
+  /**
+   * Like {@link #streams}, with the own streams of a cluster's machines, such as {@code node@m1}.
+   */
+  default List<String> allStreams() {
+    return streams();
+  }
+
+  /** Returns the own streams of one machine of a cluster, as a journal by itself. */
+  default RecordSource ofMachine(String machine) {
+    RecordSource whole = this;
+    return new RecordSource() {
+      @Override
+      public List<String> streams() {
+        return whole.allStreams().stream()
+            .filter(name -> name.endsWith(Streams.ofMachine("", machine)))
+            .map(Streams::stored)
+            .toList();
+      }
+
+      @Override
+      public void read(String stream, long from, Visitor visitor) {
+        whole.read(Streams.ofMachine(stream, machine), from, visitor);
+      }
+    };
+  }
 
   /**
    * Visits a stream's entries in order, starting at sequence number {@code from}. An unknown stream
@@ -77,6 +105,11 @@ public interface RecordSource {
         .findFirst();
   }
 
+  /** Returns the hash of a record, or empty if it is missing or unreadable. */
+  default Optional<Hash> link(EventId id) {
+    return find(id).flatMap(StoredEntry::readable).map(JournalRecord::link);
+  }
+
   /** Returns a view that runs {@code action} before each entry that is read. */
   default RecordSource onEach(Runnable action) {
     return new Watched(this, action);
@@ -87,6 +120,11 @@ public interface RecordSource {
     @Override
     public List<String> streams() {
       return source.streams();
+    }
+
+    @Override
+    public List<String> allStreams() {
+      return source.allStreams();
     }
 
     @Override

@@ -58,6 +58,10 @@ public final class Timeline implements Iterator<Timeline.Item> {
       return this instanceof Told told ? Optional.of(told.record()) : Optional.empty();
     }
 
+    default Optional<EventId> cause() {
+      return readable().flatMap(JournalRecord::cause).map(id -> id.beside(at().stream()));
+    }
+
     default String sentence(EventCodecs codecs) {
       return switch (this) {
         case Told told -> codecs.sentence(told.record());
@@ -229,7 +233,7 @@ public final class Timeline implements Iterator<Timeline.Item> {
     }
 
     private Optional<EventId> cause() {
-      return items.element().readable().flatMap(JournalRecord::cause);
+      return items.element().cause();
     }
 
     private boolean holdsCauseOf(Cursor other) {

@@ -21,6 +21,7 @@ import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.Streams;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
@@ -118,14 +119,14 @@ public final class JournalVerifier {
     }
 
     private void walk(RecordSource source) {
-      for (String stream : source.streams()) {
+      for (String stream : source.allStreams()) {
         new StreamWalk(stream).walk(source);
       }
       checks.forEach(check -> check.end(findings));
     }
 
     private VerificationReport report(RecordSource source) {
-      return new VerificationReport(source.streams().size(), events, findings.all());
+      return new VerificationReport(source.allStreams().size(), events, findings.all());
     }
 
     private void pointer(HomeLayout home) {
@@ -195,7 +196,7 @@ public final class JournalVerifier {
       }
 
       private void record(JournalRecord record) {
-        if (!record.stream().equals(stream) || record.sequence() != sequence) {
+        if (!record.stream().equals(Streams.stored(stream)) || record.sequence() != sequence) {
           wrong(
               sequence,
               "this position holds the record " + record.stream() + " " + record.sequence());
@@ -207,11 +208,18 @@ public final class JournalVerifier {
           wrong(sequence, "found link " + record.link() + ", expected " + record.expectedLink());
         }
         link = record.link();
+        if (Streams.isOfMachine(stream)) {
+          return; // the checks below relate the events of one writer to each other
+        }
         switch (codecs.read(record)) {
           case EventReading.Unknown unknown ->
-              findings.unknown(
-                  new EventId(stream, sequence),
-                  "this build has no codec for " + unknown.manifest());
+              findings.add(
+                  Finding.of(
+                      EventCodecs.isInformational(record)
+                          ? Finding.Kind.UNCHECKED
+                          : Finding.Kind.UNKNOWN,
+                      new EventId(stream, sequence),
+                      "this build has no codec for " + unknown.manifest()));
           case EventReading.Malformed malformed ->
               wrong(sequence, malformed.manifest() + " is malformed: " + malformed.why());
           case EventReading.Known known -> {

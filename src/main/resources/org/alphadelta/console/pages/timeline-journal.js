@@ -32,6 +32,10 @@ export class Selection {
     for (let pages = 0; pages < PAGES_PER_READ; pages++) {
       const query = { ...this.#filter, limit: PAGE_EVENTS, cursor: this.#cursor };
       const page = await get('/v1/journal/events', query);
+      if (page.gap) {
+        [this.events, this.#cursor, this.isWhole] = [[], undefined, false];
+        continue;
+      }
       for (const event of page.events) await addFields(event);
       this.events.push(...page.events);
       this.#cursor = page.next;

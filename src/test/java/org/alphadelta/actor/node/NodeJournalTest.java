@@ -5,14 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.Done;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.inspect.Histories;
+import org.alphadelta.inspect.read.Forgery;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.read.VerificationReport;
+import org.alphadelta.inspect.verify.JournalVerifier;
+import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.journal.SkippedEvent;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.store.disk.FileDisk;
 import org.junit.jupiter.api.Test;
@@ -58,6 +67,27 @@ class NodeJournalTest {
                 over,
                 new NodeEvent.ConditionEnded("chain-stalled", "s", Optional.empty()),
                 stalled));
+  }
+
+  @Test
+  void continuesAfterAnInformationalEventOfALaterVersion() throws IOException {
+    List<JournalRecord> records =
+        Histories.withUnknown(
+            Histories.stream(Streams.NODE, List.of(new NodeEvent.JournalBegan(List.of()))),
+            "node.info.weather.1");
+    Forgery.write(home.resolve("journal"), records);
+
+    assertThat(run(List.of()))
+        .hasExactlyElementsOfTypes(
+            NodeEvent.JournalBegan.class,
+            SkippedEvent.class,
+            NodeEvent.NodeStarted.class,
+            NodeEvent.NodeStopped.class);
+    assertThat(
+            new JournalVerifier(Histories.CODECS, Ed25519.verifier(), List.of())
+                .verify(RecordSource.of(records))
+                .verdict())
+        .isEqualTo(VerificationReport.Verdict.OK);
   }
 
   private static NodeEvent started(String code) {

@@ -41,6 +41,10 @@ class EventStreamTest {
     return readers.getLast();
   }
 
+  private static String numbers(EventClient reader) throws IOException {
+    return reader.next("id: ").replaceAll("~[0-9a-f]{16}", "");
+  }
+
   @AfterEach
   void close() throws IOException {
     for (EventClient reader : readers) {
@@ -54,14 +58,14 @@ class EventStreamTest {
     EventClient reader = reader("governor=1,genesis=2");
     assertThat(reader.next("Content-Type: ")).isEqualTo("text/event-stream");
     assertThat(reader.next("event: ")).isEqualTo("journal");
-    assertThat(reader.next("id: ")).isEqualTo("genesis=2,governor=2");
+    assertThat(numbers(reader)).isEqualTo("genesis=2,governor=2");
     assertThat(reader.next("data: "))
         .contains("\"correlation\":\"proposal ", "\"stream\":\"governor\"");
     assertThat(reader.next(": ")).isEqualTo("keep-alive");
 
     node.votes = 450;
     for (int sequence = 3; sequence <= 451; sequence++) {
-      assertThat(reader.next("id: ")).isEqualTo("genesis=2,governor=" + sequence);
+      assertThat(numbers(reader)).isEqualTo("genesis=2,governor=" + sequence);
     }
     reader.close();
     await().atMost(PATIENCE).until(() -> server.connections() == 0);
@@ -72,9 +76,9 @@ class EventStreamTest {
     EventClient fresh = reader("");
     assertThat(fresh.next("X-Accel-Buffering: ")).isEqualTo("no");
     assertThat(fresh.next("event: ")).isEqualTo("position");
-    assertThat(fresh.next("id: ")).isEqualTo("governor=2");
+    assertThat(numbers(fresh)).isEqualTo("genesis=2,governor=2");
     assertThat(fresh.next("data: ")).isEqualTo("{}");
-    assertThat(reader("0").next("id: ")).isEqualTo("genesis=1");
+    assertThat(numbers(reader("0"))).isEqualTo("genesis=1");
   }
 
   @Test
@@ -84,11 +88,12 @@ class EventStreamTest {
     }
     assertThat(server.connections()).isLessThanOrEqualTo(SLOTS);
     node.votes = 2;
-    assertThat(readers.getLast().next("id: ")).isEqualTo("genesis=2,governor=3");
+    assertThat(numbers(readers.getLast())).isEqualTo("genesis=2,governor=3");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"yesterday", "7", "governor=9223372036854775807"})
+  @ValueSource(
+      strings = {"yesterday", "7", "governor=1~", "governor=1~xyz", "governor=9223372036854775807"})
   void anIdOfAnotherStreamIsRefused(String id) throws IOException {
     assertThat(reader(id).next("HTTP/1.1 ")).startsWith("400");
   }

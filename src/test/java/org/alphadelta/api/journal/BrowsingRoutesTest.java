@@ -67,6 +67,21 @@ class BrowsingRoutesTest {
     assertThat(ids(get("events?order=oldest&cursor=" + start), "events")).containsExactly("node 1");
   }
 
+  @Test
+  void aCursorOfALostHistoryIsAGap() {
+    journal.records.add(record("node", 1, 1, Optional.empty()));
+    journal.records.add(record("governor", 1, 2, Optional.empty()));
+    String resumed = "events?order=oldest&cursor=" + get("events").path("start").asText();
+    assertThat(get(resumed).path("gap").asBoolean()).isFalse();
+
+    journal.records.removeLast();
+    assertThat(get(resumed).path("gap").asBoolean()).isTrue();
+
+    journal.records.add(record("governor", 1, 3, Optional.empty()));
+    assertThat(get(resumed).path("gap").asBoolean()).isTrue();
+    assertThat(ids(get(resumed), "events")).containsExactly("governor 1");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "stream=governor, 14",
@@ -93,7 +108,9 @@ class BrowsingRoutesTest {
     JsonNode first = get("events?type=journal-began");
     assertThat(first.path("events")).isEmpty();
     assertThat(first.path("more").asBoolean()).isTrue();
-    assertThat(journal.read.get()).isLessThanOrEqualTo(BrowsingRoutes.MAX_SEARCHED + Timeline.PAGE);
+    int cursors = 2;
+    assertThat(journal.read.get())
+        .isLessThanOrEqualTo(BrowsingRoutes.MAX_SEARCHED + Timeline.PAGE + cursors);
     assertThat(all("type=journal-began")).containsExactly("node 1");
 
     assertThat(all("order=oldest&since_millis=2500&until_millis=2501"))

@@ -70,12 +70,16 @@ class FollowedJournalTest {
         await().atMost(PATIENCE).until(() -> cli.out().lines().count() == 3);
       }
       await().atMost(PATIENCE).until(() -> cli.err().lines().count() == 2);
+      try (StubServer restored = node(home, ratifier.subList(0, 1))) {
+        await().atMost(PATIENCE).until(() -> cli.out().lines().count() == 4);
+        assertThat(cli.err()).containsOnlyOnce("gap: ");
+      }
     }
     tail.interrupt();
     tail.join(PATIENCE);
     assertThat(tail.isAlive()).isFalse();
     assertThat(cli.out().lines())
         .extracting(line -> line.substring(26, 36))
-        .containsExactly("ratifier 1", "ratifier 2", "ratifier 3");
+        .containsExactly("ratifier 1", "ratifier 2", "ratifier 3", "ratifier 1");
   }
 }

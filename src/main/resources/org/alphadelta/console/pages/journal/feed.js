@@ -17,6 +17,7 @@ const MAX_REQUESTS = 100;
  * @property {string} start the cursor where the reading began
  * @property {string} next the cursor where it ended
  * @property {boolean} more whether the journal continues after `next`
+ * @property {boolean} [gap] whether a cursor was of another history, which voids the run
  */
 
 /** One page of matching events, newest first, which can grow at its newest end. */
@@ -27,6 +28,9 @@ export class Feed {
   /** Whether the journal has events before and after those of this page. */
   hasOlder = false;
   hasNewer = false;
+
+  /** Whether the page began again, because the history of the journal had changed. */
+  hadGap = false;
 
   /** The cursor after the newest event that was read. */
   newer = null;
@@ -80,6 +84,7 @@ export class Feed {
   async load(order, cursor, progress) {
     this.searched = 0n;
     const run = await this.#read(order, cursor, progress);
+    if (run.gap) return this.#beginAgain(progress);
     const back = order === 'newest';
     const events = back ? run.events : run.events.reverse();
     this.#shown = [{ events, older: back ? run.next : run.start }];
@@ -92,6 +97,7 @@ export class Feed {
   async follow() {
     while (!this.hasNewer && !this.#signal.aborted) {
       const run = await this.#read('oldest', this.newer, () => {});
+      if (run.gap) return this.#beginAgain(() => {});
       this.newer = run.next;
       if (run.events.length > 0) {
         this.#waiting.unshift({ events: run.events.reverse(), older: run.start });
@@ -99,6 +105,12 @@ export class Feed {
       this.hasNewer = this.waiting >= MAX_EVENTS;
       if (!run.more) return;
     }
+  }
+
+  #beginAgain(progress) {
+    this.hadGap = true;
+    this.#waiting = [];
+    return this.load('newest', null, progress);
   }
 
   /** Shows the waiting events. */
@@ -120,6 +132,7 @@ export class Feed {
     for (let asked = 0; asked < MAX_REQUESTS && !this.#signal.aborted; asked++) {
       const limit = PAGE_EVENTS - run.events.length;
       const page = await this.#get({ ...this.#filter, order, cursor: run.next, limit });
+      if (page.gap) return { ...run, gap: true };
       run.events.push(...page.events);
       run.start ??= page.start;
       run.next = page.next;

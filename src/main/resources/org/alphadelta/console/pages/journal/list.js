@@ -2,7 +2,7 @@
 import { html, nothing } from '../../lit.js';
 import { ApiError, get, node } from '../../api.js';
 import * as format from '../../format.js';
-import { card, empty, failure, href } from '../../ui.js';
+import { card, empty, failure, href, notice } from '../../ui.js';
 import { Feed } from './feed.js';
 import { entryList, frame, problems, resetForm, submitTo } from './parts.js';
 
@@ -62,6 +62,10 @@ class EventList {
   #template() {
     const title = this.#isFiltered ? 'Matching events' : 'All events';
     return frame('Events', html`${problems(this.#journal)}
+      ${this.#feed.hadGap
+        ? notice('warning', html`The journal's history has changed, as after a restore.
+            These are its newest events.`)
+        : nothing}
       ${filterForm(this.#filter, this.#journal, this.#isFiltered)}
       ${card(title, html`<div id="journal-list" tabindex="-1">${this.#results()}</div>`,
         this.#controls())}`);

@@ -1,0 +1,161 @@
+package org.alphadelta.cluster;
+
+import com.google.common.base.Suppliers;
+import com.google.common.base.Throwables;
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import org.alphadelta.actor.node.JournalView;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.read.StoppedJournal;
+import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.LinkChain;
+import org.alphadelta.journal.Streams;
+import org.alphadelta.log.LogCode;
+
+/**
+ * Copies the streams that this machine writes as a standby into the database, where all machines
+ * read them. The originals are local, so that they can record an outage of the database. No
+ * decision depends on a copy.
+ */
+public final class JournalCopier implements AutoCloseable {
+  /**
+   * A copy of another history is replaced only after this many polls. A second process with this
+   * machine's name has exited by then, so the two do not fill the table by turns.
+   */
+  static final int POLLS_BEFORE_REPLACING = 40;
+
+  private static final int FAILURES_BEFORE_WARNING = 20;
+  private static final long READ_SECONDS = 10;
+  private static final Duration LAST_COPY = Duration.ofSeconds(1);
+
+  private final JournalTail shared;
+  private final String machine;
+  private final Map<String, Integer> mismatches = new TreeMap<>();
+  private final CountDownLatch closing = new CountDownLatch(1);
+  private final Thread thread =
+      Thread.ofPlatform().daemon().name("journal-copier").unstarted(this::run);
+  private volatile Supplier<Original> original =
+      () -> new Original(List.of(), (stream, from) -> List.of());
+
+  /** The ends of the local streams, and a reader of the page that begins at a sequence number. */
+  private record Original(
+      Collection<LinkChain> ends, BiFunction<String, Long, List<JournalRecord>> pages) {}
+
+  public JournalCopier(JournalTail shared, String machine) {
+    this.shared = shared;
+    this.machine = machine;
+  }
+
+  public void start() {
+    thread.start();
+  }
+
+  /** Copies from a standby's running node. Returns the journal for that node to show. */
+  public JournalView follow(JournalView own) {
+    original =
+        () ->
+            new Original(
+                own.ends().values(),
+                (stream, from) ->
+                    own.records(stream, from, Timeline.PAGE)
+                        .toCompletableFuture()
+                        .orTimeout(READ_SECONDS, TimeUnit.SECONDS)
+                        .join());
+    return shared;
+  }
+
+  /** Lets go of the stopped node, and copies its last records from the files in this directory. */
+  public void finish(Path journal) {
+    original = Suppliers.memoize(() -> read(StoppedJournal.of(journal).source()));
+  }
+
+  private static Original read(RecordSource files) {
+    List<LinkChain> ends = new ArrayList<>();
+    for (String stream : files.streams()) {
+      long last = files.last(stream);
+      if (last > 0) {
+        files
+            .link(new EventId(stream, last))
+            .ifPresent(link -> ends.add(new LinkChain(stream, last, link)));
+      }
+    }
+    return new Original(
+        ends,
+        (stream, from) ->
+            files.page(stream, from, Timeline.PAGE).stream()
+                .flatMap(entry -> entry.readable().stream())
+                .toList());
+  }
+
+  private void run() {
+    int failures = 0;
+    for (boolean isLast = false; !isLast; ) {
+      isLast = Uninterruptibles.awaitUninterruptibly(closing, JournalTail.POLL_INTERVAL);
+      try {
+        poll();
+        failures = 0;
+      } catch (RuntimeException e) {
+        // Single failures are normal while a node starts or stops.
+        if (++failures == FAILURES_BEFORE_WARNING) {
+          LogCode.SEAT_JOURNAL_NOT_COPIED.log(
+              "cannot copy this machine's journal events to the database: {}",
+              Throwables.getRootCause(e).toString());
+        }
+      }
+    }
+  }
+
+  void poll() {
+    if (shared.isAvailable()) {
+      Original own = original.get();
+      own.ends().stream()
+          .filter(end -> Streams.isKeptByMachines(end.stream()))
+          .forEach(end -> copy(own, end));
+    }
+  }
+
+  private void copy(Original own, LinkChain end) {
+    String name = Streams.ofMachine(end.stream(), machine);
+    LinkChain copied = shared.ends().getOrDefault(name, LinkChain.start(name));
+    if (copied.link().equals(end.link())) {
+      mismatches.remove(name);
+      return;
+    }
+    List<JournalRecord> page = page(own, end.stream(), copied.sequence() + 1);
+    if (page.isEmpty() || !page.getFirst().previous().equals(copied.link())) {
+      if (mismatches.merge(name, 1, Integer::sum) < POLLS_BEFORE_REPLACING) {
+        return;
+      }
+      page = page(own, end.stream(), 1);
+    }
+    mismatches.remove(name);
+    if (!page.isEmpty()) {
+      shared.append(copied, page);
+    }
+  }
+
+  private static List<JournalRecord> page(Original own, String stream, long from) {
+    List<JournalRecord> page = own.pages().apply(stream, from);
+    LinkChain.requireLinked(stream, from, page);
+    return page;
+  }
+
+  /** Waits a moment for a last copy, which tells the other machines why this one has stopped. */
+  @Override
+  public void close() {
+    closing.countDown();
+    Uninterruptibles.joinUninterruptibly(thread, LAST_COPY);
+  }
+}

@@ -1,0 +1,125 @@
+package org.alphadelta.cluster;
+
+import com.google.common.collect.Maps;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.alphadelta.actor.Journaled;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.read.StoredEntry;
+import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.EventReading;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.LinkChain;
+
+/**
+ * Replays the validator's streams as this machine's actors would if it took the seat. Threads may
+ * race: each stores a true result for a prefix of a stream, and the next call goes on from there.
+ */
+final class TrialReplay {
+  private final EventCodecs codecs;
+  private final Map<String, Journaled<?, ?>> actors;
+  private final Map<String, Progress> streams = new ConcurrentSkipListMap<>();
+
+  /** The state of a stream, and the reason why its next record cannot be replayed. */
+  private record Progress(Journaled<?, ?> state, Optional<String> obstacle) {}
+
+  TrialReplay(EventCodecs codecs, List<Journaled<?, ?>> actors) {
+    this.codecs = codecs;
+    this.actors = Maps.uniqueIndex(actors, actor -> actor.chain().stream());
+  }
+
+  /** Returns the streams that this build writes. */
+  Set<String> written() {
+    return actors.keySet();
+  }
+
+  List<Journaled<?, ?>> states() {
+    return streams.values().stream()
+        .<Journaled<?, ?>>map(Progress::state)
+        .filter(state -> state.chain().sequence() > 0 && actors.containsKey(state.chain().stream()))
+        .toList();
+  }
+
+  Optional<String> obstacle() {
+    return streams.values().stream().flatMap(stream -> stream.obstacle().stream()).findFirst();
+  }
+
+  /**
+   * Replays the new records of these streams, and forgets all other streams. Returns the first
+   * obstacle.
+   *
+   * @param ends the ends that the caller knows, which spare the reading of unchanged streams
+   */
+  Optional<String> advance(RecordSource source, List<String> names, Collection<LinkChain> ends) {
+    streams.keySet().retainAll(names);
+    Optional<String> obstacle = Optional.empty();
+    for (String name : names) {
+      Journaled<?, ?> state =
+          Optional.ofNullable(streams.get(name)).orElseGet(() -> start(name)).state();
+      Progress progress =
+          ends.contains(state.chain())
+              ? new Progress(state, Optional.empty())
+              : replay(source, state);
+      streams.put(name, progress);
+      obstacle = obstacle.or(progress::obstacle);
+    }
+    return obstacle;
+  }
+
+  private Progress start(String name) {
+    return new Progress(
+        actors.getOrDefault(name, Journaled.start(name, "", (same, event) -> same)),
+        Optional.empty());
+  }
+
+  private Progress replay(RecordSource source, Journaled<?, ?> known) {
+    LinkChain at = known.chain();
+    boolean isSameHistory =
+        source.link(new EventId(at.stream(), at.sequence())).equals(Optional.of(at.link()));
+    Progress progress = isSameHistory ? new Progress(known, Optional.empty()) : start(at.stream());
+    // The first page is small, because a record that cannot be replayed is read at every poll.
+    for (int limit = 2; ; limit = Timeline.PAGE) {
+      List<StoredEntry> page =
+          source.page(at.stream(), progress.state().chain().sequence() + 1, limit);
+      for (StoredEntry entry : page) {
+        progress = after(progress.state(), entry);
+        if (progress.obstacle().isPresent()) {
+          return progress;
+        }
+      }
+      if (page.size() < limit) {
+        return progress;
+      }
+    }
+  }
+
+  private Progress after(Journaled<?, ?> state, StoredEntry entry) {
+    Optional<JournalRecord> record =
+        entry.readable().filter(found -> found.sequence() == entry.sequence());
+    try {
+      Optional<Canonical> event = record.flatMap(codecs::forReplay);
+      if (event.isPresent()) {
+        return new Progress(state.replay(record.orElseThrow(), event.get()), Optional.empty());
+      }
+    } catch (RuntimeException broken) {
+      return stopped(state, "does not follow from the earlier ones; run 'adn journal verify'");
+    }
+    return stopped(
+        state,
+        record.map(codecs::read).orElse(null) instanceof EventReading.Unknown(String type)
+            ? "has the unknown type " + type + "; install the release that wrote it"
+            : "is damaged; run 'adn journal verify'");
+  }
+
+  private static Progress stopped(Journaled<?, ?> state, String why) {
+    EventId next = new EventId(state.chain().stream(), state.chain().sequence() + 1);
+    return new Progress(state, Optional.of("the journal event " + next + " " + why));
+  }
+}

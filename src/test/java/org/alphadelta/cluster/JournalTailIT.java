@@ -1,0 +1,200 @@
+package org.alphadelta.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.alphadelta.Records;
+import org.alphadelta.actor.node.JournaledActors;
+import org.alphadelta.api.FakeNode;
+import org.alphadelta.api.http.Answer;
+import org.alphadelta.api.http.Call;
+import org.alphadelta.api.http.HttpOperation;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.routes.EventRoutes;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.inspect.Histories;
+import org.alphadelta.inspect.read.Forgery;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.JournalUnavailable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the machines of a cluster show of the journal, with a real database and without nodes. */
+class JournalTailIT extends OnPostgres {
+  private static final Pattern EVENT = Pattern.compile("event: (.*)\nid: .*\ndata: (.*)\n");
+  private static final List<JournalRecord> DECISIONS = Histories.decisions(3);
+
+  @TempDir private Path directory;
+  private final FakeNode node = new FakeNode();
+
+  /** The id of a client of the event stream. */
+  private String lastId = "0";
+
+  @BeforeEach
+  void empty() throws SQLException {
+    server().renew();
+    machine().fill();
+  }
+
+  private Machine machine() {
+    return new Machine(directory, "m1", server().port());
+  }
+
+  private JournalTail tail() {
+    return new JournalTail(
+        machine().database(), Machine.VALIDATOR, Histories.CODECS, JournaledActors.start());
+  }
+
+  private void write(List<JournalRecord> records) throws SQLException {
+    try (HeldSeat seat = machine().take()) {
+      SharedJournal.copy(RecordSource.of(records), seat);
+    }
+  }
+
+  /** Returns the client's next events from a machine: ids for records, and types for the others. */
+  private List<String> read(JournalTail tail) {
+    node.shown = tail;
+    HttpOperation route = new EventRoutes(node, Histories.CODECS).endpoints().getFirst();
+    List<String> events = new ArrayList<>();
+    for (int batch = 0; batch < 3; batch++) {
+      Answer answer =
+          route
+              .handler()
+              .handle(
+                  new Call(
+                      "GET",
+                      List.of(),
+                      Map.of(),
+                      Map.of("topics", "journal,upgrade"),
+                      "",
+                      Bytes.EMPTY,
+                      Optional.of(lastId),
+                      false));
+      EVENT
+          .matcher(answer.body().utf8())
+          .results()
+          .forEach(
+              event -> {
+                JsonNode data = Json.parse(event.group(2));
+                events.add(
+                    data.has("stream")
+                        ? data.path("stream").asText() + " " + data.path("sequence").asText()
+                        : event.group(1));
+              });
+      lastId = answer.sequel().orElseThrow().lastEventId();
+    }
+    return events;
+  }
+
+  @Test
+  void aClientMayChangeMachinesAndGetsAGapOnlyForAnotherHistory() throws SQLException {
+    try (JournalTail one = tail();
+        JournalTail lagging = tail()) {
+      write(DECISIONS.subList(0, 1));
+      lagging.poll();
+      server().saveDump();
+      write(DECISIONS.subList(1, 2));
+      one.poll();
+      assertThat(read(one)).containsExactly("ratifier 1", "ratifier 2");
+      assertThat(read(lagging)).isEmpty();
+
+      sql("SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE usename = 'adn'");
+      one.poll();
+      assertThat(read(one)).as("an outage is no gap").isEmpty();
+      assertThat(one.unreadable()).isEmpty();
+      assertThatThrownBy(one.streams().toCompletableFuture()::join)
+          .hasCauseInstanceOf(JournalUnavailable.class);
+
+      server().restoreDump();
+      write(List.of(Records.with(DECISIONS.get(1), "timeMillis", 5L).linked()));
+      one.poll();
+      assertThat(read(one)).containsExactly("gap", "ratifier 1", "ratifier 2");
+      lastId = "ratifier=2";
+      assertThat(read(one)).as("an id of 0.2.0").startsWith("gap");
+    }
+  }
+
+  @Test
+  void aClientThatCameBeforeTheDatabaseGetsNoOldEvents() throws SQLException {
+    write(DECISIONS);
+    try (JournalTail tail = tail()) {
+      lastId = "";
+      assertThat(read(tail)).containsExactly("position");
+      tail.poll();
+      assertThat(read(tail)).containsExactly("gap");
+    }
+  }
+
+  @Test
+  void showsEachMachinesOwnStreamsAlsoAfterItsHomeWasReplaced() throws IOException {
+    List<JournalRecord> genesis = Histories.stream("genesis", Histories.genesis());
+    try (JournalTail tail = tail()) {
+      tail.poll();
+      copy(tail, "m1.part", genesis.subList(0, 1), 1);
+      assertThat(read(tail)).containsExactly("genesis@m1.part 1");
+      copy(tail, "m1", genesis.subList(0, 1), 1);
+      copy(tail, "m1", genesis, 2);
+      copy(tail, "m1", DECISIONS, 1);
+      assertThat(read(tail)).hasSameSizeAs(genesis).allMatch(id -> id.startsWith("genesis@m1 "));
+
+      List<JournalRecord> other =
+          List.of(Records.with(genesis.getFirst(), "timeMillis", 5L).linked());
+      copy(tail, "m1", other, JournalCopier.POLLS_BEFORE_REPLACING - 1);
+      assertThat(read(tail)).isEmpty();
+      copy(tail, "m1", other, JournalCopier.POLLS_BEFORE_REPLACING);
+      assertThat(read(tail)).containsExactly("gap", "genesis@m1 1");
+
+      sql("UPDATE adn.machine_journal SET record = 'damaged'");
+      tail.poll();
+      assertThat(tail.unreadable()).isEmpty();
+    }
+  }
+
+  private void copy(JournalTail tail, String machine, List<JournalRecord> records, int polls)
+      throws IOException {
+    Path journal = Files.createTempDirectory(directory, machine).resolve("journal");
+    Forgery.write(journal, records);
+    JournalCopier copier = new JournalCopier(tail, machine);
+    copier.finish(journal);
+    for (int i = 0; i < polls; i++) {
+      copier.poll();
+    }
+  }
+
+  @Test
+  void aMachineThatCannotReplayTheJournalGivesUpTheSeat() throws SQLException {
+    try (JournalTail tail = tail()) {
+      sql("REVOKE SELECT ON adn.event_journal FROM adn");
+      tail.poll();
+      assertThat(tail.unreadable()).isPresent();
+      sql("GRANT SELECT ON adn.event_journal TO adn");
+      tail.poll();
+      assertThat(tail.unreadable()).isEmpty();
+
+      write(Histories.withUnknown(DECISIONS, "ratifier.veto.1"));
+      try (HeldSeat seat = machine().take()) {
+        assertThatThrownBy(() -> tail.requireReadable(seat)).isInstanceOf(SeatLost.class);
+      }
+      assertThat(sql("SELECT holder FROM adn.seat")).isEmpty();
+      tail.poll();
+      assertThat(tail.unreadable().orElseThrow()).contains("ratifier 4", "ratifier.veto.1");
+      assertThat(read(tail)).endsWith("ratifier 4");
+    }
+  }
+
+  private static String sql(String statement) {
+    return server().sql("adn", "-c", statement);
+  }
+}
