@@ -129,7 +129,13 @@ final class ClusteredNode {
         new MachinePoller.Identity(
             keys.node().publicKey(), keys.validator().orElseThrow(), clusterKey.publicKey());
     database.requireUsable(home, identity);
-    this.machines = new MachinePoller(database, home, identity, LogCode::log);
+    this.machines =
+        new MachinePoller(
+            database,
+            home,
+            identity,
+            new MachinePoller.Fitness(vitals, journal::unreadable),
+            LogCode::log);
 
     this.membership =
         new Membership(
@@ -380,7 +386,7 @@ final class ClusteredNode {
       boolean leaving = seat.check() || stop;
       Optional<String> obstacle = machines.obstacle();
       List<SeatHandoff.Standby> standbys =
-          leaving || obstacle.isPresent() ? seat.standbys() : List.of();
+          leaving || obstacle.isPresent() ? seat.standbys(machines::runs) : List.of();
       Optional<String> able = handoff.rescuer(obstacle.isPresent(), standbys);
       if (able.isPresent()) {
         LogCode.SEAT_MOVED.log(

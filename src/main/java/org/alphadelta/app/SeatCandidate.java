@@ -20,8 +20,8 @@ import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * Runs on a standby machine of a clustered validator, and takes the seat (the exclusive right to
- * sign) as soon as it is free. After a database rollback, it first repairs the signing state in the
- * database.
+ * sign) as soon as it is free, or its holder makes no progress. After a database rollback, it first
+ * repairs the signing state in the database.
  */
 final class SeatCandidate {
   private static final Duration CATCH_UP = Duration.ofMillis(100);
@@ -74,7 +74,7 @@ final class SeatCandidate {
           case SeatWatch.Free free -> {
             // Without a genesis, the holder would wait for an attestation that only it could sign.
             if (disk.exists(home.current())) {
-              return caughtUp(database.take(validator.identity(), free.look()), free.reason());
+              return caughtUp(database.take(validator.identity(), free), free.reason());
             }
           }
           case SeatWatch.Call paused when database.hasRemoteSigner() -> resumeWithSigner(paused);
@@ -123,6 +123,7 @@ final class SeatCandidate {
     SharedHome shared = share(seat);
     try {
       if (!shared.copyUnlessTooLate()) {
+        machines.lacks("it lacks the source chains of an unfinished upgrade");
         seat.giveUp();
         Thread.sleep(OTHERS_FIRST);
         throw seat.lose("a machine that has the source chains must finish the upgrade");
@@ -134,6 +135,7 @@ final class SeatCandidate {
         seat.check();
         Thread.sleep(CATCH_UP);
         if (poll % MAX_CATCH_UP_POLLS == 0) {
+          machines.lacks("it lacks a genesis or blocks that the previous holder had");
           seat.giveUp();
           LogCode.SEAT_GIVEN_UP.log(
               "this machine has given up the seat: it lacks a genesis or blocks that the "

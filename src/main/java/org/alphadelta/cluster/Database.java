@@ -6,6 +6,7 @@ import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -37,8 +38,28 @@ public final class Database {
   /** Frees the seat of an epoch, and reserves it for a machine. */
   static final String OFFER =
       """
-      UPDATE seat SET epoch = epoch + 1, holder = '', offered = ?, taken_at = clock_timestamp()
+      UPDATE seat SET epoch = epoch + 1, holder = '', offered = ?, taken_at = wall_clock()
       WHERE epoch = ?
+      """;
+
+  private static final String RAISE =
+      """
+      UPDATE seat SET epoch = epoch + 1, token = ?, holder = ?, validator = ?, offered = '',
+        timeline = server_timeline(), server = server_id(), taken_at = wall_clock(),
+        strikes = coalesce(nullif(?, -1), strikes)
+      WHERE epoch = ? RETURNING
+      """
+          + Seat.COLUMNS;
+
+  /** Also records the takeover and the machine's try, but only if the machine wins the seat. */
+  private static final String CLAIM =
+      "WITH taken AS ("
+          + RAISE
+          + """
+      ), try AS (UPDATE machine SET tried = ?::jsonb FROM taken WHERE name = holder),
+        noted AS (INSERT INTO takeover SELECT epoch, holder, ?, wall_clock() FROM taken ON CONFLICT DO NOTHING),
+        pruned AS (DELETE FROM takeover USING taken WHERE takeover.epoch < taken.epoch - 1000)
+      SELECT * FROM taken
       """;
 
   private final ClusterSettings settings;
@@ -96,13 +117,34 @@ public final class Database {
       Seat seen = seat(connection);
       requireOwn(seen, keys.validator().hex());
       ClusterKey.require(seen, home, keys.cluster());
-      new MachineSession(connection, machine(), "").requireUniqueNodeKey(home, keys.node());
+      for (String twin : SeatPoll.at(connection).twins(machine(), keys.node())) {
+        if (silent(connection, twin).isEmpty()) {
+          throw sameNodeKey(home, twin);
+        }
+      }
     } catch (SQLException e) {
       OperatorError failure = failure(e);
       if (failure.exitCode() != ExitCode.UNREACHABLE) {
         throw failure;
       }
     }
+  }
+
+  static OperatorError sameNodeKey(HomeLayout home, String twin) {
+    return OperatorError.usage(
+        lenientFormat(
+            "%s is also the node key of machine %s. Each machine needs its own; 'adn init' creates one.",
+            home.nodeKey(), twin));
+  }
+
+  /** Watches a machine for up to three seconds, and returns its row if it does not run. */
+  private static Optional<MachineRow> silent(Connection connection, String name)
+      throws SQLException {
+    Heartbeats heartbeats = new Heartbeats(MonotonicClock.system());
+    return heartbeats
+        .sample(connection, name::equals)
+        .machine(name)
+        .filter(any -> !heartbeats.runs(name));
   }
 
   /**
@@ -147,9 +189,19 @@ public final class Database {
    * @throws OperatorError with exit code 10 if the validator has been moved out of the database
    */
   public HeldSeat take(ValidatorId validator, SeatPoll seen) throws SQLException {
+    return take(validator, seen, Optional.empty());
+  }
+
+  /** Takes the seat in order to sign, and records the takeover. */
+  public HeldSeat take(ValidatorId validator, SeatWatch.Free claim) throws SQLException {
+    return take(validator, claim.look(), Optional.of(claim));
+  }
+
+  private HeldSeat take(ValidatorId validator, SeatPoll seen, Optional<SeatWatch.Free> claim)
+      throws SQLException {
     long epoch = seen.seat().epoch();
     try (Connection connection = watch()) {
-      if (!SeatPoll.at(connection, machine()).server().equals(seen.server())) {
+      if (!SeatPoll.at(connection).server().equals(seen.server())) {
         throw new SQLException("the database server has changed since the last poll");
       }
       requireOwn(seat(connection), validator.hex());
@@ -158,14 +210,14 @@ public final class Database {
         throw DatabaseFailures.unsuitable(missing.get());
       }
       endSessions(connection, epoch);
-      Seat taken = raise(connection, epoch, validator.hex(), settings.machine());
+      Seat taken = raise(connection, epoch, validator.hex(), settings.machine(), claim);
       return new HeldSeat(sessions.open(Optional.of(taken)), taken);
     }
   }
 
   public Overview overview() throws SQLException {
     try (Connection connection = watch()) {
-      return Overview.of(connection);
+      return Overview.of(connection, new Heartbeats(MonotonicClock.system()));
     }
   }
 
@@ -176,9 +228,21 @@ public final class Database {
    */
   public SeatPoll look(HomeLayout home) throws SQLException {
     try (Connection connection = watch()) {
-      return watchOf(home)
-          .inspect(new MachineSession(connection, machine(), ""), failsOverSynchronously());
+      SeatPoll look = inspect(connection, home, "");
+      if (!look.seat().doubt().exists()) {
+        return look;
+      }
+      // A killed process has kept the machine's name, so report in its place.
+      Optional<String> killed =
+          silent(connection, machine()).map(MachineRow::process).filter(id -> !id.isEmpty());
+      return killed.isPresent() ? inspect(connection, home, killed.get()) : look;
     }
+  }
+
+  private SeatPoll inspect(Connection connection, HomeLayout home, String process)
+      throws SQLException {
+    return watchOf(home)
+        .inspect(new MachineSession(connection, machine(), process), failsOverSynchronously());
   }
 
   /**
@@ -227,9 +291,9 @@ public final class Database {
   }
 
   /** Reads the seat without comparing the database with a home. */
-  SeatPoll poll() throws SQLException {
+  public SeatPoll poll() throws SQLException {
     try (Connection connection = watch()) {
-      return SeatPoll.at(connection, machine());
+      return SeatPoll.at(connection);
     }
   }
 
@@ -296,13 +360,13 @@ public final class Database {
     try (Connection connection = watch()) {
       Seat seen = seat(connection);
       requireEmpty(seen);
-      Seat taken = raise(connection, seen.epoch(), "", settings.machine());
+      Seat taken = raise(connection, seen.epoch(), "", settings.machine(), Optional.empty());
       try (HeldSeat seat = new HeldSeat(sessions.open(Optional.of(taken)), taken)) {
         // The session is idle while the local files are read.
         seat.execute("SET idle_in_transaction_session_timeout = '60s'");
         seat.execute("BEGIN");
         filling.accept(seat);
-        seat.run(session -> raise(session, taken.epoch(), validator.hex(), ""));
+        seat.run(session -> raise(session, taken.epoch(), validator.hex(), "", Optional.empty()));
         seat.execute("COMMIT");
       }
     }
@@ -386,11 +450,7 @@ public final class Database {
    * that takes over.
    */
   private static void endSessions(Connection connection, long epoch) throws SQLException {
-    Sql.execute(
-        connection,
-        "SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
-            + " WHERE datname = current_database() AND usename = current_user AND application_name = ?",
-        Sessions.name(epoch));
+    Sql.execute(connection, "SELECT end_sessions(?)", epoch);
   }
 
   /**
@@ -398,17 +458,26 @@ public final class Database {
    * seat's epoch counter. This is a compare-and-set: it fails if the counter no longer equals
    * {@code epoch}.
    */
-  private static Seat raise(Connection connection, long epoch, String validator, String holder)
+  private static Seat raise(
+      Connection connection,
+      long epoch,
+      String validator,
+      String holder,
+      Optional<SeatWatch.Free> claim)
       throws SQLException {
     byte[] token = new byte[TOKEN_BYTES];
     RANDOM.nextBytes(token);
-    String update =
-        "UPDATE seat SET epoch = epoch + 1, token = ?, holder = ?, validator = ?, offered = '',"
-            + " timeline = left(pg_walfile_name(pg_current_wal_insert_lsn()), 8),"
-            + " server = server_id(), taken_at = clock_timestamp() WHERE epoch = ? RETURNING "
-            + Seat.COLUMNS;
-    return Sql.rows(
-            connection, update, Seat::of, HexFormat.of().formatHex(token), holder, validator, epoch)
+    int strikes = claim.map(SeatWatch.Free::strikes).orElse(-1);
+    List<Object> values =
+        new ArrayList<>(
+            List.of(HexFormat.of().formatHex(token), holder, validator, strikes, epoch));
+    if (claim.isPresent()) {
+      // A machine that is behind will catch up as the holder, so it tries the highest known
+      // heights.
+      values.add(MachineRow.json(claim.get().look().highest(MachineRow::heights)));
+      values.add(claim.get().reason());
+    }
+    return Sql.rows(connection, claim.isPresent() ? CLAIM : RAISE, Seat::of, values.toArray())
         .stream()
         .findFirst()
         .orElseThrow(

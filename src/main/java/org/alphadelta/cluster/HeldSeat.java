@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import org.alphadelta.store.disk.Underway;
 
 /**
@@ -111,12 +112,14 @@ public final class HeldSeat implements AutoCloseable {
   }
 
   /** Returns the validator's other running machines. */
-  public List<SeatHandoff.Standby> standbys() {
+  public List<SeatHandoff.Standby> standbys(Predicate<String> runs) {
     return rows(
-        "SELECT name, (follows = epoch) IS TRUE, trouble = '' FROM machine, seat"
-            + " WHERE name <> holder AND process <> ''"
-            + " AND seen_at > clock_timestamp() - interval '3 s' ORDER BY name",
-        row -> new SeatHandoff.Standby(row.getString(1), row.getBoolean(2), row.getBoolean(3)));
+            "SELECT name, (follows = epoch) IS TRUE, trouble = '' FROM machine, seat"
+                + " WHERE name <> holder AND process <> '' ORDER BY name",
+            row -> new SeatHandoff.Standby(row.getString(1), row.getBoolean(2), row.getBoolean(3)))
+        .stream()
+        .filter(standby -> runs.test(standby.name()))
+        .toList();
   }
 
   /** Releases the seat (the right to sign for the validator). Any machine may then take it. */

@@ -4,13 +4,18 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.alphadelta.actor.Vitals;
 import org.alphadelta.actor.chain.MemberHeights;
 import org.alphadelta.actor.machine.MachinePort;
 import org.alphadelta.actor.machine.MachineView;
@@ -21,6 +26,8 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.disk.FileDisk;
@@ -43,8 +50,8 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private static final Duration LEAVING = Duration.ofSeconds(2);
 
   /**
-   * Housekeeping runs on every fourth poll of the database. It checks for a duplicate node key,
-   * refreshes the list of machines, and deletes blocks that the database no longer needs.
+   * Housekeeping runs on every fourth poll of the database. It refreshes the list of machines, and
+   * deletes blocks that the database no longer needs.
    */
   private static final int POLLS_PER_HOUSEKEEPING = 4;
 
@@ -73,8 +80,21 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
    */
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(5);
 
+  /** The database keeps no blocks for a machine that has been silent for this long. */
+  private static final Duration ABSENCE = Duration.ofHours(1);
+
   /** The most reasons that are logged during one outage of the database. */
   private static final int MAX_REASONS = 20;
+
+  /**
+   * Says whether this process could run a signing node at all. Neither part may block.
+   *
+   * @param unreadable supplies why it could not replay the validator's journal
+   */
+  public record Fitness(Vitals vitals, Supplier<Optional<String>> unreadable) {}
+
+  /** Why this machine had to give the seat back, and its heights at that time. */
+  private record Lack(String reason, Map<ChainId, Long> heights) {}
 
   /** The public keys of this machine. */
   public record Identity(PublicKey node, ValidatorKeys keys, PublicKey cluster) {
@@ -93,10 +113,13 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private final Identity identity;
   private final HomeLayout home;
   private final SeatWatch watch;
+  private final Fitness fitness;
+  private final TakeoverRule rule;
 
   private final BiConsumer<LogCode, String> log;
   private final String process = UUID.randomUUID().toString();
   private final MonotonicClock clock = MonotonicClock.system();
+  private final Heartbeats heartbeats = new Heartbeats(clock);
   private final Thread thread;
   private Optional<RuntimeException> failure = Optional.empty();
   private Optional<SeatWatch.Call> call = Optional.empty();
@@ -104,6 +127,13 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private long troubledAt;
   private volatile String signed = "";
   private volatile Optional<Loss> loss = Optional.empty();
+  private volatile Optional<Lack> lack = Optional.empty();
+  private Optional<Long> beatAt = Optional.empty();
+
+  /** The heights of the last votes of this process's stopped nodes. */
+  private final Map<ChainId, Long> formerVotes = new ConcurrentHashMap<>();
+
+  private volatile boolean firstVoteReported;
   private long named;
   private long heldEpoch;
   private SeatStatus.Roster roster = SeatStatus.Roster.UNKNOWN;
@@ -130,9 +160,14 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
    * becomes impossible, and another when it is possible again.
    */
   public MachinePoller(
-      Database database, HomeLayout home, Identity identity, BiConsumer<LogCode, String> log) {
-
+      Database database,
+      HomeLayout home,
+      Identity identity,
+      Fitness fitness,
+      BiConsumer<LogCode, String> log) {
     this.database = database;
+    this.fitness = fitness;
+    this.rule = new TakeoverRule(database.machine());
     this.name = database.machine();
     this.identity = identity;
     this.home = home;
@@ -169,8 +204,21 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
    * one.
    */
   public MemberHeights nextHeights() {
+    heights.votes().forEach((chain, voted) -> formerVotes.put(chain, voted.last()));
     heights = heights.next();
+    firstVoteReported = false;
+    lack = Optional.empty();
     return heights;
+  }
+
+  /** Returns whether a machine of the validator is running, as of the last poll. */
+  public boolean runs(String machine) {
+    return heartbeats.runs(machine);
+  }
+
+  /** Records why this machine could not use the seat. It is not ready until its chains change. */
+  public void lacks(String reason) {
+    lack = Optional.of(new Lack(reason, heights.heights()));
   }
 
   /** Records that this process has loaded the database libraries that it needs for signing. */
@@ -194,16 +242,24 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   }
 
   /** Returns why this machine cannot sign or, as a standby, should not be handed the seat. */
-  private Optional<String> whyNotReady(Seat seat) {
-    Optional<String> obstacle = obstacle();
-    if (obstacle.isPresent() || seat.holder().equals(name)) {
-      return obstacle;
+  private Optional<String> whyNotReady(SeatPoll poll) {
+    if (poll.seat().holder().equals(name) && poll.connected()) {
+      return fitness.vitals().stuck().map(why -> name + " is stuck: " + why).or(this::obstacle);
     }
     Optional<String> why =
-        leaving || !warm
-            ? Optional.of(leaving ? "it is stopping" : "it is warming up")
-            : heights.whyNotReady(identity.keys(), olderHolderHeights);
-    return why.map(reason -> "not ready to take over: " + reason);
+        whyUnfit()
+            .or(() -> Optional.of("it is warming up").filter(any -> !warm))
+            .or(
+                () ->
+                    lack.filter(last -> last.heights().equals(heights.heights())).map(Lack::reason))
+            .or(() -> heights.whyNotReady(identity.keys(), olderHolderHeights));
+    return obstacle().or(() -> why.map(reason -> "not ready to take over: " + reason));
+  }
+
+  private Optional<String> whyUnfit() {
+    return leaving
+        ? Optional.of("it is stopping")
+        : fitness.vitals().stuck().or(fitness.unreadable());
   }
 
   /**
@@ -313,7 +369,9 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     long agreed = clock.millis();
     for (long count = 0; !Thread.currentThread().isInterrupted(); count++) {
       long asked = clock.millis();
-      SeatWatch.Seen seen = watch.look(session, database.failsOverSynchronously());
+      SeatWatch.Seen seen =
+          watch.look(
+              session, database.failsOverSynchronously(), poll -> heartbeats.vacancy(poll, name));
       database.requireOwn(seen.look().seat(), identity.validator().hex());
       ClusterKey.require(seen.look().seat(), home, identity.cluster());
       server = Optional.of(seen.look().server());
@@ -325,30 +383,52 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
       if (database.hasRemoteSigner() && heights.pollNewVote()) {
         session.reportSignature();
       }
-      signed = session.lastSignature();
+      signed = seen.look().now().signed() + " " + seen.look().highest(MachineRow::votes);
+      Optional<String> trouble = second.or(() -> whyNotReady(seen.look()));
       // Write the heartbeat only after the rollback check. On a new server, the other machines
       // wait for it before they take the seat.
-      boolean own = beat(session, second.or(() -> whyNotReady(seen.look().seat())).orElse(""));
-      show(seen.look(), answerMillis, second);
+      boolean own = hasOwnNodeKey(seen.look()) && beat(session, seen.look(), trouble.orElse(""));
+      show(seen, answerMillis, second);
       MachineSession.Outlook outlook = outlook();
       if (own && !published.equals(Optional.of(outlook))) {
         session.publish(outlook);
         published = Optional.of(outlook);
       }
       if (own && count % POLLS_PER_HOUSEKEEPING == 0) {
-        doHousekeeping(session);
+        doHousekeeping(session, seen.look());
       }
       found(
-          seen.call().filter(next -> own && !contradicted && !leavesSeatToOthers(next)),
-          Optional.empty());
+          nextCall(seen, trouble.isEmpty()).filter(any -> own && !contradicted), Optional.empty());
       session.awaitChange(POLL_INTERVAL);
     }
     session.leave();
   }
 
-  private boolean leavesSeatToOthers(SeatWatch.Call next) {
-    return loss.filter(last -> clock.millis() < last.retryAtMillis()).isPresent()
-        || (obstacle().isPresent() && SeatHandoff.leavesToOthers(next, roster.members()));
+  private Optional<SeatWatch.Call> nextCall(SeatWatch.Seen seen, boolean ready) {
+    Seat seat = seen.look().seat();
+    boolean othersReady =
+        members(seen.look()).stream()
+            .anyMatch(
+                one ->
+                    one.ready() && !one.name().equals(name) && !one.name().equals(seat.holder()));
+    var own =
+        new TakeoverRule.Standby(
+            readiness(ready), othersReady, heights.heightsAsMember(identity.keys()));
+    Optional<SeatWatch.Free> claim = rule.claim(seen, own, heartbeats.watchedMillis());
+    // A recovery needs this machine's files, but neither its keys nor the journal.
+    return seen.call()
+        .filter(any -> seat.doubt().exists() && fitness.vitals().stuck().isEmpty())
+        .or(() -> claim)
+        .filter(any -> loss.filter(last -> clock.millis() < last.retryAtMillis()).isEmpty());
+  }
+
+  private TakeoverRule.Readiness readiness(boolean ready) {
+    if (whyUnfit().isPresent()) {
+      return TakeoverRule.Readiness.UNFIT;
+    } else if (obstacle().isPresent()) {
+      return TakeoverRule.Readiness.KEYLESS;
+    }
+    return ready ? TakeoverRule.Readiness.READY : TakeoverRule.Readiness.UNREADY;
   }
 
   private synchronized void found(
@@ -377,11 +457,13 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             obstacle()));
   }
 
-  private void show(SeatPoll look, long answerMillis, Optional<String> second) {
+  private void show(SeatWatch.Seen seen, long answerMillis, Optional<String> second) {
+    SeatPoll look = seen.look();
     Seat seat = look.seat();
     // The row still names a killed holder until another machine takes the seat.
     Optional<String> holder =
-        Optional.of(seat.holder()).filter(any -> !any.isEmpty() && look.free().isEmpty());
+        Optional.of(seat.holder())
+            .filter(any -> !any.isEmpty() && look.connected() && seen.call().isEmpty());
     boolean taken = holder.filter(name::equals).isPresent() && seat.epoch() != heldEpoch;
     heldEpoch = taken ? seat.epoch() : heldEpoch;
     show(
@@ -390,7 +472,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             holder,
             seat.epoch(),
             status.takeovers() + (taken ? 1 : 0),
-            look.running(),
+            (int) look.now().machines().stream().filter(heartbeats::runs).count(),
             answerMillis,
             second.or(() -> Optional.of(seat.doubt().reason()).filter(why -> !why.isEmpty())),
             database.failsOverSynchronously() && !look.synchronous(),
@@ -416,9 +498,17 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
    * Writes this machine's heartbeat to the database. Returns false while another process is
    * registered under this machine's name.
    */
-  private boolean beat(MachineSession session, String trouble) throws SQLException {
-    if (session.beat(
-        new MachineSession.Heartbeat(identity.node(), self, heights.heights(), trouble))) {
+  private boolean beat(MachineSession session, SeatPoll poll, String trouble) throws SQLException {
+    long now = clock.millis();
+    // No machine that has missed the start of a process is a witness.
+    long elapsed = beatAt.map(last -> now - last).orElse(Witness.MAX_UNSEEN_MILLIS + 1);
+    Optional<Long> silentAt =
+        poll.machine(name).filter(any -> !heartbeats.runs(name)).map(MachineRow::beat);
+    var heartbeat =
+        new MachineSession.Heartbeat(
+            identity.node(), self, heights.heights(), trouble, reportVotes(session), progress());
+    if (session.beat(heartbeat, elapsed, silentAt)) {
+      beatAt = Optional.of(now);
       named = clock.millis();
       return true;
     }
@@ -432,16 +522,70 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     return false;
   }
 
-  private void doHousekeeping(MachineSession session) throws SQLException {
-    session.requireUniqueNodeKey(home, identity.node());
-    listed = session.listed();
-    addresses = session.addresses();
-    roster = session.roster();
+  private MachineRow.Progress progress() {
+    return new MachineRow.Progress(
+        fitness.vitals().stuck().orElse(""),
+        fitness.vitals().busy(),
+        heights.isolation(identity.keys()).isPresent(),
+        MachineSession.byHash(heights.duties()));
+  }
+
+  /** Records the first Alpha vote after a takeover, and returns the heights of the last votes. */
+  private Map<ChainId, Long> reportVotes(MachineSession session) throws SQLException {
+    Map<ChainId, Long> last = new HashMap<>(formerVotes);
+    for (var chain : heights.votes().entrySet()) {
+      if (!firstVoteReported && chain.getKey().kind() == ChainKind.ALPHA) {
+        firstVoteReported = true;
+        session.reportFirstVote(chain.getKey(), chain.getValue().first());
+      }
+      last.put(chain.getKey(), chain.getValue().last());
+    }
+    return last;
+  }
+
+  /**
+   * Returns false while a starting process waits to see whether a machine with the same node key
+   * runs, and fails if one does. If both have already sent heartbeats, the first name stays.
+   */
+  private boolean hasOwnNodeKey(SeatPoll poll) {
+    List<String> twins = poll.twins(name, identity.node());
+    for (String twin : twins) {
+      if (heartbeats.beats(twin) && (beatAt.isEmpty() || twin.compareTo(name) < 0)) {
+        throw Database.sameNodeKey(home, twin);
+      }
+    }
+    return beatAt.isPresent() || twins.stream().noneMatch(heartbeats::runs);
+  }
+
+  private List<SeatStatus.Member> members(SeatPoll poll) {
+    Map<String, Long> ahead = poll.holder().map(MachineRow::heights).orElse(Map.of());
+    return poll.machines().stream()
+        .map(
+            row ->
+                new SeatStatus.Member(
+                    row.name(),
+                    runs(row.name()),
+                    Optional.of(row.trouble()).filter(why -> !why.isEmpty() && runs(row.name())),
+                    row.blocksBehind(ahead)))
+        .toList();
+  }
+
+  private void doHousekeeping(MachineSession session, SeatPoll poll) throws SQLException {
+    List<MachineRow> reachable = poll.machines().stream().filter(row -> row.port() != 0).toList();
+    addresses = reachable.stream().map(MachineRow::address).toList();
+    listed =
+        reachable.stream()
+            .filter(row -> runs(row.name()))
+            .map(row -> new Listed(row.address(), row.joined()))
+            .toList();
+    roster = session.roster(members(poll));
     olderHolderHeights = holderHeights;
-    holderHeights = session.holderHeights();
+    holderHeights =
+        poll.holder().map(MachineRow::heights).orElse(Map.of()).entrySet().stream()
+            .collect(Collectors.toMap(chain -> Hash.ofHex(chain.getKey()), Map.Entry::getValue));
     heights.setHolderChains(holderHeights.keySet());
     if (status.held()) {
-      session.forgetStoredBlocks();
+      session.forgetStoredBlocks(heartbeats.silentFor(ABSENCE));
     }
   }
 

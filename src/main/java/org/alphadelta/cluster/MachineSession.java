@@ -1,10 +1,5 @@
 package org.alphadelta.cluster;
 
-import static com.google.common.base.Strings.lenientFormat;
-
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.common.collect.ImmutableMap;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -12,13 +7,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.alphadelta.actor.machine.MachinePort;
 import org.alphadelta.actor.node.SeatStatus;
-import org.alphadelta.core.Hash;
-import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.wire.ListenAddress;
 import org.postgresql.PGConnection;
 
@@ -32,48 +25,46 @@ import org.postgresql.PGConnection;
 public record MachineSession(Connection open, String name, String process) implements SeatView {
   private static final String SEEN =
       """
-      INSERT INTO machine (name, process, node_key, host, port, joined, heights, trouble, began_at, seen_at)
-      VALUES (?, ?, ?, ?, ?, ?, ?::jsonb, ?, clock_timestamp(), clock_timestamp())
+      INSERT INTO machine (name, process, node_key, host, port, joined, heights, trouble, votes, progress,
+        checked_millis, beat, seen_at)
+      VALUES (?, ?, ?, ?, ?, ?, ?::jsonb, ?, ?::jsonb, ?::jsonb,
+        (SELECT CASE WHEN server = server_id() THEN ? ELSE 0 END FROM seat), 1, wall_clock())
       ON CONFLICT (name) DO UPDATE SET process = excluded.process, node_key = excluded.node_key,
         host = excluded.host, port = excluded.port, joined = excluded.joined,
         trouble = excluded.trouble, seen_at = excluded.seen_at, server = excluded.server,
+        progress = excluded.progress, votes = machine.votes || excluded.votes,
+        beat = machine.beat + 1, checked_millis = machine.checked_millis + excluded.checked_millis,
         heights = CASE WHEN machine.process = excluded.process
-          THEN machine.heights || excluded.heights ELSE excluded.heights END,
-        began_at = CASE WHEN machine.process = excluded.process
-          THEN machine.began_at ELSE excluded.began_at END
-      WHERE machine.process IN (excluded.process, '')
-        OR machine.seen_at < clock_timestamp() - interval '3 s'
+          THEN machine.heights || excluded.heights ELSE excluded.heights END
+      WHERE machine.process IN (excluded.process, '') OR machine.beat = ?
       """;
 
-  private static final String ROSTER =
+  private static final String FIRST_VOTE =
       """
-      SELECT name, process <> '' AND seen_at > clock_timestamp() - interval '3 s', nullif(trouble, ''),
-        (SELECT greatest(0, max(value::bigint - (own.heights ->> key)::bigint))
-          FROM seat JOIN machine signing ON signing.name = holder, jsonb_each_text(signing.heights))
-      FROM machine own ORDER BY name
+      UPDATE takeover SET missed = (SELECT min(greatest(0, ? - 1 - value::bigint))
+        FROM machine, jsonb_each_text(votes) WHERE key = ?)
+      WHERE epoch = (SELECT max(epoch) FROM takeover WHERE machine = ?) AND missed IS NULL
       """;
 
-  /** The query for another running machine that has the same node key and started earlier. */
-  private static final String TWIN =
+  private static final String TAKEOVERS =
       """
-      SELECT name FROM machine WHERE node_key = ? AND name <> ? AND process <> ''
-        AND seen_at > clock_timestamp() - interval '3 s'
-        AND began_at < coalesce((SELECT began_at FROM machine WHERE process = ? AND process <> ''), 'infinity')
+      SELECT epoch, machine, lead(machine) OVER (ORDER BY epoch DESC), reason,
+        (1000 * extract(epoch FROM taken_at))::bigint, missed
+      FROM takeover ORDER BY epoch DESC LIMIT 20
       """;
 
-  /**
-   * The status that each running machine of a clustered validator writes to the database on every
-   * poll.
-   */
+  /** The status that each running machine writes on every poll. {@link MachineRow} explains it. */
   record Heartbeat(
       PublicKey nodeKey,
       Optional<MachinePort.Listed> listed,
       Map<ChainId, Long> heights,
-      String trouble) {}
+      String trouble,
+      Map<ChainId, Long> votes,
+      MachineRow.Progress progress) {}
 
   @Override
   public SeatPoll look() throws SQLException {
-    return SeatPoll.at(open, name);
+    return SeatPoll.at(open);
   }
 
   @Override
@@ -88,11 +79,8 @@ public record MachineSession(Connection open, String name, String process) imple
     SigningRecovery.name(open, machines);
     String update =
         "UPDATE machine SET signed = ?, doubted = ?, told_to = server_id()"
-            + " WHERE name = ? AND (process = ? OR ? AND seen_at < clock_timestamp() - interval '3 s')";
-    // A command reports for a machine whose process was killed.
-    boolean isCommand = process.isEmpty();
-    return Sql.execute(open, update, String.join("\n", signed), doubt, name, process, isCommand)
-        == 1;
+            + " WHERE name = ? AND process = ?";
+    return Sql.execute(open, update, String.join("\n", signed), doubt, name, process) == 1;
   }
 
   @Override
@@ -100,10 +88,20 @@ public record MachineSession(Connection open, String name, String process) imple
     return SigningRecovery.of(open);
   }
 
-  /** Writes a heartbeat. Returns false if another running process has this machine's name. */
-  boolean beat(Heartbeat beat) throws SQLException {
-    ObjectNode heights = JsonNodeFactory.instance.objectNode();
-    beat.heights().forEach((chain, height) -> heights.put(chain.genesis().hex(), height));
+  static <T> Map<String, T> byHash(Map<ChainId, T> chains) {
+    Map<String, T> keyed = new TreeMap<>();
+    chains.forEach((chain, value) -> keyed.put(chain.genesis().hex(), value));
+    return keyed;
+  }
+
+  /**
+   * Writes a heartbeat. Returns false if another running process has this machine's name.
+   *
+   * @param elapsedMillis the time since this process's last heartbeat
+   * @param silentAt the count at which this machine's heartbeats have stopped, if they have.
+   *     Another process loses the name if it has not gone on.
+   */
+  boolean beat(Heartbeat beat, long elapsedMillis, Optional<Long> silentAt) throws SQLException {
     Optional<ListenAddress> address = beat.listed().map(MachinePort.Listed::address);
     int written =
         Sql.execute(
@@ -115,8 +113,12 @@ public record MachineSession(Connection open, String name, String process) imple
             address.map(ListenAddress::host).orElse(""),
             address.map(ListenAddress::port).orElse(0),
             beat.listed().filter(MachinePort.Listed::joined).isPresent(),
-            heights.toString(),
-            beat.trouble());
+            MachineRow.json(byHash(beat.heights())),
+            beat.trouble(),
+            MachineRow.json(byHash(beat.votes())),
+            MachineRow.json(beat.progress()),
+            elapsedMillis,
+            silentAt.orElse(-1L));
     return written == 1;
   }
 
@@ -129,13 +131,15 @@ public record MachineSession(Connection open, String name, String process) imple
 
   /** Records that this machine has just sent a new vote, which its remote signer has signed. */
   void reportSignature() throws SQLException {
-    Sql.execute(
-        open, "UPDATE machine SET signed_at = clock_timestamp() WHERE process = ?", process);
+    Sql.execute(open, "UPDATE machine SET signed_at = wall_clock() WHERE process = ?", process);
   }
 
-  /** Returns a text that changes whenever the validator signs. */
-  String lastSignature() throws SQLException {
-    return Sql.texts(open, "SELECT coalesce(last_signature()::text, '')").getFirst();
+  /**
+   * Records what this machine's last takeover has cost. Call it before a heartbeat reports the
+   * vote.
+   */
+  void reportFirstVote(ChainId alpha, long height) throws SQLException {
+    Sql.execute(open, FIRST_VOTE, height, alpha.genesis().hex(), name);
   }
 
   void publish(Outlook outlook) throws SQLException {
@@ -156,65 +160,33 @@ public record MachineSession(Connection open, String name, String process) imple
   }
 
   /**
-   * Fails with exit code 2 if another running machine of this validator has the same node key and
-   * started earlier.
+   * Adds the age of the validator's last signature, and the latest takeovers, to a list of
+   * machines.
    */
-  void requireUniqueNodeKey(HomeLayout home, PublicKey nodeKey) throws SQLException {
-    List<String> twins = Sql.texts(open, TWIN, nodeKey.hex(), name, process);
-    if (!twins.isEmpty()) {
-      throw OperatorError.usage(
-          lenientFormat(
-              "%s is also the node key of machine %s. Each machine needs its own; 'adn init' creates one.",
-              home.nodeKey(), twins.getFirst()));
-    }
-  }
-
-  List<MachinePort.Listed> listed() throws SQLException {
-    return Sql.rows(
-        open,
-        "SELECT host, port, joined FROM machine WHERE port <> 0 AND seen_at > clock_timestamp() - interval '3 s'",
-        row ->
-            new MachinePort.Listed(
-                new ListenAddress(row.getString(1), row.getInt(2)), row.getBoolean(3)));
-  }
-
-  List<ListenAddress> addresses() throws SQLException {
-    return Sql.rows(
-        open,
-        "SELECT host, port FROM machine WHERE port <> 0 ORDER BY name",
-        row -> new ListenAddress(row.getString(1), row.getInt(2)));
-  }
-
-  /** Returns all machines, and the age of the validator's last signature. */
-  SeatStatus.Roster roster() throws SQLException {
-    List<SeatStatus.Member> members = Sql.rows(open, ROSTER, MachineSession::member);
-    String age = "SELECT (1000 * extract(epoch FROM clock_timestamp() - last_signature()))::bigint";
+  SeatStatus.Roster roster(List<SeatStatus.Member> members) throws SQLException {
     return new SeatStatus.Roster(
-        List.copyOf(members),
-        Sql.row(open, age, row -> Optional.ofNullable(row.getObject(1, Long.class))),
-        List.of());
-  }
-
-  private static SeatStatus.Member member(ResultSet row) throws SQLException {
-    boolean runs = row.getBoolean(2);
-    return new SeatStatus.Member(
-        row.getString(1),
-        runs,
-        Optional.ofNullable(row.getString(3)).filter(any -> runs),
-        row.getLong(4));
-  }
-
-  /** Returns the heights in the signing machine's last heartbeat, by genesis hash. */
-  Map<Hash, Long> holderHeights() throws SQLException {
-    return ImmutableMap.copyOf(
-        Sql.rows(
+        members,
+        Sql.row(
             open,
-            "SELECT key, value::bigint FROM seat JOIN machine ON name = holder, jsonb_each_text(heights)",
-            row -> Map.entry(Hash.ofHex(row.getString(1)), row.getLong(2))));
+            "SELECT (1000 * signature_age())::bigint",
+            row -> Optional.ofNullable(row.getObject(1, Long.class))),
+        List.copyOf(Sql.rows(open, TAKEOVERS, MachineSession::takeover)));
   }
 
-  void forgetStoredBlocks() throws SQLException {
-    Sql.execute(open, "SELECT forget_stored_blocks()");
+  private static SeatStatus.Takeover takeover(ResultSet row) throws SQLException {
+    return new SeatStatus.Takeover(
+        row.getLong(1),
+        row.getString(2),
+        Optional.ofNullable(row.getString(3)),
+        row.getString(4),
+        row.getLong(5),
+        Optional.ofNullable(row.getObject(6, Long.class)));
+  }
+
+  /** Deletes the blocks that all machines but the absent ones have stored. */
+  void forgetStoredBlocks(List<String> absent) throws SQLException {
+    Sql.execute(
+        open, "SELECT forget_stored_blocks(?)", open.createArrayOf("text", absent.toArray()));
   }
 
   /** Subscribes to changes of the seat (the right to sign), for {@link #awaitChange}. */

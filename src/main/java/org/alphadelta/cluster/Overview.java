@@ -27,12 +27,6 @@ public record Overview(
     Replication replication,
     List<String> warnings) {
   /**
-   * Seconds without a heartbeat after which a machine counts as down. Machines send four per
-   * second.
-   */
-  private static final double SILENCE = 3;
-
-  /**
    * The maximum number of blocks by which a standby machine may be behind the signing machine and
    * still count as up to date. It could fetch that many blocks quickly in a failover.
    */
@@ -40,7 +34,7 @@ public record Overview(
 
   private static final String MACHINES =
       """
-      SELECT name, CASE WHEN isfinite(seen_at) THEN extract(epoch FROM clock_timestamp() - seen_at) ELSE -1 END,
+      SELECT name, CASE WHEN isfinite(seen_at) THEN abs(extract(epoch FROM wall_clock() - seen_at)) ELSE -1 END,
         process <> '', joined, trouble,
         (SELECT greatest(0, max(value::bigint - coalesce((own.heights ->> key)::bigint, 0)))
           FROM seat JOIN machine signing ON signing.name = holder, jsonb_each_text(signing.heights)
@@ -75,29 +69,33 @@ public record Overview(
       long lag,
       boolean keepsUp) {}
 
-  /** Reads the status in an open session. */
-  public static Overview of(Connection open) throws SQLException {
+  /**
+   * Reads the status in an open session. It takes three seconds to find that a machine is silent.
+   */
+  public static Overview of(Connection open, Heartbeats heartbeats) throws SQLException {
     List<String> warnings = new ArrayList<>();
     for (SQLWarning next = open.getWarnings(); next != null; next = next.getNextWarning()) {
       warnings.add(String.valueOf(next.getMessage()));
     }
-    List<Machine> machines = Sql.rows(open, MACHINES, Overview::machine);
+    Replication replication = Replication.of(open);
+    SeatPoll poll = heartbeats.sample(open, any -> true);
+    List<Machine> machines = Sql.rows(open, MACHINES, row -> machine(row, heartbeats));
     var settings = Sql.rows(open, SETTINGS, row -> Map.entry(row.getString(1), row.getString(2)));
     long since =
         Sql.row(
             open, "SELECT extract(epoch FROM taken_at)::bigint FROM seat", row -> row.getLong(1));
     return new Overview(
-        Database.seat(open),
+        poll.seat(),
         Instant.ofEpochSecond(since),
         machines,
         ImmutableSortedMap.copyOf(settings),
-        Signing.of(open),
-        Replication.of(open),
+        Signing.of(open, heartbeats),
+        replication,
         warnings);
   }
 
-  private static Machine machine(ResultSet row) throws SQLException {
-    boolean runs = row.getBoolean(3) && row.getDouble(2) < SILENCE;
+  private static Machine machine(ResultSet row, Heartbeats heartbeats) throws SQLException {
+    boolean runs = row.getBoolean(3) && heartbeats.runs(row.getString(1));
     return new Machine(
         row.getString(1),
         row.getDouble(2),

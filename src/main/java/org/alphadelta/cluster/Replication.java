@@ -1,8 +1,11 @@
 package org.alphadelta.cluster;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -22,10 +25,15 @@ public record Replication(String setting, List<String> connected, boolean stalle
   private static final String QUERY =
       """
       SELECT current_setting('synchronous_standby_names'),
-        (SELECT coalesce(string_agg(application_name, E'\\n'), '') FROM pg_stat_replication),
-        EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep'
-          AND datname = current_database() AND query_start < clock_timestamp() - interval '2 s')
+        (SELECT coalesce(string_agg(application_name, E'\\n'), '') FROM pg_stat_replication)
       """;
+
+  private static final String WAITING =
+      "SELECT pid || ' ' || query_start FROM pg_stat_activity"
+          + " WHERE wait_event = 'SyncRep' AND datname = current_database()";
+
+  private static final Duration STALL = Duration.ofSeconds(2);
+  private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(100);
 
   /** Matches {@code [FIRST | ANY] count (names)}. Any other setting is a plain list of names. */
   private static final Pattern COUNTED =
@@ -37,13 +45,19 @@ public record Replication(String setting, List<String> connected, boolean stalle
     connected = List.copyOf(connected);
   }
 
+  /** Reads the state. While a commit waits for a standby, this takes up to two seconds. */
   static Replication of(Connection open) throws SQLException {
+    List<String> waiting = new ArrayList<>(Sql.texts(open, WAITING));
+    for (long left = STALL.dividedBy(SAMPLE_INTERVAL); left > 0 && !waiting.isEmpty(); left--) {
+      Uninterruptibles.sleepUninterruptibly(SAMPLE_INTERVAL);
+      waiting.retainAll(Sql.texts(open, WAITING));
+    }
     return Sql.row(
         open,
         QUERY,
         row ->
             new Replication(
-                row.getString(1), row.getString(2).lines().toList(), row.getBoolean(3)));
+                row.getString(1), row.getString(2).lines().toList(), !waiting.isEmpty()));
   }
 
   /**

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.actor.node.SeatStatus;
 import org.alphadelta.core.MonotonicClock;
 
 /**
@@ -46,17 +45,6 @@ public final class SeatHandoff {
 
   public SeatHandoff(MonotonicClock clock) {
     this.clock = clock;
-  }
-
-  /**
-   * Returns whether a machine that cannot sign leaves the seat alone. It still takes it if no other
-   * is ready, so that the validator signs as soon as it can. It also does its part after a change
-   * of the database server, for which no other machine can stand in.
-   */
-  static boolean leavesToOthers(SeatWatch.Call call, List<SeatStatus.Member> machines) {
-    return call instanceof SeatWatch.Free
-        && call.look().isChecked()
-        && machines.stream().anyMatch(SeatStatus.Member::ready);
   }
 
   /** Returns the machine that should get the seat because it can sign, unlike this one. */

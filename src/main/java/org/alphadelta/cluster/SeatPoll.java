@@ -4,120 +4,113 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.alphadelta.core.PublicKey;
 
 /**
- * The result of reading the seat (the right to sign for the validator) from the database once.
+ * The seat (the right to sign for the validator) and the machines, read in one statement. It
+ * contains no timestamp.
  *
  * @param now the database's current state, which is compared with earlier polls to detect a
  *     rollback
  * @param server identifies the running database server; a server started from a copy of the data
  *     has a different value
- * @param continuity what is known about the change from the previous server to this one
  * @param synchronous whether commits wait for a standby. The other settings that could prevent that
  *     make the database refuse signatures.
- * @param running the number of the validator's machines that are running
- * @param free why this machine may take the seat, or empty if it may not
+ * @param offered the machine for which a free seat is reserved, or empty
+ * @param connected whether the session with which the holder signs is open
+ * @param strikes the number of recent takeovers from holders that seemed to make no progress
  */
 public record SeatPoll(
     Seat seat,
     RollbackDetector now,
     String server,
-    Continuity continuity,
+    Checked checked,
     boolean synchronous,
-    int running,
-    Optional<String> free) {
-  /** Whether the server can be relied on to have every write of the servers before it. */
-  public enum Continuity {
-    /** The seat has been taken on this server, so the server has passed a check. */
-    CHECKED,
-    /**
-     * Not checked yet. The data of the previous server ends within three seconds of this machine's
-     * last heartbeat there.
-     */
-    ENDS_WITH_OWN_HEARTBEAT,
-    /** Not checked yet. The previous server went on without this machine. */
-    UNKNOWN
-  }
-
+    String offered,
+    boolean connected,
+    int strikes,
+    List<MachineRow> machines) {
   /**
-   * The query that decides whether the seat (the right to sign) is free. The seat is free if the
-   * signing machine's database session has ended, or if its heartbeat is more than three seconds
-   * old.
+   * Where the data of the last checked server ends. Heartbeats on an unchecked server do not change
+   * this.
    *
-   * <p>There are two grace periods of three seconds. One lets a machine that has just taken the
-   * seat open its session. The other follows a start of the database server, and lets the machines
-   * check for a rollback.
+   * @param server the server on which the seat was last taken
+   * @param millis for how long each machine has sent heartbeats to checked servers, by its own
+   *     monotonic clock
    */
+  public record Checked(String server, Map<String, Long> millis) {}
+
   private static final String QUERY =
       "SELECT "
           + Seat.COLUMNS
           + """
-          ,
-            (SELECT system_identifier::text FROM pg_control_system()),
-            left(pg_walfile_name(pg_current_wal_insert_lsn()), 8),
-            pg_wal_lsn_diff(pg_current_wal_flush_lsn(), '0/0')::bigint,
-            (SELECT string_agg(name || ' ' || position, E'\n' ORDER BY name) FROM file),
-            (SELECT string_agg(name, E'\n' ORDER BY name) FROM machine),
-            (SELECT count(*) FROM machine WHERE seen_at > clock_timestamp() - interval '3 s'),
-            server_id(),
-          CASE WHEN pg_postmaster_start_time() > clock_timestamp() - interval '3 s'
-              AND EXISTS (SELECT FROM machine WHERE seen_at < pg_postmaster_start_time()) THEN NULL
-            WHEN holder = '' AND offered = '' THEN 'no machine had it'
-              WHEN holder = '' AND offered = ? THEN 'it was moved here'
-              WHEN taken_at > clock_timestamp() - interval '3 s' THEN NULL
-              WHEN holder = '' THEN offered || ' did not take it'
-              WHEN NOT EXISTS (SELECT FROM pg_stat_activity
-                WHERE datname = current_database() AND application_name = 'adn seat ' || epoch)
-                THEN 'the session of ' || holder || ' had ended'
-              WHEN NOT EXISTS (SELECT FROM machine
-                WHERE name = holder AND seen_at > clock_timestamp() - interval '3 s')
-                THEN holder || ' was silent'
-            END,
-            CASE WHEN seat.server = server_id() THEN 'CHECKED'
-              WHEN (SELECT seen_at + interval '3 s' FROM machine WHERE name = ? AND server <> server_id())
-                >= (SELECT max(seen_at) FROM machine WHERE server <> server_id() AND isfinite(seen_at))
-                THEN 'ENDS_WITH_OWN_HEARTBEAT'
-              ELSE 'UNKNOWN'
-            END AS continuity,
-            current_setting('synchronous_standby_names') <> '' AS synchronous
+          , server_system(), server_timeline(), server_wal(), server_id(), offered, strikes,
+            seat_connected(epoch), current_setting('synchronous_standby_names') <> '' AS synchronous,
+            (SELECT coalesce(string_agg(name || ' ' || position, E'\n' ORDER BY name), '') FROM file) AS signed,
+            (SELECT json_build_object('server', seat.server, 'millis',
+              coalesce(jsonb_object_agg(name, checked_millis), '{}')) FROM machine) AS checked,
+            (SELECT coalesce(json_agg(machine ORDER BY name), '[]') FROM machine) AS machines
           FROM seat
           """;
 
-  /**
-   * Reads the state of the seat (the right to sign), including whether {@code machine} may take it
-   * now.
-   */
-  static SeatPoll at(Connection open, String machine) throws SQLException {
-    return Sql.row(open, QUERY, SeatPoll::of, machine, machine);
+  static SeatPoll at(Connection open) throws SQLException {
+    return Sql.row(open, QUERY, SeatPoll::of);
   }
 
   private static SeatPoll of(ResultSet row) throws SQLException {
     Seat seat = Seat.of(row);
+    List<MachineRow> machines =
+        List.of(MachineRow.parse(row.getString("machines"), MachineRow[].class));
     return new SeatPoll(
         seat,
         new RollbackDetector(
-            row.getString(11),
-            row.getString(12),
+            row.getString("server_system"),
+            row.getString("server_timeline"),
             seat.epoch(),
-            row.getLong(13),
-            lines(row, 14),
-            lines(row, 15)),
-        row.getString(17),
-        Continuity.valueOf(row.getString("continuity")),
+            row.getLong("server_wal"),
+            RollbackDetector.lines(row.getString("signed")),
+            machines.stream().map(MachineRow::name).toList()),
+        row.getString("server_id"),
+        MachineRow.parse(row.getString("checked"), Checked.class),
         row.getBoolean("synchronous"),
-        row.getInt(16),
-        Optional.ofNullable(row.getString(18)));
+        row.getString("offered"),
+        row.getBoolean("seat_connected"),
+        row.getInt("strikes"),
+        machines);
   }
 
   /** Returns whether the server has passed a check for lost writes since it started. */
   public boolean isChecked() {
-    return continuity == Continuity.CHECKED;
+    return checked.server().equals(server);
   }
 
-  private static List<String> lines(ResultSet row, int column) throws SQLException {
-    return Optional.ofNullable(row.getString(column))
-        .map(RollbackDetector::lines)
-        .orElse(List.of());
+  Optional<MachineRow> machine(String name) {
+    return machines.stream().filter(row -> row.name().equals(name)).findFirst();
+  }
+
+  Optional<MachineRow> holder() {
+    return machine(seat.holder());
+  }
+
+  /** Returns, for each chain, the highest value that any machine has reported. */
+  Map<String, Long> highest(Function<MachineRow, Map<String, Long>> column) {
+    Map<String, Long> highest = new TreeMap<>();
+    machines.forEach(
+        row ->
+            column.apply(row).forEach((chain, height) -> highest.merge(chain, height, Math::max)));
+    return highest;
+  }
+
+  /** Returns the other machines that have this node key and have not stopped cleanly. */
+  List<String> twins(String name, PublicKey nodeKey) {
+    return machines.stream()
+        .filter(row -> !row.name().equals(name) && !row.process().isEmpty())
+        .filter(row -> row.nodeKey().equals(nodeKey.hex()))
+        .map(MachineRow::name)
+        .toList();
   }
 }

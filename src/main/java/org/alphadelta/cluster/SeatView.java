@@ -8,6 +8,9 @@ import java.util.List;
  * calls block.
  */
 public interface SeatView {
+  /** Returns the id under which this process sends its heartbeats. */
+  String process();
+
   SeatPoll look() throws SQLException;
 
   /**

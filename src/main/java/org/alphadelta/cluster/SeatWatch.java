@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.store.disk.AtomicFile;
@@ -27,9 +28,9 @@ import org.alphadelta.store.disk.HomeLayout;
  * doubted -> trusted  a machine or the operator has finished the recovery
  * </pre>
  *
- * <p>A machine that was stopped cannot tell a restart of the database from a restore. Only a
- * <i>witness</i> may therefore be the first to take the seat on a new server: a process that polled
- * the previous server until its data ends (ADR 98).
+ * <p>A machine that was stopped cannot tell a restart of the database from a restore. Only a {@link
+ * Witness} may therefore be the first to take the seat on a new server: a process that polled the
+ * previous server until its data ends (ADR 98).
  */
 public final class SeatWatch {
   /**
@@ -63,10 +64,11 @@ public final class SeatWatch {
   }
 
   /**
-   * This machine should take the seat (the right to sign for the validator), because no running
-   * machine holds it.
+   * This machine should take the seat (the right to sign for the validator).
+   *
+   * @param strikes the seat's count of strikes after this claim; see {@link TakeoverRule}
    */
-  public record Free(SeatPoll look, String reason) implements Call {}
+  public record Free(SeatPoll look, String reason, int strikes) implements Call {}
 
   /**
    * After a database rollback, this machine should briefly take the seat (the right to sign and
@@ -89,6 +91,7 @@ public final class SeatWatch {
   public record Seen(SeatPoll look, Optional<Call> call) {}
 
   private final String name;
+  private final Witness witness;
   private final LocalCopies copies;
   private final AtomicFile memory;
   private final MonotonicClock clock;
@@ -102,9 +105,6 @@ public final class SeatWatch {
    * server changes.
    */
   private String compared = "";
-
-  /** Whether this process has polled the database without a gap since it last found it in order. */
-  private boolean witness;
 
   /**
    * Whether commits waited for no standby when this process last found the database in order. That
@@ -125,6 +125,7 @@ public final class SeatWatch {
   public SeatWatch(
       String name, Disk disk, HomeLayout home, MonotonicClock clock, Consumer<String> log) {
     this.name = name;
+    this.witness = new Witness(name);
     this.copies = new LocalCopies(disk, home);
     this.memory = RollbackDetector.file(disk, home);
     this.clock = clock;
@@ -138,27 +139,28 @@ public final class SeatWatch {
    * for a new server, records that the database may have been rolled back.
    *
    * @param synchronousFailover whether the operator has declared that failovers lose no commit
+   * @param vacancy says why the seat is vacant in a poll, if it is; called once
    */
-  public Seen look(SeatView database, boolean synchronousFailover) throws SQLException {
+  public Seen look(
+      SeatView database, boolean synchronousFailover, Function<SeatPoll, Optional<String>> vacancy)
+      throws SQLException {
     SeatPoll look = check(database, synchronousFailover);
+    Optional<String> free = vacancy.apply(look);
+    boolean vouched = witness.vouchesFor(look, database.process());
     if (look.seat().doubt().exists()) {
-      witness = false;
-      return new Seen(look, doubted(database, look));
+      Call call = doubted(database, look);
+      return new Seen(look, free.map(any -> call));
     }
-    if (!compared.equals(look.server()) && look.continuity() == SeatPoll.Continuity.UNKNOWN) {
-      witness = false;
-    }
-    if (!look.isChecked() && !witness) {
-      return new Seen(awaitWitness(database, look), Optional.empty());
+    if (!vouched) {
+      return new Seen(awaitWitness(database, look, free.isPresent()), Optional.empty());
     }
     if (remembered.filter(last -> !last.timeline().equals(look.now().timeline())).isPresent()) {
       log.accept("the database is now on timeline " + look.now().timeline());
     }
-    witness = true;
     sawAsynchronous = !look.synchronous();
     compared = look.server();
     remember(look.now());
-    return new Seen(look, look.free().map(reason -> new Free(look, reason)));
+    return new Seen(look, free.map(reason -> new Free(look, reason, look.strikes())));
   }
 
   /**
@@ -203,9 +205,10 @@ public final class SeatWatch {
   }
 
   /** Leaves the seat of an unchecked server to a witness, and pauses signing if none takes it. */
-  private SeatPoll awaitWitness(SeatView database, SeatPoll look) throws SQLException {
-    if (look.free().isEmpty() || !unwitnessed.equals(look.server())) {
-      unwitnessed = look.free().isEmpty() ? "" : look.server();
+  private SeatPoll awaitWitness(SeatView database, SeatPoll look, boolean free)
+      throws SQLException {
+    if (!free || !unwitnessed.equals(look.server())) {
+      unwitnessed = free ? look.server() : "";
       unwitnessedAt = clock.millis();
     }
     return clock.millis() - unwitnessedAt > WITNESS_FIRST.toMillis()
@@ -244,15 +247,11 @@ public final class SeatWatch {
     }
   }
 
-  private Optional<Call> doubted(SeatView database, SeatPoll look) throws SQLException {
+  private Call doubted(SeatView database, SeatPoll look) throws SQLException {
     report(database, look);
-    boolean needed = database.recollection().needs(name);
-    return look.free()
-        .map(
-            reason ->
-                needed
-                    ? new Remind(look, look.seat().doubt().reason())
-                    : new Doubted(look, doubtedAt));
+    return database.recollection().needs(name)
+        ? new Remind(look, look.seat().doubt().reason())
+        : new Doubted(look, doubtedAt);
   }
 
   private List<String> machines() {

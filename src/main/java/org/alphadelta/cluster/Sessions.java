@@ -36,6 +36,7 @@ record Sessions(ClusterSettings settings) {
         current_user, privilege, name)
       FROM (VALUES ('file', '{SELECT,INSERT,UPDATE}'), ('block', '{SELECT,INSERT,UPDATE,DELETE}'),
         ('decided', '{SELECT,INSERT}'), ('event_journal', '{SELECT,INSERT}'),
+        ('takeover', '{SELECT,INSERT,UPDATE,DELETE}'),
         ('machine', '{INSERT,UPDATE}'), ('seat', '{UPDATE}')) AS needed (name, privileges),
         unnest(privileges::text[]) AS privilege
       WHERE NOT has_table_privilege(name, privilege)

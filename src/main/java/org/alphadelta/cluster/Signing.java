@@ -1,9 +1,8 @@
 package org.alphadelta.cluster;
 
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,30 +31,32 @@ public record Signing(
 
   private static final String QUERY =
       """
-      SELECT extract(epoch FROM clock_timestamp() - last_signature()),
-        extract(epoch FROM clock_timestamp() - taken_at),
-        (SELECT block_interval_millis / 1000.0 FROM machine WHERE name = holder),
-        EXISTS (SELECT FROM pg_stat_activity
-          WHERE datname = current_database() AND application_name = 'adn seat ' || epoch),
-        (SELECT coalesce(string_agg(name || ' ' || obstacle, '; ' ORDER BY name), '') FROM machine
-          WHERE obstacle <> '' AND holder IN (name, '') AND seen_at > clock_timestamp() - interval '3 s')
+      SELECT signature_age(), abs(extract(epoch FROM wall_clock() - taken_at)),
+        (SELECT block_interval_millis / 1000.0 FROM machine WHERE name = holder), seat_connected(epoch)
       FROM seat
       """;
 
-  static Signing of(Connection open) throws SQLException {
-    Optional<String> privilege = Sessions.missingPrivilege(open);
-    try (Statement query = open.createStatement();
-        ResultSet row = query.executeQuery(QUERY)) {
-      row.next();
-      return new Signing(
-          row.getObject(1) == null ? Optional.empty() : Optional.of(row.getDouble(1)),
-          row.getDouble(2),
-          row.getDouble(3),
-          row.getBoolean(4),
-          Stream.concat(Stream.of(row.getString(5)), privilege.stream())
-              .filter(text -> !text.isEmpty())
-              .collect(Collectors.joining("; ")));
-    }
+  private static final String OBSTACLES =
+      "SELECT name, obstacle FROM machine, seat WHERE obstacle <> '' AND holder IN (name, '') ORDER BY name";
+
+  static Signing of(Connection open, Heartbeats heartbeats) throws SQLException {
+    Stream<String> reported =
+        Sql.rows(open, OBSTACLES, row -> Map.entry(row.getString(1), row.getString(2))).stream()
+            .filter(one -> heartbeats.runs(one.getKey()))
+            .map(one -> one.getKey() + " " + one.getValue());
+    String obstacles =
+        Stream.concat(reported, Sessions.missingPrivilege(open).stream())
+            .collect(Collectors.joining("; "));
+    return Sql.row(
+        open,
+        QUERY,
+        row ->
+            new Signing(
+                row.getObject(1) == null ? Optional.empty() : Optional.of(row.getDouble(1)),
+                row.getDouble(2),
+                row.getDouble(3),
+                row.getBoolean(4),
+                obstacles));
   }
 
   /** Returns a sentence if a signature is overdue. The first one is due after one interval. */

@@ -30,7 +30,7 @@ public record SigningRecovery(
   }
 
   static SigningRecovery of(Connection open) throws SQLException {
-    SeatPoll now = SeatPoll.at(open, "");
+    SeatPoll now = SeatPoll.at(open);
     SortedMap<String, List<String>> told = new TreeMap<>();
     List<String> silent = new ArrayList<>();
     try (Statement query = open.createStatement();

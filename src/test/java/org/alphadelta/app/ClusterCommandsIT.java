@@ -119,12 +119,11 @@ class ClusterCommandsIT extends OnClusterHome {
   void aMachineWithTheNodeKeyOfAnotherOneDoesNotStart() throws IOException {
     init(home, "m1");
     String key = KeyFile.publicKey(home.resolve("keys/node.key")).orElseThrow().hex();
-    query(
-        "INSERT INTO adn.machine (name, process, node_key, seen_at) VALUES ('m2', 'p', '"
-            + key
-            + "', now() + '1 hour')");
+    query("INSERT INTO adn.machine (name, process, node_key) VALUES ('m2', 'p', '" + key + "')");
 
-    isUsageError(at(home, "start"), "key of machine m2");
+    try (var twin = beating("true")) {
+      isUsageError(at(home, "start"), "key of machine m2");
+    }
   }
 
   @Test
@@ -327,9 +326,15 @@ class ClusterCommandsIT extends OnClusterHome {
   @Test
   void neitherStatusNorAMoveReportsWhatHasNotHappened() throws Exception {
     init(home, "m1");
+    try (var machines = beating("true")) {
+      reportsOnlyWhatHasHappened();
+    }
+  }
+
+  private void reportsOnlyWhatHasHappened() throws Exception {
     String runs =
-        "INSERT INTO adn.machine (name, process, joined, seen_at) SELECT 'm' || n, 'p', true, now()"
-            + " + '1 hour' FROM ";
+        "INSERT INTO adn.machine (name, process, joined, block_interval_millis) SELECT 'm' || n, 'p', true, 100000"
+            + " FROM ";
     String take = "UPDATE adn.seat SET epoch = epoch + 1, holder = 'm1'";
     query("DELETE FROM adn.machine");
     server().sql("adn", "-c", runs + "generate_series(1, 2) n", "-c", take);
@@ -337,7 +342,7 @@ class ClusterCommandsIT extends OnClusterHome {
     query(runs + "generate_series(3, 3) n");
     query("ALTER TABLE adn.file DISABLE TRIGGER seat");
     String signed = "UPDATE adn.file SET signed_at = now() + ";
-    query(signed + "'1 hour'");
+    query(signed + "'0 s'");
     assertThat(at(home, "cluster status").exitCode()).as("no session").isEqualTo(ExitCode.NO);
     try (Connection holder =
         DriverManager.getConnection(
@@ -353,7 +358,7 @@ class ClusterCommandsIT extends OnClusterHome {
       assertThat(report.path("not_signing").isTextual()).isTrue();
       assertThat(report.findValuesAsText("signs")).containsOnly("false");
 
-      query(signed + "'1 hour'");
+      query(signed + "'0 s'");
       query(
           "UPDATE adn.machine SET heights = jsonb_build_object('a', CASE name WHEN 'm3' THEN 1 ELSE 102 END)");
       assertThat(at(home, "cluster status").exitCode()).as("far behind").isEqualTo(ExitCode.NO);

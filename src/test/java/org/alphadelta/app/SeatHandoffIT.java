@@ -26,7 +26,8 @@ class SeatHandoffIT extends OnPostgres {
   @Test
   void theSeatGoesOnlyToAMachineThatIsReady() throws IOException {
     server().renew();
-    try (SoleValidator sole = SoleValidator.found(directory)) {
+    try (SoleValidator sole = SoleValidator.found(directory);
+        var standbys = beating("name IN ('m2', 'm3')")) {
       String home = sole.home().toString();
       int port = Ports.free(1, 11 * (int) ProcessHandle.current().pid()).getFirst();
       SoleValidator.command(
@@ -44,10 +45,10 @@ class SeatHandoffIT extends OnPostgres {
       try (Adn.RunningNode node = Adn.RunningNode.start(sole.home(), directory.resolve("m1.log"))) {
         await().atMost(SoleValidator.PATIENCE).until(() -> node.log().contains("holds the seat"));
         sql(
-            "INSERT INTO adn.machine (name, process, seen_at, trouble) VALUES"
-                + " ('m2', 'p2', now() + '1 hour', 'it is warming up'),"
-                + " ('m3', 'p3', now() + '1 hour', ''),"
-                + " ('m4', 'p4', now() - interval '1 hour', '')");
+            "INSERT INTO adn.machine (name, process, trouble) VALUES"
+                + " ('m2', 'p2', 'it is warming up'),"
+                + " ('m3', 'p3', ''),"
+                + " ('m4', 'p4', '')");
 
         Outcome refused = Adn.run("cluster", "seat", "move", "m2", "--home", home);
 

@@ -37,6 +37,7 @@ class ChangedServerIT extends OnPostgres {
     private final String name;
     private final boolean synchronousFailover;
     private final AtomicLong nanos = new AtomicLong();
+    private final Heartbeats heartbeats = new Heartbeats(nanos::get);
     private final SeatWatch watch;
 
     Run(Machine machine, boolean synchronousFailover) {
@@ -49,10 +50,9 @@ class ChangedServerIT extends OnPostgres {
       nanos.addAndGet(Duration.ofSeconds(1).toNanos());
       try (Connection open = new Machine(directory, name, database.port()).watch()) {
         MachineSession session = new MachineSession(open, name, name);
-        SeatWatch.Seen seen = watch.look(session, synchronousFailover);
-        session.beat(
-            new MachineSession.Heartbeat(
-                Machine.VALIDATOR.firstKey(), Optional.empty(), Map.of(), ""));
+        SeatWatch.Seen seen =
+            watch.look(session, synchronousFailover, poll -> heartbeats.vacancy(poll, name));
+        Machine.beat(session, Map.of());
         return seen;
       }
     }
@@ -81,17 +81,6 @@ class ChangedServerIT extends OnPostgres {
       sign(height == 1 ? one.firstSigns(seat) : one.signs(seat), height);
       seat.giveUp();
     }
-  }
-
-  /** Sets the last heartbeat of m1, so that the test does not depend on its own speed. */
-  private static void lastHeartbeatOfTheHolder(Postgres database, String afterThatOfM2) {
-    database.sql(
-        "adn",
-        "-c",
-        "UPDATE adn.machine SET seen_at = (SELECT seen_at FROM adn.machine WHERE name = 'm2')"
-            + " + interval '"
-            + afterThatOfM2
-            + "' WHERE name = 'm1'");
   }
 
   @ParameterizedTest
@@ -126,7 +115,7 @@ class ChangedServerIT extends OnPostgres {
   void aRunningMachineThatWasCutOffBeforeTheBackupWaitsForTheOthers() throws Exception {
     Run cutOff = new Run(two, true);
     cutOff.poll(server());
-    lastHeartbeatOfTheHolder(server(), "1 min");
+    server().sql("adn", "-c", "UPDATE adn.machine SET checked_millis = 60000 WHERE name = 'm1'");
     server().saveDump();
     signs(2);
     server().restoreDump();
@@ -142,16 +131,17 @@ class ChangedServerIT extends OnPostgres {
       pollWhileSynchronous(declared, undeclared);
       standby.promote();
       Machine there = new Machine(directory, "m2", standby.port());
+      String token = there.look().seat().token();
 
       assertThat(undeclared.nextCall(standby)).isInstanceOf(SeatWatch.Doubted.class);
       assertThat(there.look().seat().doubt().reason()).startsWith("failover or restore");
 
-      undo(standby);
+      undo(standby, token);
       assertThat(new Run(two, true).nextCall(standby))
           .as("started after the failover")
           .isInstanceOf(SeatWatch.Doubted.class);
 
-      undo(standby);
+      undo(standby, token);
       log.clear();
       assertThat(declared.nextCall(standby)).isInstanceOf(SeatWatch.Free.class);
       there.take().giveUp();
@@ -177,7 +167,6 @@ class ChangedServerIT extends OnPostgres {
     try (Postgres standby = server().standby(server().port())) {
       standby.promote();
       signs(2); // neither the standby nor m2 has seen this signature
-      lastHeartbeatOfTheHolder(standby, "0 s");
 
       SeatWatch.Call call = declared.nextCall(standby);
 
@@ -187,12 +176,13 @@ class ChangedServerIT extends OnPostgres {
   }
 
   /** Returns a promoted standby to its state before any machine polled it. */
-  private static void undo(Postgres standby) {
+  private static void undo(Postgres standby, String token) {
     standby.sql(
         "adn",
         "-c",
-        "UPDATE adn.seat SET epoch = epoch + 1, doubt = ''; UPDATE adn.machine SET server = 'old'");
-    lastHeartbeatOfTheHolder(standby, "0 s");
+        "UPDATE adn.seat SET epoch = epoch + 1, doubt = '', token = '"
+            + token
+            + "'; UPDATE adn.machine SET server = 'old'");
   }
 
   @Test

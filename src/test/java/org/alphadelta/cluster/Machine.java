@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
@@ -29,6 +31,8 @@ final class Machine {
   static final ValidatorId VALIDATOR = new ValidatorId(PublicKey.ofHex("ab".repeat(32)));
   static final ChainId CHAIN =
       new ChainId(NetworkId.DEVNET, 0, ChainKind.ALPHA, Hash.of(new byte[Hash.LENGTH]));
+
+  volatile Optional<String> stuck = Optional.empty();
 
   private final Database database;
   private final HomeLayout home;
@@ -82,7 +86,7 @@ final class Machine {
 
   SeatPoll look() throws SQLException {
     try (Connection session = watch()) {
-      return SeatPoll.at(session, "");
+      return SeatPoll.at(session);
     }
   }
 
@@ -123,7 +127,17 @@ final class Machine {
             PublicKey.ofHex(nodeKey.repeat(32)),
             ValidatorKeys.of(new MissingKey(VALIDATOR.firstKey())),
             VALIDATOR.firstKey()),
+        new MachinePoller.Fitness(() -> stuck, Optional::empty),
         (code, line) -> log.accept(line));
+  }
+
+  /** Writes a heartbeat of a machine that has stored, and voted at, these heights. */
+  static void beat(MachineSession session, Map<ChainId, Long> heights) throws SQLException {
+    session.beat(
+        new MachineSession.Heartbeat(
+            VALIDATOR.firstKey(), Optional.empty(), heights, "", heights, MachineRow.Progress.NONE),
+        1,
+        Optional.empty());
   }
 
   HomeLayout home() {

@@ -3,8 +3,15 @@ package org.alphadelta.cluster;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.alphadelta.harness.Postgres;
+import org.alphadelta.wire.ListenAddress;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
@@ -23,6 +30,29 @@ public abstract class OnPostgres {
   @AfterAll
   protected static void stopServer() {
     Optional.ofNullable(SERVER.get()).ifPresent(Postgres::close);
+  }
+
+  static void migrate(String location) {
+    Path none = Path.of("/dev/null");
+    List<ListenAddress> servers = List.of(new ListenAddress("127.0.0.1", server().port()));
+    Schema.migrate(
+        new ClusterSettings("", servers, "adn", "adn_owner", none, false, none, false, false),
+        "adn",
+        location);
+  }
+
+  /**
+   * Makes the rows of the table {@code machine} that meet a condition beat, until the result is
+   * closed.
+   */
+  protected static ExecutorService beating(String condition) {
+    Postgres database = server();
+    ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    String beat = "UPDATE adn.machine SET beat = beat + 1 WHERE " + condition;
+    var unused =
+        timer.scheduleWithFixedDelay(
+            () -> database.sql("adn", "-c", beat), 0, 200, TimeUnit.MILLISECONDS);
+    return timer;
   }
 
   protected static Postgres server() {

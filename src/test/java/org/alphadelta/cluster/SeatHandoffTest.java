@@ -3,8 +3,6 @@ package org.alphadelta.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Optional;
-import org.alphadelta.actor.node.SeatStatus;
 import org.alphadelta.cluster.SeatHandoff.Standby;
 import org.junit.jupiter.api.Test;
 
@@ -70,30 +68,5 @@ class SeatHandoffTest {
     nanos += SeatHandoff.TIMEOUT.toNanos();
     assertThat(handoff.successor(MOVE, List.of(READY), true)).isEmpty();
     assertThat(handoff.successor(MOVE, List.of(ASKED), false)).as("a new wait").isEmpty();
-  }
-
-  @Test
-  void aMachineThatCannotSignLeavesOnlyAnOrdinaryVacancyToAReadyMachine() {
-    List<SeatStatus.Member> ready = List.of(new SeatStatus.Member("m2", true, Optional.empty(), 0));
-    List<SeatStatus.Member> unready =
-        List.of(new SeatStatus.Member("m2", true, Optional.of("cold"), 0));
-    SeatPoll checked = poll(SeatPoll.Continuity.CHECKED);
-    SeatPoll witnessed = poll(SeatPoll.Continuity.ENDS_WITH_OWN_HEARTBEAT);
-
-    assertThat(SeatHandoff.leavesToOthers(new SeatWatch.Free(checked, ""), ready)).isTrue();
-    assertThat(SeatHandoff.leavesToOthers(new SeatWatch.Free(checked, ""), unready)).isFalse();
-    assertThat(SeatHandoff.leavesToOthers(new SeatWatch.Free(witnessed, ""), ready)).isFalse();
-    assertThat(SeatHandoff.leavesToOthers(new SeatWatch.Remind(checked, ""), ready)).isFalse();
-  }
-
-  private static SeatPoll poll(SeatPoll.Continuity continuity) {
-    return new SeatPoll(
-        new Seat("", 0, "", "", "", new Seat.Doubt("", 0, false, 0), ""),
-        new RollbackDetector("1", "00000001", 0, 0, List.of(), List.of()),
-        "server",
-        continuity,
-        false,
-        2,
-        Optional.of("free"));
   }
 }

@@ -435,9 +435,11 @@ class SeatIT extends OnPostgres {
         .extracting(Overview.Machine::lag)
         .containsExactly(0L, 2L);
     try (Connection open = one.watch()) {
-      assertThat(new MachineSession(open, "m1", "m1").roster().members())
-          .extracting(member -> member.name() + " " + member.blocksBehind())
+      assertThat(one.look().machines())
+          .extracting(row -> row.name() + " " + row.blocksBehind(Map.of(Tables.CHAIN, 5L)))
           .containsExactly("m1 0", "m2 2");
+      new MachineSession(open, "m1", "m1").forgetStoredBlocks(List.of("m2"));
+      assertThat(store.hasBlocks(Machine.CHAIN, 4, 5)).as("m2 is absent").isFalse();
       stores(open, "m2", Map.of(Machine.CHAIN, 5L));
       stores(open, "m3", Map.of());
     }
@@ -459,9 +461,9 @@ class SeatIT extends OnPostgres {
   private static void stores(Connection open, String machine, Map<ChainId, Long> heights)
       throws SQLException {
     MachineSession session = new MachineSession(open, machine, machine);
-    session.beat(
-        new MachineSession.Heartbeat(Machine.VALIDATOR.firstKey(), Optional.empty(), heights, ""));
-    session.forgetStoredBlocks();
+    Machine.beat(session, heights);
+    session.leave();
+    session.forgetStoredBlocks(List.of());
   }
 
   @Test

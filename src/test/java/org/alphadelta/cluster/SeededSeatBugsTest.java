@@ -12,7 +12,6 @@ import java.util.Map;
 import org.alphadelta.consensus.SourceEdit;
 import org.alphadelta.consensus.engine.EditedProduct;
 import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.wire.ListenAddress;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,20 +102,7 @@ class SeededSeatBugsTest extends OnPostgres {
       Files.writeString(directory.resolve(name), sql);
     }
     server().dropSchema();
-    Path none = directory.resolve("none");
-    Schema.migrate(
-        new ClusterSettings(
-            "",
-            List.of(new ListenAddress("127.0.0.1", server().port())),
-            "adn",
-            "adn_owner",
-            none,
-            false,
-            none,
-            false,
-            false),
-        "adn",
-        "filesystem:" + directory);
+    migrate("filesystem:" + directory);
     new Machine(directory, "m0", server().port()).fill();
     SeatIT story = new SeatIT();
     story.useMachinesIn(directory);
@@ -140,7 +126,7 @@ class SeededSeatBugsTest extends OnPostgres {
                   Connection early = watch();
                   early.createStatement().execute("SET idle_in_transaction_session_timeout = 0");
                   early.createStatement().execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT FROM file");
-                  return new HeldSeat(early, raise(connection, epoch, validator.hex(), machine()));
+                  return new HeldSeat(early, raise(connection, epoch, validator.hex(), machine(), claim));
                 }
                 """)),
         arguments(
@@ -158,7 +144,7 @@ class SeededSeatBugsTest extends OnPostgres {
         arguments(
             "a stale machine vouches for a new server",
             SIMULATION,
-            new SourceEdit(SeatWatch.class, "if (!look.isChecked() && !witness)", "if (false)")),
+            new SourceEdit(SeatWatch.class, "if (!vouched)", "if (false)")),
         arguments(
             "a refused write is passed over",
             SIMULATION,

@@ -2,10 +2,12 @@ package org.alphadelta.harness;
 
 import static org.alphadelta.harness.Terminal.words;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,6 +28,7 @@ public final class Postgres implements AutoCloseable {
   private final int port;
   private final Thread atExit = new Thread(this::close, "stop-postgres");
   private final ExitGuard guard;
+  private Optional<SettableClock> clock = Optional.empty();
 
   private Postgres(Path programs, Path folder, int port) {
     this.programs = programs;
@@ -247,6 +250,28 @@ public final class Postgres implements AutoCloseable {
   public synchronized void restart() {
     kill();
     begin();
+  }
+
+  /** Restarts the server under libfaketime, for {@link #setClock}. */
+  public synchronized void restartWithSettableClock() {
+    kill();
+    clock = SettableClock.at(folder.resolve("clock"));
+    List<String> variables =
+        clock.orElseThrow().environment().entrySet().stream()
+            .map(one -> one.getKey() + "=" + one.getValue())
+            .toList();
+    SystemCommand.run(
+        ownersCommand(
+            Path.of("env"),
+            words(
+                "%s %s -D %s -w -l %s start",
+                variables, programs.resolve("pg_ctl"), data(), folder.resolve("log"))));
+  }
+
+  /** Sets the server's clock ahead of the true time, and waits until the server shows it. */
+  public synchronized void setClock(Duration ahead) {
+    clock.orElseThrow().set(ahead);
+    Uninterruptibles.sleepUninterruptibly(SettableClock.LAG);
   }
 
   /** Runs psql as the superuser and returns its output. */

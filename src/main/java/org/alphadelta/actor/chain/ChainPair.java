@@ -711,6 +711,9 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
                       monitor.clockAheadMillis()),
                   environment.monotonic().millis());
               reports.progress(kind, view, departure.isClosed());
+              if (environment.settings().clustered()) {
+                monitor.reportDuty(view.head(), activity(view.head()), awaited(kind));
+              }
             });
   }
 }

@@ -1,5 +1,7 @@
 package org.alphadelta.actor.chain;
 
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -54,6 +56,24 @@ public final class MemberHeights {
    */
   private static final double MAX_OF_INTERVAL = 0.55;
 
+  /**
+   * What the holder of a cluster's seat owes on one chain, and how far it has come.
+   *
+   * @param reached the highest height at which it has voted or need not vote
+   * @param votes the number of its new votes
+   * @param dueMillis the longest regular pause between its votes; 0 if it owes none
+   */
+  public record Duty(long reached, long votes, long dueMillis) {
+    public boolean owesVote() {
+      return dueMillis > 0;
+    }
+  }
+
+  /** The heights of this node's first and last vote on a chain. */
+  public record Voted(long first, long last) {}
+
+  private record Owed(long excusedThrough, long dueMillis) {}
+
   private record Announced(long height, long atMillis) {}
 
   private static final class ChainHeights {
@@ -65,6 +85,8 @@ public final class MemberHeights {
     private Optional<FullPool> passedOver = Optional.empty();
     private Optional<String> snapshotFailure = Optional.empty();
     private Position voted = Position.NONE;
+    private long firstVoted;
+    private long votes;
 
     private final Map<PublicKey, Announced> announced = new HashMap<>();
     private long storedMillis;
@@ -105,6 +127,7 @@ public final class MemberHeights {
   private final MonotonicClock clock;
   private final Map<ChainId, ChainHeights> chains = new LinkedHashMap<>();
   private final Set<ChainId> awaited = new HashSet<>();
+  private final Map<ChainId, Owed> owed = new HashMap<>();
   private long alphaIntervalMillis;
   private boolean hasNewVote;
 
@@ -255,8 +278,45 @@ public final class MemberHeights {
     ChainHeights chain = chains.get(id);
     if (chain != null && position.compareTo(chain.voted) > 0) {
       chain.voted = position;
+      chain.firstVoted = chain.votes == 0 ? position.height() : chain.firstVoted;
+      chain.votes++;
       hasNewVote = true;
     }
+  }
+
+  /** Records the height through which this node need not vote, and {@link Duty#dueMillis}. */
+  synchronized void owes(ChainId id, long excusedThrough, long dueMillis) {
+    owed.put(id, new Owed(excusedThrough, dueMillis));
+  }
+
+  /** Returns this node's duties on the newest chains. Only the holder of a seat has any. */
+  public synchronized Map<ChainId, Duty> duties() {
+    Map<ChainId, Duty> duties = new LinkedHashMap<>();
+    newest()
+        .forEach(
+            (id, chain) -> {
+              Owed next = owed.get(id);
+              if (next != null) {
+                long reached = Math.max(chain.voted.height(), next.excusedThrough());
+                duties.put(id, new Duty(reached, chain.votes, next.dueMillis()));
+              }
+            });
+    return duties;
+  }
+
+  public synchronized Map<ChainId, Voted> votes() {
+    return ImmutableMap.copyOf(
+        Maps.transformValues(
+            Maps.filterValues(chains, chain -> chain.votes > 0),
+            chain -> new Voted(chain.firstVoted, chain.voted.height())));
+  }
+
+  /** Returns the heights of the newest chains whose committees include {@code validator}. */
+  public synchronized Map<ChainId, Long> heightsAsMember(ValidatorKeys validator) {
+    return ImmutableMap.copyOf(
+        Maps.transformValues(
+            Maps.filterValues(newest(), chain -> chain.includes(validator)),
+            chain -> chain.stored));
   }
 
   /** Returns whether this node has sent a new vote since the last call. */
@@ -312,6 +372,14 @@ public final class MemberHeights {
       if (behind > 1) {
         return Optional.of("it is behind on " + newest.getKey().kind());
       }
+    }
+    return isolation(validator);
+  }
+
+  /** Returns a sentence if this node is connected to too few validators for a quorum. */
+  public synchronized Optional<String> isolation(ValidatorKeys validator) {
+    for (Map.Entry<ChainId, ChainHeights> newest : newest().entrySet()) {
+      ChainHeights chain = newest.getValue();
       Duration silence = newest.getKey().kind() == ChainKind.ALPHA ? SILENCE : DELTA_SILENCE;
       int heard = heardOn(List.of(chain), validator, silence);
       if (chain.includes(validator) && !Quorum.agreement(heard + 1, chain.committee.size())) {

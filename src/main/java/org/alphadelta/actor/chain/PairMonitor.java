@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.alphadelta.consensus.round.TimeoutKind;
 import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
@@ -21,6 +22,9 @@ import org.alphadelta.ledger.ChainHead;
 final class PairMonitor {
   /** Comparisons arrive every second while members are connected. An older one is void. */
   private static final long MAX_COMPARISON_AGE_MILLIS = 5_000;
+
+  /** A vote is due after this many block intervals, or when the proposal has timed out. */
+  private static final int DUE_INTERVALS = 3;
 
   private final ChainEnvironment environment;
   private final Map<ChainKind, ChainMonitor> monitors = new EnumMap<>(ChainKind.class);
@@ -98,6 +102,29 @@ final class PairMonitor {
         .checkpoint(head.chain(), head.nextHeight())
         .map(block -> new Freshness(state, ageMillis, block.height()))
         .orElse(new Freshness(Freshness.State.DISPUTED, ageMillis));
+  }
+
+  /**
+   * Publishes which votes the holder of a cluster's seat owes, so that its standbys can judge it.
+   */
+  void reportDuty(ChainHead head, Activity activity, Committee awaited) {
+    MemberHeights heights = environment.settings().heights();
+    boolean votes = activity == Activity.VALIDATING || activity == Activity.CLOSING;
+    if (votes && environment.selfIn(awaited).isPresent()) {
+      Timeouts timeouts = environment.settings().timeouts(head.kind(), head.parameters());
+      long proposal =
+          timeouts.pauseMillis()
+              + timeouts.millis(TimeoutKind.PROPOSE, Math.max(0, round(head.kind())));
+      long interval = ChainSettings.emptyBlockInterval(head.kind(), head.parameters()).toMillis();
+      heights.owes(head.chain(), 0, Math.max(DUE_INTERVALS * interval, proposal));
+    } else {
+      // A holder that may have to vote later must keep up with the chain.
+      boolean keepsUp =
+          activity == Activity.WAITING
+              || (!awaited.isEmpty()
+                  && (activity == Activity.FOLLOWING || activity == Activity.BELOW_WATERMARK));
+      heights.owes(head.chain(), keepsUp ? head.height() : Long.MAX_VALUE, 0);
+    }
   }
 
   void syncHeld(ChainLedger.SyncHeld now) {

@@ -9,12 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.alphadelta.cluster.Database;
+import org.alphadelta.cluster.Heartbeats;
 import org.alphadelta.cluster.MachineSession;
 import org.alphadelta.cluster.Overview;
 import org.alphadelta.cluster.Seat;
 import org.alphadelta.cluster.SeatHandoff;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -56,6 +58,8 @@ final class MoveCommand extends DatabaseCommand {
       description = "Move the seat even if the machine is not ready. The validator may miss votes.")
   private boolean force;
 
+  private final Heartbeats heartbeats = new Heartbeats(MonotonicClock.system());
+
   @Override
   int run(Database database, NodeConfig config) throws SQLException {
     progress().busy("Moving the seat");
@@ -73,12 +77,12 @@ final class MoveCommand extends DatabaseCommand {
   }
 
   private Overview awaitReady(MachineSession session) throws SQLException {
-    Overview now = Overview.of(session.open());
+    Overview now = Overview.of(session.open(), heartbeats);
     now.seat().requireMovable();
     long polls = READY_TIMEOUT.dividedBy(POLL_INTERVAL);
     for (long poll = 0; poll < polls && trouble(now).isPresent(); poll++) {
       session.awaitChange(POLL_INTERVAL);
-      now = Overview.of(session.open());
+      now = Overview.of(session.open(), heartbeats);
     }
     return now;
   }
@@ -116,7 +120,7 @@ final class MoveCommand extends DatabaseCommand {
     session.askForSeat(epoch);
     if (await(session, seat -> seat.epoch() != epoch).epoch() == epoch) {
       session.withdrawRequest();
-      requireReady(Overview.of(session.open()));
+      requireReady(database.overview());
       database.offer(epoch, machine);
     }
     String holder = await(session, seat -> !seat.holder().isEmpty()).holder();

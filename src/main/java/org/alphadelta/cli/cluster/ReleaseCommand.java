@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
 final class ReleaseCommand extends DatabaseCommand {
   @Override
   int run(Database database, NodeConfig config) throws SQLException {
-    Seat seat = database.overview().seat();
+    Seat seat = database.poll().seat();
     seat.requireMovable();
     database.offer(seat.epoch(), SeatHandoff.ANY);
     record Report(@Json.Numeric long epoch) {}

@@ -54,15 +54,13 @@ final class SimDatabase {
 
   private record Told(long doubt, int server, List<String> signed) {}
 
-  private record Heartbeat(int server, long atMillis) {}
-
   /** The database's durable state. */
   static final class Tables {
     Seat seat = new Seat("", 0, "", "", "", new Seat.Doubt("", 0, false, 0), "");
     final SortedMap<String, File> files = new TreeMap<>();
     private final Map<ChainId, NavigableMap<Long, CommittedBlock>> decided = new LinkedHashMap<>();
     private final SortedMap<String, Told> told = new TreeMap<>();
-    private final SortedMap<String, Heartbeat> heartbeats = new TreeMap<>();
+    private final SortedMap<String, Long> checkedMillis = new TreeMap<>();
     private long log;
 
     /** The server on which the seat was last taken. */
@@ -94,7 +92,7 @@ final class SimDatabase {
       copy.files.putAll(files);
       decided.forEach((chain, blocks) -> copy.decided(chain).putAll(blocks));
       copy.told.putAll(told);
-      copy.heartbeats.putAll(heartbeats);
+      copy.checkedMillis.putAll(checkedMillis);
       copy.log = log;
       copy.server = server;
       return copy;
@@ -105,6 +103,7 @@ final class SimDatabase {
   private final List<String> machines;
   private final Deque<Tables> history = new ArrayDeque<>();
   private final Set<String> looked = new TreeSet<>();
+  private final Map<String, Long> beatAt = new TreeMap<>();
   private Tables tables = new Tables();
   private Optional<SimSession> holder = Optional.empty();
   private int server;
@@ -229,41 +228,41 @@ final class SimDatabase {
 
   /** Records the heartbeat that a machine writes after each poll. */
   void beat(String machine) {
-    tables.heartbeats.put(machine, new Heartbeat(server, time.now()));
+    if (tables.server == server) {
+      tables.checkedMillis.merge(machine, time.now() - beatAt.getOrDefault(machine, 0L), Long::sum);
+    }
+    beatAt.put(machine, time.now());
   }
 
-  private SeatPoll.Continuity continuity(String machine) {
-    if (tables.server == server) {
-      return SeatPoll.Continuity.CHECKED;
-    }
-    Heartbeat own = tables.heartbeats.get(machine);
-    boolean sawEnd =
-        own != null
-            && own.server() != server
-            && tables.heartbeats.values().stream()
-                .allMatch(
-                    other ->
-                        other.server() == server
-                            || other.atMillis() <= own.atMillis() + GRACE_MILLIS);
-    return sawEnd ? SeatPoll.Continuity.ENDS_WITH_OWN_HEARTBEAT : SeatPoll.Continuity.UNKNOWN;
+  /** Returns why the seat is vacant, without the delays of real machines. */
+  Optional<String> vacancy() {
+    boolean waits = looked.size() < machines.size() && time.now() < startsAt + GRACE_MILLIS;
+    boolean free = !waits && holder.filter(SimSession::looksAlive).isEmpty();
+    return free ? Optional.of("it was free") : Optional.empty();
   }
 
   SeatView view(String machine) {
     return new SeatView() {
       @Override
+      public String process() {
+        return machine;
+      }
+
+      @Override
       public SeatPoll look() {
         looked.add(machine);
-        boolean waits = looked.size() < machines.size() && time.now() < startsAt + GRACE_MILLIS;
-        boolean free = !waits && holder.filter(SimSession::looksAlive).isEmpty();
         return new SeatPoll(
             tables.seat,
             new RollbackDetector(
                 "", String.valueOf(timeline), tables.seat.epoch(), tables.log, signed(), machines),
             String.valueOf(server),
-            continuity(machine),
+            new SeatPoll.Checked(
+                String.valueOf(tables.server), new TreeMap<>(tables.checkedMillis)),
             true,
-            looked.size(),
-            free ? Optional.of("it was free") : Optional.empty());
+            "",
+            holder.filter(SimSession::holds).isPresent(),
+            0,
+            List.of());
       }
 
       @Override

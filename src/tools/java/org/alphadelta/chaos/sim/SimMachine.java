@@ -106,7 +106,10 @@ final class SimMachine {
       return Optional.empty();
     }
     Optional<SeatWatch.Call> call =
-        watch.get().look(database.view(name), synchronousFailover).call();
+        watch
+            .get()
+            .look(database.view(name), synchronousFailover, poll -> database.vacancy())
+            .call();
     database.beat(name);
     return call;
   }

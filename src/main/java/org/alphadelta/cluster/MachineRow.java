@@ -1,0 +1,77 @@
+package org.alphadelta.cluster;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.sql.SQLException;
+import java.util.Map;
+import org.alphadelta.actor.chain.MemberHeights;
+import org.alphadelta.wire.ListenAddress;
+
+/**
+ * One machine's last heartbeat, as the table {@code machine} has it. Maps are keyed by genesis
+ * hash, in hex.
+ *
+ * @param process a random id of its process; empty after a clean stop
+ * @param beat the number of its heartbeats, over all its processes
+ * @param server the database server that received the heartbeat
+ * @param trouble why it must not sign or is not ready to take over, or empty
+ * @param votes the heights of its last votes
+ * @param tried the heights of the chains when it last took the seat
+ */
+public record MachineRow(
+    String name,
+    String process,
+    String nodeKey,
+    long beat,
+    String server,
+    String host,
+    int port,
+    boolean joined,
+    String trouble,
+    Map<String, Long> heights,
+    Map<String, Long> votes,
+    Map<String, Long> tried,
+    Progress progress) {
+  private static final JsonMapper JSON =
+      JsonMapper.builder()
+          .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .build();
+
+  /**
+   * A machine's own account of its work, by which the standbys judge a holder.
+   *
+   * @param stuck which of its actors or disks does not respond, or empty
+   * @param busy whether it does long work that keeps it from voting, such as starting its node
+   * @param isolated whether it is connected to too few validators for a quorum
+   */
+  public record Progress(
+      String stuck, boolean busy, boolean isolated, Map<String, MemberHeights.Duty> duties) {
+    static final Progress NONE = new Progress("", false, false, Map.of());
+  }
+
+  ListenAddress address() {
+    return new ListenAddress(host, port);
+  }
+
+  /** Returns by how many blocks it is behind {@code others}, on the chains that it has. */
+  long blocksBehind(Map<String, Long> others) {
+    return heights.entrySet().stream()
+        .mapToLong(own -> others.getOrDefault(own.getKey(), 0L) - own.getValue())
+        .reduce(0, Math::max);
+  }
+
+  static <T> T parse(String json, Class<T> type) throws SQLException {
+    try {
+      return JSON.readValue(json, type);
+    } catch (JsonProcessingException e) {
+      throw new SQLException("cannot read the table adn.machine: " + e.getOriginalMessage(), e);
+    }
+  }
+
+  static String json(Object value) {
+    return JSON.valueToTree(value).toString();
+  }
+}

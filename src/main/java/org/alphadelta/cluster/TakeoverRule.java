@@ -1,0 +1,243 @@
+package org.alphadelta.cluster;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.actor.chain.MemberHeights.Duty;
+import org.alphadelta.core.chain.ChainId;
+
+/**
+ * Decides whether a standby claims the seat in order to sign. Safety does not depend on it, because
+ * the database fences the former holder. The seat is claimed if:
+ *
+ * <ol>
+ *   <li>it is vacant ({@link Heartbeats}), or the holder reports that it is stuck. Ready machines
+ *       go first.
+ *   <li>the holder is connected to no quorum;
+ *   <li>a chain has advanced by three heights without the holder's vote; or
+ *   <li>a block is overdue, and no vote has come either.
+ * </ol>
+ *
+ * <p>Other validators can cause the last three. These therefore need a ready standby, and each is a
+ * <i>strike</i>, which doubles the delay of the next. The last two give each machine one try at a
+ * height. Votes are taken from the holder's own report, because a proposer can leave them out of a
+ * certificate.
+ */
+final class TakeoverRule {
+  private static final long DELAY_MILLIS = 5_000;
+  private static final long BUSY_DELAY_MILLIS = 60_000;
+
+  /** The longest delay, and the time without a complaint after which strikes are forgiven. */
+  private static final long MAX_DELAY_MILLIS = 600_000;
+
+  private static final int MAX_STRIKES = 7;
+  private static final int MISSED_HEIGHTS = 3;
+
+  /** How well this machine could sign. */
+  enum Readiness {
+    /** It is stuck or stopping, or cannot read the journal. */
+    UNFIT,
+    /**
+     * It lacks a key or its signer. It takes a seat that no other wants, to sign as soon as it can.
+     */
+    KEYLESS,
+    /** It lacks blocks or peers. */
+    UNREADY,
+    READY
+  }
+
+  /**
+   * This machine's state.
+   *
+   * @param othersReady whether another standby is ready
+   * @param heights its heights on the newest chains whose committees include the validator
+   */
+  record Standby(Readiness readiness, boolean othersReady, Map<ChainId, Long> heights) {}
+
+  private record Timer(Object state, long sinceMillis) {}
+
+  private record Complaint(String reason, long forMillis, boolean busy) {}
+
+  private final String name;
+
+  /** The timers of this poll and the one before. A timer that a poll does not read is dropped. */
+  private Map<String, Timer> timers = new HashMap<>();
+
+  private Map<String, Timer> earlier = new HashMap<>();
+
+  /**
+   * For each chain, the height from which the holder must vote, and which it must reach once it is
+   * behind.
+   */
+  private final Map<ChainId, Long> floors = new HashMap<>();
+
+  private final Map<ChainId, Long> targets = new HashMap<>();
+  private String claim = "";
+  private long nowMillis;
+  private long calmSinceMillis;
+  private boolean forgiven;
+
+  TakeoverRule(String name) {
+    this.name = name;
+  }
+
+  /**
+   * Takes the next poll, and returns this machine's claim, if any.
+   *
+   * @param watchedMillis see {@link Heartbeats#watchedMillis}
+   */
+  Optional<SeatWatch.Free> claim(SeatWatch.Seen seen, Standby own, long watchedMillis) {
+    SeatPoll poll = seen.look();
+    advance(poll, own, watchedMillis);
+    int strikes = forgiven ? 0 : poll.strikes();
+    if (own.readiness() == Readiness.UNFIT) {
+      return Optional.empty();
+    }
+    if (seen.call().isPresent() && seen.call().get() instanceof SeatWatch.Free free) {
+      // On an unchecked server, this machine may be the only witness.
+      boolean first = !poll.isChecked() || poll.offered().equals(name) || hasTurn(own);
+      return Optional.of(new SeatWatch.Free(poll, free.reason(), strikes)).filter(any -> first);
+    }
+    return poll.holder()
+        .filter(
+            holder ->
+                poll.isChecked() && !poll.seat().doubt().exists() && !holder.name().equals(name))
+        .flatMap(
+            holder ->
+                ifStuck(holder, own)
+                    .map(why -> new SeatWatch.Free(poll, why, strikes))
+                    .or(() -> ifIdle(poll, holder, own, strikes)));
+  }
+
+  private void advance(SeatPoll poll, Standby own, long watchedMillis) {
+    nowMillis = watchedMillis;
+    earlier = timers;
+    timers = new HashMap<>();
+    boolean newEpoch = !claim.equals(poll.seat().claim());
+    claim = poll.seat().claim();
+    if (newEpoch) {
+      earlier.clear();
+      calmSinceMillis = nowMillis;
+      forgiven &= poll.seat().holder().isEmpty();
+    }
+    if (newEpoch || own.readiness() != Readiness.READY) {
+      floors.clear();
+      targets.clear();
+    }
+    forgiven |= nowMillis - calmSinceMillis >= MAX_DELAY_MILLIS;
+  }
+
+  /** Returns for how long every poll has read this timer with an equal state. */
+  private long lasted(String timer, Object state) {
+    Timer last = earlier.get(timer);
+    long since = last != null && last.state().equals(state) ? last.sinceMillis() : nowMillis;
+    timers.put(timer, new Timer(state, since));
+    return nowMillis - since;
+  }
+
+  private boolean hasTurn(Standby own) {
+    return own.readiness() == Readiness.READY
+        || !own.othersReady()
+        || (own.readiness() == Readiness.UNREADY
+            && lasted("turn", "") >= Heartbeats.SILENCE_MILLIS);
+  }
+
+  /** A standby need not be ready: it may lack only the blocks that the holder cannot send. */
+  private Optional<String> ifStuck(MachineRow holder, Standby own) {
+    String stuck = holder.progress().stuck();
+    return !stuck.isEmpty()
+            && own.readiness() != Readiness.KEYLESS
+            && lasted("stuck", "") >= Heartbeats.SILENCE_MILLIS
+            && hasTurn(own)
+        ? Optional.of(holder.name() + " was stuck: " + stuck)
+        : Optional.empty();
+  }
+
+  private Optional<SeatWatch.Free> ifIdle(
+      SeatPoll poll, MachineRow holder, Standby own, int strikes) {
+    List<Complaint> complaints =
+        poll.machine(name)
+            .filter(row -> own.readiness() == Readiness.READY)
+            // A standby that has yet to follow an upgrade cannot judge the holder.
+            .filter(row -> row.heights().keySet().containsAll(holder.progress().duties().keySet()))
+            .map(row -> complaints(holder.progress(), own, row.tried()))
+            .orElse(List.of());
+    if (complaints.stream().anyMatch(one -> isDue(one, 0))) {
+      calmSinceMillis = nowMillis;
+    }
+    return complaints.stream()
+        .filter(one -> isDue(one, strikes))
+        .findFirst()
+        .map(
+            one ->
+                new SeatWatch.Free(
+                    poll, holder.name() + " " + one.reason(), Math.min(strikes + 1, MAX_STRIKES)));
+  }
+
+  private static boolean isDue(Complaint complaint, int strikes) {
+    long delay = complaint.busy() ? BUSY_DELAY_MILLIS : DELAY_MILLIS;
+    return complaint.forMillis() >= Math.min(delay << strikes, MAX_DELAY_MILLIS);
+  }
+
+  private List<Complaint> complaints(
+      MachineRow.Progress holder, Standby own, Map<String, Long> tried) {
+    List<Complaint> all = new ArrayList<>();
+    if (holder.isolated() && holder.duties().values().stream().anyMatch(Duty::owesVote)) {
+      all.add(
+          new Complaint(
+              "was connected to too few validators",
+              lasted("isolated", holder.busy()),
+              holder.busy()));
+    }
+    own.heights()
+        .forEach(
+            (chain, height) -> {
+              String key = chain.genesis().hex();
+              Duty duty = holder.duties().get(key);
+              if (height <= tried.getOrDefault(key, -1L)) {
+                return;
+              }
+              if (duty != null) {
+                behind(chain, height, duty, holder.busy()).ifPresent(all::add);
+                stalled(chain, height, duty, holder.busy()).ifPresent(all::add);
+              } else if (holder.duties().isEmpty() || !tried.containsKey(key)) {
+                // A holder that runs other chains may have a reason, so there is one try for the
+                // whole chain.
+                all.add(
+                    new Complaint(
+                        "had not opened " + chain.kind(), lasted("closed " + key, ""), true));
+              }
+            });
+    return all;
+  }
+
+  /** A holder that reaches the height at which the timer began is slow, but keeps up. */
+  private Optional<Complaint> behind(ChainId chain, long height, Duty duty, boolean busy) {
+    long floor = Math.max(floors.getOrDefault(chain, height), Math.min(height, duty.reached()));
+    floors.put(chain, floor);
+    if (height < floor + MISSED_HEIGHTS) {
+      targets.remove(chain);
+      return Optional.empty();
+    }
+    long target = targets.merge(chain, height, (old, now) -> floor >= old ? now : old);
+    return Optional.of(
+        new Complaint(
+            "did not vote while " + chain.kind() + " advanced",
+            lasted("behind " + chain.genesis().hex(), List.of(target, busy)),
+            busy));
+  }
+
+  private Optional<Complaint> stalled(ChainId chain, long height, Duty duty, boolean busy) {
+    if (!duty.owesVote()) {
+      return Optional.empty();
+    }
+    long millis = lasted("stalled " + chain.genesis().hex(), List.of(height, duty.votes(), busy));
+    return Optional.of(
+        new Complaint(
+            "sent no new vote while " + chain.kind() + " was stalled at height " + height,
+            millis - duty.dueMillis(),
+            busy));
+  }
+}

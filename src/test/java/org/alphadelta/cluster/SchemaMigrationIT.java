@@ -1,0 +1,80 @@
+package org.alphadelta.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.util.Optional;
+import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.consensus.signing.SigningVerdict;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.Signature;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.signing.FileSignState;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Migrates a database with the schema of 0.2.0, whose holder was not stopped. */
+class SchemaMigrationIT extends OnPostgres {
+  @TempDir private Path directory;
+
+  private static OwnMessage prevote(Optional<Hash> block) {
+    return new OwnMessage.OfVote(
+        new SignedVote(
+            new Vote(VoteType.PREVOTE, 5, 0, block, Machine.VALIDATOR.firstKey()),
+            Signature.of(new byte[Signature.LENGTH])));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void keepsSignaturesFencesTheOldHolderAndBlessesNoRestore(boolean restored) throws Exception {
+    Path released = Files.createDirectory(directory.resolve("released"));
+    Path all = Path.of("src", "main", "resources", Schema.MIGRATIONS);
+    for (String name : new FileDisk().list(all, file -> file.matches("V[1-6]__.*"))) {
+      Files.copy(all.resolve(name), released.resolve(name));
+    }
+    server().dropSchema();
+    migrate("filesystem:" + released);
+    Machine next = new Machine(directory, "m2", server().port());
+    Sessions sessions = next.database().sessions();
+    try (Connection old = DriverManager.getConnection(sessions.url(), sessions.login())) {
+      Sql.execute(
+          old,
+          "UPDATE seat SET epoch = 1, token = 't', holder = 'm1', timeline = '00000001',"
+              + " server = server_id(), validator = ?",
+          Machine.VALIDATOR.hex());
+      Sql.execute(old, "SET adn.seat = '1:t'");
+      Sql.execute(old, "INSERT INTO machine (name, process, seen_at) VALUES ('m1', 'p', now())");
+      FileSignState signer =
+          new Machine(directory, "m1", server().port())
+              .firstSigns(new HeldSeat(old, Database.seat(old)));
+      signer.change(record -> record.signed(prevote(Optional.empty())));
+      assertThatThrownBy(next::look).hasMessageContaining("adn cluster schema");
+      if (restored) {
+        server().saveDump();
+        server().restoreDump();
+      }
+
+      migrate(Schema.MIGRATIONS);
+
+      assertThatThrownBy(() -> Machine.sign(signer, 6)).hasMessageContaining("epoch 2");
+    }
+    assertThat(next.look().isChecked()).isEqualTo(!restored);
+    assertThat(next.look().machines())
+        .as("blocks are kept for it")
+        .singleElement()
+        .returns(1L, MachineRow::beat);
+    SignRecord kept = next.signs(next.take()).load().orElseThrow();
+    assertThat(kept.judge(prevote(Optional.of(Sha256.tagged("rival")))))
+        .isInstanceOf(SigningVerdict.Refused.class);
+  }
+}
