@@ -292,11 +292,6 @@
       <version>${flyway.version}</version>
       <scope>runtime</scope>
     </dependency>
-    <dependency>
-      <groupId>com.typesafe.akka</groupId>
-      <artifactId>akka-coordination_${scala.binary}</artifactId>
-      <version>${akka.version}</version>
-    </dependency>
 
     <!-- Bytes. -->
     <dependency>

@@ -50,7 +50,8 @@ final class Reference {
         folder.resolve("openapi.json"),
         openApi(RestServer.endpoints(node, NodeEvents.codecs(), List.of())));
     Files.writeString(
-        folder.resolve("admin-openapi.json"), openApi(new AdminRoutes(node, node).endpoints()));
+        folder.resolve("admin-openapi.json"),
+        openApi(new AdminRoutes(node, Optional.empty()).endpoints()));
   }
 
   private static String help(CommandLine command) {

@@ -110,3 +110,6 @@ CREATE TABLE machine_journal (
   PRIMARY KEY (stream, history, sequence)
 );
 GRANT SELECT, INSERT ON machine_journal TO "${node}";
+
+-- Akka Cluster resolves its partitions without the database.
+DROP TABLE lease;

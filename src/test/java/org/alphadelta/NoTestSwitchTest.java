@@ -38,7 +38,6 @@ class NoTestSwitchTest {
           "ClusterTls",
           "Configurator",
           "Credits",
-          "DatabaseLease",
           "InBlocks",
           "InSeconds",
           "LogAppender",

@@ -3,11 +3,8 @@ package org.alphadelta.actor;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 
-/**
- * The result of an operator's command: accepted or refused. If the validator runs on a cluster of
- * machines, the result may be sent from one machine to another.
- */
-public sealed interface CommandResult extends ClusterMessage {
+/** The result of an operator's command: accepted or refused. */
+public sealed interface CommandResult {
   /** Returns the refusal of a command that may succeed later. */
   static CommandResult notReady(String message) {
     return new Refused(Rejection.of("not-ready", message));

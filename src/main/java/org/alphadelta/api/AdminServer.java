@@ -2,10 +2,12 @@ package org.alphadelta.api;
 
 import java.security.MessageDigest;
 import java.util.Optional;
+import org.alphadelta.actor.machine.AdminRequest;
+import org.alphadelta.actor.machine.HolderPort;
 import org.alphadelta.actor.node.NodePort;
-import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.ConnectionEviction;
+import org.alphadelta.api.http.Forwarding;
 import org.alphadelta.api.http.HttpGateway;
 import org.alphadelta.api.http.HttpPort;
 import org.alphadelta.api.http.Problem;
@@ -37,21 +39,27 @@ public final class AdminServer {
   private static final int MIN_TOKEN = 32;
 
   private final HttpGateway gateway;
+  private final RouteTable ofValidator;
 
   /**
    * Creates the admin server, which admits only requests that carry the bearer token {@code token}.
    *
-   * @param validator signs the transactions that the operator requests. If the validator runs on
-   *     several machines, the signing may happen on another machine.
+   * @param holder present on a standby of a cluster, which forwards the validator's requests
    * @throws IllegalArgumentException if the token has fewer than 32 characters
    */
-  public AdminServer(NodePort node, ValidatorPort validator, String token) {
+  public AdminServer(NodePort node, Optional<HolderPort> holder, String token) {
     if (token.length() < MIN_TOKEN) {
       throw new IllegalArgumentException(
           "found a token of " + token.length() + " characters, expected at least " + MIN_TOKEN);
     }
-    this.gateway =
-        new HttpGateway(new RouteTable(new AdminRoutes(node, validator).endpoints()), gate(token));
+    AdminRoutes routes = new AdminRoutes(node, holder);
+    this.gateway = new HttpGateway(new RouteTable(routes.endpoints()), gate(token));
+    this.ofValidator = new RouteTable(routes.ofValidator());
+  }
+
+  /** Answers a standby, which has checked its own token. Blocks, and never forwards again. */
+  public HolderPort.AdminResponse answer(AdminRequest request) {
+    return Forwarding.receive(ofValidator, request);
   }
 
   /** Starts serving on 127.0.0.1. Port 0 picks any free port. */

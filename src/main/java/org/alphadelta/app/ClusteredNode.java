@@ -13,12 +13,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.alphadelta.actor.Watchdog;
 import org.alphadelta.actor.chain.MemberHeights;
 import org.alphadelta.actor.machine.ClusterTls;
-import org.alphadelta.actor.machine.HolderRoute;
+import org.alphadelta.actor.machine.MachineLink;
+import org.alphadelta.actor.machine.Machines;
 import org.alphadelta.actor.machine.Membership;
 import org.alphadelta.actor.machine.MembershipSettings;
 import org.alphadelta.actor.node.Node;
 import org.alphadelta.actor.node.SeatReport;
-import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.actor.peer.KnownEndpoints;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cluster.ClusterKey;
@@ -87,9 +87,8 @@ final class ClusteredNode {
   private final JournalCopier copier;
   private final SeatCandidate candidate;
   private final MachinePoller machines;
-  private final Membership membership;
+  private final Machines others;
   private final KnownEndpoints endpoints = new KnownEndpoints();
-  private final HolderRoute route = new HolderRoute();
   private final Watchdog vitals;
   private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
   private volatile boolean stopping;
@@ -137,14 +136,16 @@ final class ClusteredNode {
             new MachinePoller.Fitness(vitals, journal::unreadable),
             LogCode::log);
 
-    this.membership =
+    MachineLink link =
         new Membership(
             finding,
             ActorSystemSetup.create(
                 AdnSerialization.ofMessages(),
                 new ClusterTls.Identity(NodeTls.of(clusterKey), clusterKey.publicKey())),
-            machines,
-            route);
+            machines);
+    this.others =
+        new Machines(
+            link, machines, definition.metrics().chains().recentVotes(), MonotonicClock.system());
     this.candidate =
         new SeatCandidate(
             NodeStorage.local(disk, home), database, machines, keys.validator().orElseThrow());
@@ -188,7 +189,7 @@ final class ClusteredNode {
     try (Watchdog running = vitals.start();
         journal;
         copier;
-        membership;
+        others;
         machines) {
       return alternateRoles();
     } finally {
@@ -241,7 +242,6 @@ final class ClusteredNode {
     List<String> recovered = StartCheck.run(disk, own, context.codecs());
     MemberHeights heights = machines.nextHeights();
 
-    ValidatorPort holder = route.follows();
     NodeIncarnation incarnation =
         new NodeIncarnation(
             new NodeProcess(
@@ -255,7 +255,8 @@ final class ClusteredNode {
                             heights,
                             SharedBlocks.NONE,
                             endpoints,
-                            node -> holder)),
+                            new HttpPorts.AdminRole(
+                                Optional.of(others.holder()), Optional.empty()))),
                 wiring,
                 journaling -> (node, environment) -> Optional.empty()));
     onStop(() -> incarnation.over("told to stop"));
@@ -348,6 +349,21 @@ final class ClusteredNode {
     change.set(Optional.of(new NodeEvent.SeatLost(database.machine(), epoch, why)));
   }
 
+  private HttpPorts.AdminRole sharedWithStandbys(HeldSeat seat) {
+    return new HttpPorts.AdminRole(
+        Optional.empty(),
+        Optional.of(admin -> others.serve(seat.seat().epoch(), () -> isHeld(seat), admin::answer)));
+  }
+
+  private static boolean isHeld(HeldSeat seat) {
+    try {
+      seat.check();
+      return true;
+    } catch (SeatLost lost) {
+      return false;
+    }
+  }
+
   private NodeProcess validator(SeatCandidate.Taken taken, MemberHeights heights) {
     Seat seat = taken.seat().seat();
     return new NodeProcess(
@@ -365,7 +381,7 @@ final class ClusteredNode {
                 heights,
                 taken.shared().blocks(),
                 endpoints,
-                route::signs)),
+                sharedWithStandbys(taken.seat()))),
         wiring,
         journaling -> Upgrades.succession(journaling, context::runs));
   }

@@ -4,9 +4,11 @@ import akka.actor.typed.ActorSystem;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.Optional;
+import java.util.function.Function;
+import org.alphadelta.actor.machine.HolderPort;
 import org.alphadelta.actor.node.LiveNode;
 import org.alphadelta.actor.node.Node;
-import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.api.AdminServer;
 import org.alphadelta.api.RestServer;
 import org.alphadelta.api.RestSettings;
@@ -33,21 +35,28 @@ record HttpPorts(
   private static final int TOKEN_BYTES = 32;
   private static final SecureRandom RANDOM = new SecureRandom();
 
+  /**
+   * The part that a node's admin routes play in a cluster.
+   *
+   * @param holder where a standby forwards the validator's requests
+   * @param share lets the standbys use the holder's routes, and returns the action that ends this
+   */
+  record AdminRole(Optional<HolderPort> holder, Optional<Function<AdminServer, Runnable>> share) {
+    static final AdminRole ALONE = new AdminRole(Optional.empty(), Optional.empty());
+  }
+
   /** Opens both ports and returns the address of the public port. */
   ListenAddress open(
-      ActorSystem<Node.Command> system,
-      LiveNode node,
-      ValidatorPort validator,
-      RestSettings settings) {
+      ActorSystem<Node.Command> system, LiveNode node, AdminRole role, RestSettings settings) {
     HttpPort rest =
         new RestServer(node, context.codecs(), context.checks(), settings)
             .listen(binder, config.rest().host(), config.rest().port());
     shutdown.closeFirst(system, rest);
     String token = token();
-    HttpPort admin =
-        new AdminServer(node, validator, token)
-            .bind(binder, config.settings().get(ConfigKeys.ADMIN_PORT));
+    AdminServer routes = new AdminServer(node, role.holder(), token);
+    HttpPort admin = routes.bind(binder, config.settings().get(ConfigKeys.ADMIN_PORT));
     shutdown.closeFirst(system, admin);
+    role.share().ifPresent(share -> shutdown.onBegin(share.apply(routes)));
     try {
       AdminFile.write(
           home.admin(),

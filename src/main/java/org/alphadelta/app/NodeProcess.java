@@ -396,7 +396,7 @@ final class NodeProcess {
                 storage.others().journal()));
     ListenAddress rest =
         new HttpPorts(context, config, home, shutdown, wiring.http())
-            .open(system, node, storage.others().commands().apply(node), restSettings);
+            .open(system, node, storage.others().admin(), restSettings);
     ProcessLog.listening(
         network, peers.listen(), config.rest().scheme() + rest, restSettings.hasConsole());
   }

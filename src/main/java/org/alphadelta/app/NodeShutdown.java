@@ -41,6 +41,11 @@ final class NodeShutdown {
         .filter(why -> why.exitCode() == ExitCode.SAFETY_STOP);
   }
 
+  /** Runs a short action as soon as a shutdown is requested, or now if it has been. */
+  void onBegin(Runnable action) {
+    reason.thenRun(action);
+  }
+
   /** Blocks until a shutdown is requested, and returns its reason. */
   Node.Stop await() {
     return reason.join();

@@ -7,7 +7,6 @@ import java.util.function.UnaryOperator;
 import org.alphadelta.actor.chain.MemberHeights;
 import org.alphadelta.actor.node.JournalView;
 import org.alphadelta.actor.node.SeatReport;
-import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.actor.peer.KnownEndpoints;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.crypto.SyncedFiles;
@@ -33,9 +32,6 @@ record NodeStorage(Disk disk, HomeLayout home, Map<String, Object> akka, OtherMa
    *
    * @param journal takes the journal that this node writes, and returns the one to show
    * @param heights receives the current heights of the chains
-   * @param commands chooses where an operator's commands go. It takes this node's own command
-   *     handler, and returns a handler that reaches the machine that currently signs, which may be
-   *     this machine.
    */
   record OtherMachines(
       SeatReport seat,
@@ -43,7 +39,7 @@ record NodeStorage(Disk disk, HomeLayout home, Map<String, Object> akka, OtherMa
       MemberHeights heights,
       SharedBlocks blocks,
       KnownEndpoints endpoints,
-      UnaryOperator<ValidatorPort> commands) {}
+      HttpPorts.AdminRole admin) {}
 
   /** Returns storage that is entirely on this machine, with the journal in LevelDB. */
   static NodeStorage local(Disk disk, HomeLayout home) {
@@ -57,7 +53,7 @@ record NodeStorage(Disk disk, HomeLayout home, Map<String, Object> akka, OtherMa
             new MemberHeights(MonotonicClock.system()),
             SharedBlocks.NONE,
             new KnownEndpoints(),
-            node -> node));
+            HttpPorts.AdminRole.ALONE));
   }
 
   /** LevelDB would not sync the directory's name, so a power cut could take the whole journal. */

@@ -99,10 +99,7 @@ public record ClusterSettings(
           ClusterKeys.HOST.key(), host, "an address that the other machines can dial");
     }
     return new MembershipSettings(
-        host,
-        settings.get(ClusterKeys.PORT),
-        settings.get(ClusterKeys.ADVERTISED_PORT),
-        settings.get(ClusterKeys.MACHINES));
+        host, settings.get(ClusterKeys.PORT), settings.get(ClusterKeys.ADVERTISED_PORT));
   }
 
   private static InetAddress resolved(String host) {

@@ -5,7 +5,6 @@ import static com.google.common.base.Strings.lenientFormat;
 import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -27,13 +26,6 @@ public final class Database {
   private static final int TOKEN_BYTES = 16;
 
   private static final SecureRandom RANDOM = new SecureRandom();
-
-  private static final String LEASE =
-      """
-      INSERT INTO lease VALUES (?, ?, clock_timestamp() + ? * interval '1 ms')
-      ON CONFLICT (name) DO UPDATE SET owner = excluded.owner, until = excluded.until
-      WHERE lease.owner = excluded.owner OR lease.until < clock_timestamp()
-      """;
 
   /** Frees the seat of an epoch, and reserves it for a machine. */
   static final String OFFER =
@@ -294,16 +286,6 @@ public final class Database {
   public SeatPoll poll() throws SQLException {
     try (Connection connection = watch()) {
       return SeatPoll.at(connection);
-    }
-  }
-
-  /**
-   * Acquires or renews a lease (a named lock that expires after {@code time}) and returns whether
-   * {@code owner} holds it. It uses its own session, so that other work cannot delay it.
-   */
-  boolean lease(String name, String owner, Duration time) throws SQLException {
-    try (Connection connection = watch()) {
-      return Sql.execute(connection, LEASE, name, owner, time.toMillis()) == 1;
     }
   }
 

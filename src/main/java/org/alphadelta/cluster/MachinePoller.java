@@ -62,13 +62,6 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private static final Duration NAME_TIMEOUT = Duration.ofSeconds(10);
 
   /**
-   * Each machine of a validator reports which database server it uses, so that two primary servers
-   * can be detected. A report is trusted for this long, which is enough to bridge the restart of
-   * the actor that relays the reports.
-   */
-  private static final Duration VIEW_LIFETIME = Duration.ofSeconds(12);
-
-  /**
    * How long the validator's machines may report different database servers before that is shown as
    * a fault. Just after a database failover, some machines still report the old server.
    */
@@ -102,8 +95,6 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
       return keys.identity();
     }
   }
-
-  private record Others(List<MachineView> views, long atMillis) {}
 
   /** A loss of the seat, with the last signature before it. */
   private record Loss(String reason, String signed, long retryAtMillis) {}
@@ -143,7 +134,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private volatile List<ListenAddress> addresses = List.of();
   private volatile Optional<Listed> self = Optional.empty();
   private volatile List<Listed> listed = List.of();
-  private volatile Others others = new Others(List.of(), 0);
+  private volatile List<MachineView> others = List.of();
   private volatile boolean warm;
   private volatile boolean leaving;
 
@@ -325,10 +316,8 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
    * server. With two primary servers, two machines could sign at the same time.
    */
   public Optional<String> secondPrimary() {
-    Others last = others;
     MachineView own = view();
-    return last.views().stream()
-        .filter(view -> clock.millis() - last.atMillis() < VIEW_LIFETIME.toMillis())
+    return others.stream()
         .filter(own::contradicts)
         .findFirst()
         .map(
@@ -592,13 +581,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   @Override
   public MachineView view() {
     SeatStatus now = status;
-    // However many validators it hears, a machine that cannot sign must not attract the seat.
-    return new MachineView(
-        name,
-        server,
-        now.epoch(),
-        now.held(),
-        heights.hears(identity.keys()).filter(any -> obstacle().isEmpty()));
+    return new MachineView(name, server, now.epoch(), now.held());
   }
 
   @Override
@@ -618,28 +601,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
 
   @Override
   public void compare(List<MachineView> views) {
-    others = new Others(views, clock.millis());
-  }
-
-  @Override
-  public void move(long epoch, String machine) {
-    try {
-      database.offer(epoch, machine);
-      log.accept(
-          LogCode.SEAT_MOVED,
-          "moved the seat to machine " + machine + ", which is connected to far more validators");
-    } catch (SQLException | OperatorError e) {
-      log.accept(LogCode.SEAT_NOT_MOVED, "could not move the seat: " + e.getMessage());
-    }
-  }
-
-  @Override
-  public boolean lease(String lease, String owner, Duration time) {
-    try {
-      return database.lease(lease, owner, time);
-    } catch (SQLException | OperatorError e) {
-      return false;
-    }
+    others = views;
   }
 
   /**

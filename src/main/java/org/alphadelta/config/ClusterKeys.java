@@ -19,9 +19,7 @@ public final class ClusterKeys {
           "adn.cluster.machines",
           "3",
           ValueFormat.integer(2, 9),
-          "Number of machines in the clustered validator. Use the same value on each. "
-              + "In a network partition, two machines decide by a lease in the database, and "
-              + "three or more by majority.");
+          "Number of machines in the clustered validator. Use the same value on each.");
   public static final Setting<String> HOST =
       KEYS.add(
           "adn.cluster.host",

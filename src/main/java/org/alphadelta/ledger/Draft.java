@@ -5,7 +5,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 import java.util.Optional;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.codec.Field;
 
 /**
  * A transaction that a node is asked to sign. The node fills in the fields that are empty. A draft
@@ -16,10 +15,7 @@ import org.alphadelta.core.codec.Field;
  * @param sequence empty for the number after the sender's pending transactions
  */
 public record Draft(
-    @Field(1) Optional<Hash> genesis,
-    @Field(2) Optional<PublicKey> sender,
-    @Field(3) Optional<Long> sequence,
-    @Field(4) Payload payload) {
+    Optional<Hash> genesis, Optional<PublicKey> sender, Optional<Long> sequence, Payload payload) {
   public Draft {
     checkArgument(sequence.orElse(0L) >= 0, "a sequence number must not be negative");
   }

@@ -219,12 +219,10 @@ public enum LogCode {
   SEAT_MOVED(
       INFO,
       MANY,
-      "This machine has moved the seat to a machine with more peers, or with the remote signer."),
-  SEAT_NOT_MOVED(WARN, FEW, "This machine could not move the seat."),
+      "This machine has moved the seat to a machine that has the key or the remote signer."),
   SEAT_JOURNAL_NOT_COPIED(
       WARN, FEW, "This machine's own journal events do not reach the database."),
   SEAT_SIGNATURES_CHECKED(WARN, MANY, "The database may have lost signatures, and was corrected."),
-  CLUSTER_COORDINATOR(INFO, MANY, "Another machine now coordinates the machines."),
   CLUSTER_MEMBERSHIP(WARN, MANY, "This machine has trouble joining the other machines."),
   CLUSTER_DATABASE(WARN, MANY, "The database has failed, recovered or changed its timeline."),
   CLUSTER_LEFT(WARN, FEW, "After a handover, the validator runs on this machine alone."),

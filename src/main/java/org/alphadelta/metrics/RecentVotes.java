@@ -1,5 +1,6 @@
 package org.alphadelta.metrics;
 
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,7 +14,7 @@ import org.alphadelta.core.chain.ChainId;
  */
 public final class RecentVotes {
   /** The most heights that are remembered for a chain. */
-  static final int HEIGHTS = 128;
+  public static final int HEIGHTS = 128;
 
   private final Map<ChainId, NavigableMap<Long, Map<PublicKey, Boolean>>> chains =
       new ConcurrentHashMap<>();
@@ -23,6 +24,17 @@ public final class RecentVotes {
     var heights = chains.computeIfAbsent(chain, first -> new ConcurrentSkipListMap<>());
     heights.computeIfAbsent(height, first -> new ConcurrentHashMap<>()).put(member, voted);
     heights.headMap(heights.lastKey() - HEIGHTS, true).clear();
+  }
+
+  /** Returns the two chains of the latest generations that have verdicts. */
+  public List<ChainId> newestChains() {
+    return chains.keySet().stream().sorted(ChainId.BY_SUCCESSION.reversed()).limit(2).toList();
+  }
+
+  /** Returns the newest height with a verdict, or 0. */
+  public long height(ChainId chain) {
+    var heights = chains.get(chain);
+    return heights == null || heights.isEmpty() ? 0 : heights.lastKey();
   }
 
   /** Returns whether each member has voted at a height. Members without a verdict are left out. */

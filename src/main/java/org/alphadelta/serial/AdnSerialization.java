@@ -3,7 +3,7 @@ package org.alphadelta.serial;
 import akka.serialization.SerializationSetup;
 import akka.serialization.SerializerDetails;
 import java.util.List;
-import org.alphadelta.actor.ClusterMessage;
+import org.alphadelta.actor.machine.MachineMessage;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.Linked;
 
@@ -35,6 +35,6 @@ public final class AdnSerialization {
         system ->
             List.of(
                 SerializerDetails.create(
-                    "adn-message", new MessageSerializer(system), List.of(ClusterMessage.class))));
+                    "adn-message", new MessageSerializer(), List.of(MachineMessage.class))));
   }
 }

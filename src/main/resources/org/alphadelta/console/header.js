@@ -6,11 +6,12 @@ import { badge, foreign, href } from './ui.js';
 
 const THEME_KEY = 'adn-theme';
 const root = document.documentElement;
-let tabs = [];
+let tabs = () => [];
 
 /** Shows the header with one link for each tab of `routes`, and marks `currentTab`. */
 export function showHeader(routes, currentTab) {
-  tabs = [...routes]
+  tabs = () => [...routes]
+    .filter(([, page]) => !page.needsSeat || node.status?.seat)
     .filter(([, page], index, all) => all.findIndex(([, one]) => one.tab === page.tab) === index)
     .map(([name, page]) => html`<a href=${href([name])}
       aria-current=${page.tab === currentTab ? 'page' : nothing}>${page.tab}</a>`);
@@ -34,7 +35,7 @@ function update() {
       <button class="theme" aria-label="Dark theme" title="Dark theme"
         aria-pressed=${isDark()} @click=${switchTheme}></button>
     </div>
-    <nav aria-label="Pages">${tabs}</nav>
+    <nav aria-label="Pages">${tabs()}</nav>
     <div role="alert">${node.connection === 'lost' ? staleWarning() : nothing}</div>`,
   document.getElementById('header'));
 }

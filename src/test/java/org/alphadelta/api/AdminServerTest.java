@@ -207,7 +207,7 @@ class AdminServerTest {
 
   @Test
   void refusesATokenThatCouldBeGuessed() {
-    assertThatThrownBy(() -> new AdminServer(servers.node, servers.node, "short"))
+    assertThatThrownBy(() -> new AdminServer(servers.node, Optional.empty(), "short"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("at least 32");
   }
@@ -215,7 +215,7 @@ class AdminServerTest {
   @Test
   void listensOnLoopbackAlone() {
     try (HttpServer server =
-        new AdminServer(servers.node, servers.node, LoopbackServers.TOKEN)
+        new AdminServer(servers.node, Optional.empty(), LoopbackServers.TOKEN)
             .bind(HttpServer::listen, 0)) {
       assertThat(server.toString()).startsWith("127.0.0.1:");
     }

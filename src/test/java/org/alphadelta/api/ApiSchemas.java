@@ -23,7 +23,8 @@ final class ApiSchemas {
   private static final FakeNode NODE = new FakeNode();
   static final ApiSchemas PUBLIC =
       new ApiSchemas(RestServer.endpoints(NODE, NodeEvents.codecs(), List.of()));
-  static final ApiSchemas ADMIN = new ApiSchemas(new AdminRoutes(NODE, NODE).endpoints());
+  static final ApiSchemas ADMIN =
+      new ApiSchemas(new AdminRoutes(NODE, Optional.empty()).endpoints());
 
   final List<HttpOperation> operations;
   final ObjectNode document;

@@ -13,6 +13,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.journal.NodeEvents;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -40,7 +41,7 @@ final class LoopbackServers implements AutoCloseable, AfterEachCallback, AfterAl
     openServer =
         new RestServer(node, NodeEvents.codecs(), List.of(), RestSettings.STANDARD)
             .bind("127.0.0.1", 0);
-    adminServer = new AdminServer(node, node, TOKEN).bind(HttpServer::listen, 0);
+    adminServer = new AdminServer(node, Optional.empty(), TOKEN).bind(HttpServer::listen, 0);
     open = URI.create("http://" + openServer);
     admin = URI.create("http://" + adminServer);
   }

@@ -136,7 +136,7 @@ class ClusteredValidatorIT extends OnPostgres {
         Adn.RunningNode first = holding(sole);
         Adn.RunningNode second = Adn.RunningNode.start(home, directory.resolve("m1.log"))) {
       until(() -> server().joined() == 2);
-      resumesJustAfterItWasRemoved(sole, first, second);
+      resumesJustAfterTheClusterSplit(sole, first, second);
       long later = height(sole, second);
       second.kill();
       until(() -> height(sole, first) > later + 20);
@@ -144,10 +144,10 @@ class ClusteredValidatorIT extends OnPostgres {
   }
 
   /**
-   * Suspends the first machine until the second starts to remove it from the cluster, and resumes
-   * it at once. The chain must continue and keep its blocks.
+   * Suspends the first machine until the second has left their cluster, as the higher address of
+   * two does, and resumes it at once. The chain must continue and keep its blocks.
    */
-  private static void resumesJustAfterItWasRemoved(
+  private static void resumesJustAfterTheClusterSplit(
       SoleValidator sole, Adn.RunningNode first, Adn.RunningNode second) {
     long height = height(sole, first);
     String block = "/network/alpha/block/" + height;
@@ -155,16 +155,15 @@ class ClusteredValidatorIT extends OnPostgres {
     SystemCommand.run(List.of("kill", "-STOP", String.valueOf(first.pid())));
     try {
       until(
-          () -> sql("SELECT holder FROM adn.seat, adn.lease WHERE name LIKE '%sbr'").equals("m1"));
+          () ->
+              sql("SELECT holder FROM adn.seat").equals("m1")
+                  && second.log().contains("joins it again"));
     } finally {
       SystemCommand.run(List.of("kill", "-CONT", String.valueOf(first.pid())));
     }
     until(() -> height(sole, second) > height + 20);
     assertThat(sole.get(second, block).body()).isEqualTo(decided);
-    until(
-        () ->
-            first.log().contains("has lost the seat")
-                && (first.log() + second.log()).contains("joins it again"));
+    until(() -> first.log().contains("has lost the seat") && server().joined() == 2);
     until(() -> reachesTheGovernor(sole));
     until(
         () ->

@@ -467,16 +467,6 @@ class SeatIT extends OnPostgres {
   }
 
   @Test
-  void aLeaseHasOneOwnerUntilItEnds() throws Exception {
-    Database database = machine("m1").database();
-    assertThat(database.lease("split", "m1", PATIENCE)).isTrue();
-    assertThat(database.lease("split", "m2", PATIENCE)).isFalse();
-    assertThat(database.lease("split", "m2", Duration.ZERO)).isFalse();
-    assertThat(database.lease("split", "m1", Duration.ZERO)).isTrue();
-    assertThat(database.lease("split", "m2", PATIENCE)).isTrue();
-  }
-
-  @Test
   void aMachineThatMissedAnUpgradeWaitsForItsGenesis() throws Exception {
     SharedHome first = one.shares(one.take());
     UpgradeCertificate upgrade = new Samples(SEED).of(UpgradeCertificate.class);

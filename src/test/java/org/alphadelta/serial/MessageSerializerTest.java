@@ -6,44 +6,27 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import akka.actor.ActorSystem;
 import akka.actor.BootstrapSetup;
 import akka.actor.setup.ActorSystemSetup;
-import akka.actor.testkit.typed.javadsl.TestProbe;
-import akka.actor.typed.ActorRef;
-import akka.actor.typed.javadsl.Adapter;
 import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
 import akka.serialization.Serializers;
 import akka.testkit.javadsl.TestKit;
 import com.typesafe.config.ConfigFactory;
 import java.io.NotSerializableException;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import org.alphadelta.actor.ClusterMessage;
-import org.alphadelta.actor.CommandResult;
-import org.alphadelta.actor.machine.MachineAgent;
-import org.alphadelta.actor.machine.MachineView;
-import org.alphadelta.actor.machine.SeatCoordinator;
+import org.alphadelta.actor.machine.MachineMessage;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvents;
-import org.alphadelta.ledger.Draft;
-import org.alphadelta.ledger.Payload;
+import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.Samples;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 class MessageSerializerTest {
-  private static final CommandResult REFUSED = new CommandResult.Refused("", "", "");
-
-  record Unregistered() implements ClusterMessage {}
-
   record Unmarked() implements java.io.Serializable {}
 
   private static ActorSystem system;
@@ -68,63 +51,13 @@ class MessageSerializerTest {
   }
 
   @Test
-  void aMessageComesBackWithItsActorReference() {
-    TestProbe<CommandResult> probe = TestProbe.create(Adapter.toTyped(system));
-    var ask = new MachineAgent.RetryUpgrade(probe.getRef());
-    var back = (MachineAgent.RetryUpgrade) there(ask);
-    assertThat(back).isEqualTo(ask);
-    back.replyTo().tell(REFUSED);
-    probe.expectMessage(Duration.ofSeconds(3), REFUSED);
-    assertThat(there(REFUSED)).isEqualTo(REFUSED);
-  }
-
-  @Test
   void everyMessageComesBack() {
-    ActorRef<CommandResult> operator =
-        TestProbe.<CommandResult>create(Adapter.toTyped(system)).getRef();
-    for (long seed = 0; seed < 20; seed++) {
-      Samples samples = new Samples(seed, Map.of(ActorRef.class, sampler -> operator));
-      for (Class<?> family :
-          List.of(MachineAgent.Remote.class, SeatCoordinator.Report.class, CommandResult.class)) {
-        for (Class<?> type : Samples.leaves(family)) {
-          Object message = samples.of(type);
-          assertThat(there(message)).as("seed %d", seed).isEqualTo(message);
-        }
-      }
-    }
-  }
-
-  @Test
-  void aSequenceNumberOfZeroDiffersFromNone() {
-    ActorRef<CommandResult> operator =
-        TestProbe.<CommandResult>create(Adapter.toTyped(system)).getRef();
-    Payload transfer = new Samples(3).of(Payload.TransferPublic.class);
-    Draft first = new Draft(Optional.empty(), Optional.empty(), Optional.of(0L), transfer);
-    for (Draft draft : List.of(first, Draft.of(transfer))) {
-      var submit = new MachineAgent.Submit(ChainKind.DELTA, draft, operator);
-      assertThat(there(submit)).isEqualTo(submit);
-    }
-  }
-
-  @Test
-  void anotherVersionMayAddFieldsOrLackOptionalOnes() throws NotSerializableException {
-    MessageSerializer serializer = (MessageSerializer) serialization.findSerializerFor(REFUSED);
-    String report =
-        """
-        {"view": {"name": "m1", "epoch": 7, "holds": true, "newer": 1}, "replyTo": "akka://serial/user/agent"}
-        """;
-
-    var read =
-        (SeatCoordinator.Report)
-            serializer.fromBinary(Bytes.utf8(report).toArray(), "machine.report.2");
-
-    assertThat(read.view())
-        .isEqualTo(new MachineView("m1", Optional.empty(), 7, true, Optional.empty()));
-    for (String needed : List.of("name", "epoch", "replyTo", "akka://")) {
-      byte[] lacking = Bytes.utf8(report.replace(needed, "other")).toArray();
-      assertThatThrownBy(() -> serializer.fromBinary(lacking, "machine.report.2"))
-          .as(needed)
-          .isInstanceOf(NotSerializableException.class);
+    for (Class<?> type : Samples.leaves(MachineMessage.Content.class)) {
+      var message =
+          new MachineMessage(
+              new ListenAddress("m1", 1), (MachineMessage.Content) new Samples(1).of(type));
+      assertThat(serialization.serialize(message).get()).isEqualTo(message.canonical().toArray());
+      assertThat(there(message)).isEqualTo(message);
     }
   }
 
@@ -144,13 +77,6 @@ class MessageSerializerTest {
   }
 
   @Test
-  void aMarkedMessageWithoutACodecIsRefused() {
-    assertThatThrownBy(() -> there(new Unregistered()))
-        .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("Unregistered");
-  }
-
-  @Test
   void javaSerializationIsOff() {
     assertThatThrownBy(() -> serialization.serialize(new Unmarked()).get())
         .hasMessageContaining("Java serialization")
@@ -159,16 +85,13 @@ class MessageSerializerTest {
 
   @Test
   void bytesOfAnotherMessageAreRefused() {
-    MessageSerializer serializer = (MessageSerializer) serialization.findSerializerFor(REFUSED);
-    byte[] refused = serializer.toBinary(REFUSED);
-    for (String manifest : List.of("machine.vote.2", "test.unknown.1")) {
-      assertThatThrownBy(() -> serializer.fromBinary(refused, manifest))
-          .isInstanceOf(NotSerializableException.class)
-          .hasMessageContaining(manifest);
-    }
-    assertThatThrownBy(() -> serializer.fromBinary(new byte[] {1, 2, 3}, "verdict.refused.2"))
-        .isInstanceOf(NotSerializableException.class)
-        .hasMessageContaining("verdict.refused.2");
+    MessageSerializer serializer = new MessageSerializer();
+    MachineMessage message = new Samples(1).of(MachineMessage.class);
+    assertThatThrownBy(() -> serializer.fromBinary(serializer.toBinary(message), "machine.vote.2"))
+        .isInstanceOf(NotSerializableException.class);
+    assertThatThrownBy(
+            () -> serializer.fromBinary(new byte[] {1, 2, 3}, serializer.manifest(message)))
+        .isInstanceOf(NotSerializableException.class);
   }
 
   private static Object there(Object message) {

@@ -37,8 +37,7 @@ record AllCodecs(String name, Class<?> type, Codec<?> codec, Descriptor descript
   private static final Map<String, Descriptor> SCHEMA = schema();
 
   /** These decode bytes that the published schema does not describe. */
-  private static final Set<String> UNPUBLISHED =
-      Set.of("org.alphadelta.serial.MessageSerializer", "org.alphadelta.wire.Transcript$Content");
+  private static final Set<String> UNPUBLISHED = Set.of("org.alphadelta.wire.Transcript$Content");
 
   private static final List<AllCodecs> ALL = find();
 

@@ -1,92 +1,138 @@
 package org.alphadelta.actor.machine;
 
-import akka.actor.typed.ActorRef;
-import akka.actor.typed.Scheduler;
+import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
-import org.alphadelta.actor.CommandResult;
-import org.alphadelta.actor.Replies;
-import org.alphadelta.actor.node.ValidatorPort;
-import org.alphadelta.core.Hash;
-import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.governance.Ballot;
-import org.alphadelta.ledger.Draft;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.alphadelta.actor.machine.MachineMessage.ExecuteRequest;
+import org.alphadelta.actor.machine.MachineMessage.PartReceived;
+import org.alphadelta.actor.machine.MachineMessage.Reply;
+import org.alphadelta.actor.machine.MachineMessage.RequestAnswered;
+import org.alphadelta.actor.machine.MachineMessage.RequestDeclined;
+import org.alphadelta.actor.machine.MachineMessage.RequestPart;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.wire.ListenAddress;
 
 /**
- * Forwards an operator's commands, such as votes, within a validator that runs on several machines.
- * The commands go to the one machine that currently holds the seat (the right to sign). A command
- * is delivered at most once. Thread-safe.
+ * Sends a standby's admin requests to the holder's {@link HolderInbox}, in two steps. The upload
+ * has no effect, so it is repeated until a holder has acknowledged it. The order to execute is sent
+ * once, and another attempt follows only if the holder declines it. Thread-safe.
  */
-public final class HolderRoute implements ValidatorPort {
-  private static final Duration ASK_TIMEOUT = Duration.ofSeconds(5);
-  private static final CommandResult NO_HOLDER =
-      CommandResult.notReady(
-          "Cannot reach the machine that holds the seat and signs. Run 'adn cluster status'.");
+final class HolderRoute implements HolderPort {
+  /** Long enough for a takeover. */
+  static final Duration HOLDER_TIMEOUT = Duration.ofSeconds(10);
 
-  record Holder(ActorRef<MachineAgent.Command> agent, Scheduler scheduler) {}
+  /** Longer than a handler waits for its node, and shorter than a command waits for this one. */
+  static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(30);
 
-  private volatile Optional<Holder> holder = Optional.empty();
-  private volatile Optional<ValidatorPort> signing = Optional.empty();
+  private static final Duration PART_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-  /**
-   * Records that this machine now signs. Returns the port that executes the operator's commands on
-   * this machine.
-   */
-  public ValidatorPort signs(ValidatorPort node) {
-    signing = Optional.of(node);
-    return node;
-  }
+  private final MachineLink link;
+  private final MachinePort machine;
+  private final StatusExchange statuses;
+  private final MonotonicClock clock;
+  private final Map<Long, BlockingQueue<Reply>> pending = new ConcurrentHashMap<>();
 
-  /**
-   * Records that this machine no longer signs. Returns the port that forwards the operator's
-   * commands to the signing machine.
-   */
-  public ValidatorPort follows() {
-    signing = Optional.empty();
-    return this;
-  }
+  /** Starts anywhere, so that a reply to an earlier process answers no request of this one. */
+  private final AtomicLong ids = new AtomicLong(new SecureRandom().nextLong(Long.MAX_VALUE / 2));
 
-  void leadTo(Optional<Holder> now) {
-    holder = now;
-  }
-
-  /**
-   * Executes an operator's command that another machine of this validator has forwarded. Replies
-   * with a refusal if this machine is not the one that signs. If the execution fails, no reply is
-   * sent, because the command may still have taken effect.
-   */
-  void here(
-      Function<ValidatorPort, CompletionStage<CommandResult>> command,
-      ActorRef<CommandResult> replyTo) {
-    signing.ifPresentOrElse(
-        node -> command.apply(node).thenAccept(replyTo::tell), () -> replyTo.tell(NO_HOLDER));
+  HolderRoute(
+      MachineLink link, MachinePort machine, StatusExchange statuses, MonotonicClock clock) {
+    this.link = link;
+    this.machine = machine;
+    this.statuses = statuses;
+    this.clock = clock;
   }
 
   @Override
-  public CompletionStage<CommandResult> castVote(Hash proposal, Ballot ballot) {
-    return there(replyTo -> new MachineAgent.CastVote(proposal, ballot, replyTo));
+  public Outcome forward(AdminRequest request) {
+    Bytes encoded = request.canonical();
+    long deadline = clock.millis() + HOLDER_TIMEOUT.toMillis();
+    try {
+      // Once this machine has the seat, it closes the port on which the client waits.
+      for (MachineView own = machine.view();
+          !own.holds() && clock.millis() < deadline;
+          own = machine.view()) {
+        Optional<ListenAddress> holder = statuses.holder(own);
+        Outcome outcome =
+            holder.isPresent()
+                ? new Attempt(holder.get(), own).run(encoded, deadline)
+                : Unanswered.NO_HOLDER;
+        if (!outcome.equals(Unanswered.NO_HOLDER)) {
+          return outcome;
+        }
+        Thread.sleep(POLL_INTERVAL);
+      }
+      return Unanswered.NO_HOLDER;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Unanswered.OUTCOME_UNKNOWN;
+    }
   }
 
-  @Override
-  public CompletionStage<CommandResult> submit(ChainKind kind, Draft draft) {
-    return there(replyTo -> new MachineAgent.Submit(kind, draft, replyTo));
+  void receive(Reply reply) {
+    Optional.ofNullable(pending.get(reply.id())).ifPresent(replies -> replies.add(reply));
   }
 
-  @Override
-  public CompletionStage<CommandResult> retryUpgrade() {
-    return there(MachineAgent.RetryUpgrade::new);
+  /** One try with the holder of one epoch. */
+  private final class Attempt {
+    private final long id = ids.incrementAndGet();
+    private final BlockingQueue<Reply> replies = new LinkedBlockingQueue<>();
+    private final ListenAddress holder;
+    private final MachineView own;
+
+    Attempt(ListenAddress holder, MachineView own) {
+      this.holder = holder;
+      this.own = own;
+    }
+
+    Outcome run(Bytes request, long uploadDeadline) throws InterruptedException {
+      pending.put(id, replies);
+      try {
+        for (int at = 0; at < request.length(); at += MachineMessage.PART_BYTES) {
+          Bytes part =
+              request.slice(at, Math.min(request.length(), at + MachineMessage.PART_BYTES));
+          if (clock.millis() > uploadDeadline
+              || !ask(new RequestPart(id, at, part), PART_TIMEOUT)
+                  .equals(Optional.of(new PartReceived(id)))) {
+            return Unanswered.NO_HOLDER;
+          }
+        }
+        return ask(new ExecuteRequest(id, own.server().orElseThrow(), own.epoch()), ANSWER_TIMEOUT)
+            .map(HolderRoute::outcome)
+            .orElse(Unanswered.OUTCOME_UNKNOWN);
+      } finally {
+        pending.remove(id);
+      }
+    }
+
+    /** Returns empty after the timeout, or as soon as the holder has lost the seat. */
+    private Optional<Reply> ask(MachineMessage.Content step, Duration timeout)
+        throws InterruptedException {
+      long deadline = clock.millis() + timeout.toMillis();
+      link.send(holder, step);
+      Optional<Reply> reply;
+      do {
+        reply = Optional.ofNullable(replies.poll(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS));
+      } while (reply.isEmpty()
+          && clock.millis() < deadline
+          && machine.view().epoch() == own.epoch());
+      return reply;
+    }
   }
 
-  private CompletionStage<CommandResult> there(
-      Function<ActorRef<CommandResult>, MachineAgent.Command> command) {
-    return holder
-        .map(
-            to ->
-                Replies.<MachineAgent.Command, CommandResult>ask(
-                    to.agent(), command::apply, ASK_TIMEOUT, to.scheduler()))
-        .orElseGet(() -> CompletableFuture.completedFuture(NO_HOLDER));
+  private static Outcome outcome(Reply reply) {
+    return switch (reply) {
+      case RequestAnswered answered -> answered.response();
+      case RequestDeclined declined -> Unanswered.NO_HOLDER;
+      case PartReceived misplaced -> Unanswered.OUTCOME_UNKNOWN;
+    };
   }
 }

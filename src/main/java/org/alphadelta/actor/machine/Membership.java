@@ -2,22 +2,28 @@ package org.alphadelta.actor.machine;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import akka.actor.ActorRef;
 import akka.actor.Address;
 import akka.actor.BootstrapSetup;
 import akka.actor.ExtendedActorSystem;
+import akka.actor.RootActorPath;
 import akka.actor.setup.ActorSystemSetup;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Down;
 import akka.cluster.typed.JoinSeedNodes;
-import akka.coordination.lease.javadsl.Lease;
-import akka.coordination.lease.javadsl.LeaseProvider;
+import com.google.common.collect.Streams;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.wire.ListenAddress;
 
@@ -27,14 +33,16 @@ import org.alphadelta.wire.ListenAddress;
  * node has a separate actor system and keeps running.
  *
  * <pre>
- * joining         -> joined   the coordinator replies to this machine's reports
- * joined          -> joining  the coordinator stops replying
+ * joining         -> joined   this machine is Up, and all members are reachable
+ * joined          -> joining  a member is unreachable
  * joining, joined -> ended    Akka downs the system, or {@link MembershipHealth} gives it up
  * ended           -> joining  a new actor system starts (after a delay if there was an error)
  * any             -> closed   {@link #close} is called
  * </pre>
+ *
+ * <p>Messages go to an address, whether or not it is a member's.
  */
-public final class Membership implements AutoCloseable {
+public final class Membership implements MachineLink {
   private static final String SYSTEM = "adn-machines";
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
@@ -42,39 +50,41 @@ public final class Membership implements AutoCloseable {
 
   private static final Duration ENDING = Duration.ofSeconds(10);
 
-  /**
-   * The number of polls (about a minute) between tests of the split-brain resolver's database lock.
-   * The tests reveal a fault before a network partition makes the lock necessary.
-   */
-  private static final int POLLS_BETWEEN_TRIALS = 120;
-
   private final MembershipSettings settings;
   private final MachinePort machine;
-  private final HolderRoute route;
-
   private final ActorSystemSetup setup;
-  private final Thread thread;
+  private Optional<Thread> thread = Optional.empty();
+  private volatile Optional<ActorSystem<MachineMessage>> current = Optional.empty();
   private List<ListenAddress> asked = List.of();
 
-  /**
-   * Starts a background thread that joins the Akka Cluster of the validator's machines. {@code
-   * setup} must contain the serializers and a {@link ClusterTls.Identity}.
-   */
-  public Membership(
-      MembershipSettings settings, ActorSystemSetup setup, MachinePort machine, HolderRoute route) {
+  /** {@code setup} must contain the serializers and a {@link ClusterTls.Identity}. */
+  public Membership(MembershipSettings settings, ActorSystemSetup setup, MachinePort machine) {
     this.settings = settings;
     this.machine = machine;
-    this.route = route;
-
-    this.setup = setup.and(new DatabaseLease.Access(machine));
-    this.thread = Thread.ofPlatform().daemon().name("membership").start(this::run);
+    this.setup = setup;
   }
 
-  private void run() {
+  @Override
+  public synchronized void open(Consumer<MachineMessage> receiver) {
+    thread =
+        Optional.of(Thread.ofPlatform().daemon().name("membership").start(() -> run(receiver)));
+  }
+
+  @Override
+  public void send(ListenAddress to, MachineMessage.Content content) {
+    current.ifPresent(
+        system ->
+            system
+                .classicSystem()
+                .actorSelection(new RootActorPath(akkaAddress(to), "/").child("user"))
+                .tell(new MachineMessage(address(system.address()), content), ActorRef.noSender()));
+  }
+
+  private void run(Consumer<MachineMessage> receiver) {
     try {
       while (true) {
         try {
-          runActorSystem();
+          runActorSystem(receiver);
           LogCode.CLUSTER_MEMBERSHIP.log(
               "this machine has dropped out of its cluster and joins it again");
         } catch (RuntimeException | ExecutionException e) {
@@ -87,19 +97,24 @@ public final class Membership implements AutoCloseable {
     }
   }
 
-  private void runActorSystem() throws InterruptedException, ExecutionException {
-    MembershipHealth health = new MembershipHealth();
-    ActorSystem<MachineAgent.Command> system =
+  private void runActorSystem(Consumer<MachineMessage> receiver)
+      throws InterruptedException, ExecutionException {
+    ActorSystem<MachineMessage> system =
         ActorSystem.create(
-            MachineAgent.create(machine, route, health),
+            Behaviors.<MachineMessage>receiveMessage(
+                message -> {
+                  receiver.accept(message);
+                  return Behaviors.same();
+                }),
             SYSTEM,
             setup.and(BootstrapSetup.create(settings.akka())));
     try {
-      monitor(system, health);
+      current = Optional.of(system);
+      monitor(system);
     } finally {
+      current = Optional.empty();
       machine.list(new MachinePort.Listed(address(system.address()), false));
       end(system, ENDING);
-      route.leadTo(Optional.empty());
     }
   }
 
@@ -126,21 +141,19 @@ public final class Membership implements AutoCloseable {
     }
   }
 
-  private void monitor(ActorSystem<?> system, MembershipHealth health)
-      throws InterruptedException, ExecutionException {
+  private void monitor(ActorSystem<?> system) throws InterruptedException {
+    MembershipHealth health = new MembershipHealth();
     Cluster cluster = Cluster.get(system);
     ListenAddress self = address(system.address());
     asked = List.of();
-    for (long poll = 0; !cluster.isTerminated() && !health.isLost(); poll++) {
-      machine.list(new MachinePort.Listed(self, health.isJoined()));
+    while (!cluster.isTerminated() && !health.isLost()) {
+      Set<ListenAddress> members = joinedMembers(cluster);
+      machine.list(new MachinePort.Listed(self, !members.isEmpty()));
       JoinRule rule = new JoinRule(self, machine.listed());
       if (cluster.state().members().isEmpty()) {
         join(cluster, rule.seeds());
       }
-      health.poll(rule);
-      if (settings.needsLease() && poll % POLLS_BETWEEN_TRIALS == 0) {
-        tryLease(system);
-      }
+      health.poll(rule, members);
       Thread.sleep(POLL_INTERVAL);
     }
     if (!cluster.isTerminated()) {
@@ -154,39 +167,36 @@ public final class Membership implements AutoCloseable {
       asked = seeds;
       cluster
           .manager()
-          .tell(
-              new JoinSeedNodes(
-                  seeds.stream()
-                      .map(
-                          seed ->
-                              new Address(
-                                  "akka",
-                                  SYSTEM,
-                                  MembershipSettings.written(seed.host()),
-                                  seed.port()))
-                      .toList()));
+          .tell(new JoinSeedNodes(seeds.stream().map(Membership::akkaAddress).toList()));
     }
   }
 
-  private void tryLease(ActorSystem<?> system) throws InterruptedException, ExecutionException {
-    String name = machine.view().name();
-    Lease lease = LeaseProvider.get(system).getLease("trial of " + name, "adn-lease", name);
-    if (!lease.acquire().toCompletableFuture().get()) {
-      LogCode.CLUSTER_MEMBERSHIP.log(
-          "the database does not grant a test lease; if the two machines lose contact, "
-              + "both will leave the cluster");
-    }
+  /** A machine that was removed during a pause still thinks itself Up, but reaches nobody. */
+  private static Set<ListenAddress> joinedMembers(Cluster cluster) {
+    return cluster.selfMember().status().equals(MemberStatus.up())
+            && cluster.state().getUnreachable().isEmpty()
+        ? Streams.stream(cluster.state().getMembers())
+            .map(member -> address(member.address()))
+            .collect(Collectors.toSet())
+        : Set.of();
   }
 
-  static ListenAddress address(Address member) {
+  private static Address akkaAddress(ListenAddress machine) {
+    return new Address("akka", SYSTEM, MembershipSettings.written(machine.host()), machine.port());
+  }
+
+  private static ListenAddress address(Address member) {
     return new ListenAddress(
         member.getHost().orElseThrow().replaceAll("[\\[\\]]", ""), member.getPort().orElseThrow());
   }
 
   /** Leaves the cluster, so that the other machines need not detect a failure. */
   @Override
-  public void close() {
-    thread.interrupt();
-    Uninterruptibles.joinUninterruptibly(thread, LEAVING);
+  public synchronized void close() {
+    thread.ifPresent(
+        running -> {
+          running.interrupt();
+          Uninterruptibles.joinUninterruptibly(running, LEAVING);
+        });
   }
 }

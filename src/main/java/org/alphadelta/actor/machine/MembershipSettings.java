@@ -11,17 +11,8 @@ import java.util.Map;
  * @param host the host at which the other machines reach this machine
  * @param port the port to bind; 0 selects a free port
  * @param advertisedPort the port that the other machines dial; 0 means {@code port}
- * @param machines the number of machines in the cluster
  */
-public record MembershipSettings(String host, int port, int advertisedPort, int machines) {
-  /**
-   * Returns whether the split-brain resolver must break ties with a lock in the database. This is
-   * needed with two machines, because neither is a majority alone.
-   */
-  boolean needsLease() {
-    return machines == 2;
-  }
-
+public record MembershipSettings(String host, int port, int advertisedPort) {
   Config akka() {
     Map<String, Object> values = new LinkedHashMap<>();
     values.put("akka.remote.artery.canonical.hostname", written(host));
@@ -30,9 +21,6 @@ public record MembershipSettings(String host, int port, int advertisedPort, int 
       values.put("akka.remote.artery.bind.port", port);
     }
     values.put("akka.remote.artery.advanced.tcp.outbound-client-hostname", host);
-    values.put(
-        "akka.cluster.split-brain-resolver.active-strategy",
-        needsLease() ? "lease-majority" : "keep-majority");
     return ConfigFactory.parseMap(values)
         .withFallback(ConfigFactory.parseResources("adn-cluster.conf"))
         .withFallback(ConfigFactory.defaultReferenceUnresolved())

@@ -20,7 +20,9 @@ import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.governance.Ballot;
 import org.alphadelta.ledger.Account;
+import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionFate;
 import org.alphadelta.metrics.NodeMetrics;
@@ -29,7 +31,7 @@ import org.alphadelta.metrics.NodeMetrics;
  * The interface of a running node for the public and admin HTTP ports. No method blocks. A returned
  * stage fails only if the node times out or is stopping.
  */
-public interface NodePort extends ValidatorPort {
+public interface NodePort {
   /**
    * Returns the network of the running chains. Before any chain runs, returns the network that the
    * operator chose to join in the pin file (the operator's trust settings).
@@ -95,6 +97,18 @@ public interface NodePort extends ValidatorPort {
    * chain has no mempool yet.
    */
   CompletionStage<Optional<Account>> available(ChainId chain, PublicKey sender);
+
+  CompletionStage<CommandResult> castVote(Hash proposal, Ballot ballot);
+
+  /**
+   * Signs a transaction with one of this validator's keys and submits it. Use {@link #castVote} for
+   * votes on upgrades, because they must be journaled first. A validator change, or a vote on one,
+   * is journaled and resent by this method.
+   */
+  CompletionStage<CommandResult> submit(ChainKind kind, Draft draft);
+
+  /** Retries a blocked upgrade now. An accepted result carries the proposal id. */
+  CompletionStage<CommandResult> retryUpgrade();
 
   /**
    * Stores a parameter file locally and serves it to peers. An accepted result carries the file's

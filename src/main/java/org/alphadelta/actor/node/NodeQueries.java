@@ -156,8 +156,7 @@ record NodeQueries(
           .tell(
               new CommandResult.Refused(
                   Rejection.of(
-                      "no-upgrade",
-                      "This node cannot carry out upgrades. It is a standby machine, or a mainnet node.")));
+                      "no-upgrade", "This node cannot carry out upgrades. It is a mainnet node.")));
     } else if (pairs.current().filter(now -> now.alpha().equals(source)).isEmpty()) {
       follow
           .replyTo()

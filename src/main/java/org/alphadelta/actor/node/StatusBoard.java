@@ -333,7 +333,7 @@ final class StatusBoard {
         setup.version(),
         setup.peers().nodeKey(),
         self,
-        self.map(key -> identity(key, current)),
+        facts.self(alpha(current)).map(key -> identity(key, current)),
         phase(current),
         current,
         genesis,

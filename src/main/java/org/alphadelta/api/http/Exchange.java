@@ -192,9 +192,7 @@ final class Exchange {
       read(content, maxBytes);
     }
     if (body != BodyState.READ) {
-      throw Problem.of(
-              Status.TOO_LARGE, "body-too-large", "a longer body", "at most " + maxBytes + " bytes")
-          .exception();
+      throw Problem.bodyTooLarge(maxBytes).exception();
     }
     return Bytes.of(content.toByteArray());
   }

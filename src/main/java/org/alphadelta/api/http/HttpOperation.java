@@ -120,18 +120,12 @@ public record HttpOperation(
 
   /** Returns the operation to call in all turns of one request. */
   HttpOperation forOneRequest() {
-    return handler instanceof InTurns turns
-        ? new HttpOperation(
-            method,
-            template,
-            summary,
-            queries,
-            body,
-            isVital,
-            isOpenToFiles,
-            turns.perRequest().get(),
-            contract)
-        : this;
+    return handler instanceof InTurns turns ? handledBy(turns.perRequest().get()) : this;
+  }
+
+  public HttpOperation handledBy(Handler other) {
+    return new HttpOperation(
+        method, template, summary, queries, body, isVital, isOpenToFiles, other, contract);
   }
 
   private HttpOperation with(Contract changed) {

@@ -40,6 +40,11 @@ public record Problem(
         .withDetail("Invalid " + name + ": " + Rejection.describe(found, expected));
   }
 
+  static Problem bodyTooLarge(int maxBytes) {
+    return of(
+        Status.TOO_LARGE, "body-too-large", "a longer body", "at most " + maxBytes + " bytes");
+  }
+
   static Problem of(Status status, Rejection rejection) {
     return of(status, rejection.code(), rejection.found(), rejection.expected());
   }

@@ -1,5 +1,7 @@
 package org.alphadelta.api.http;
 
+import java.util.stream.Stream;
+
 /** HTTP status codes in use (RFC 9110). */
 public enum Status {
   OK(200, "OK"),
@@ -19,7 +21,8 @@ public enum Status {
   TOO_MANY_REQUESTS(429, "Too Many Requests"),
   UNEXPECTED(500, "Internal Server Error"),
   NOT_IMPLEMENTED(501, "Not Implemented"),
-  UNAVAILABLE(503, "Service Unavailable");
+  UNAVAILABLE(503, "Service Unavailable"),
+  GATEWAY_TIMEOUT(504, "Gateway Timeout");
 
   private final int code;
   private final String title;
@@ -27,6 +30,10 @@ public enum Status {
   Status(int code, String title) {
     this.code = code;
     this.title = title;
+  }
+
+  static Status of(int code) {
+    return Stream.of(values()).filter(one -> one.code == code).findFirst().orElse(UNEXPECTED);
   }
 
   /** Returns whether the same request may succeed a moment later. */

@@ -170,7 +170,41 @@ public interface NodeApi {
    * @param ready whether it runs and reports nothing that keeps it from signing
    * @param blocksBehind how far it is behind the signing machine
    */
-  record MachineJson(String name, boolean running, boolean ready, long blocksBehind) {}
+  record MachineJson(
+      String name,
+      boolean running,
+      boolean ready,
+      long blocksBehind,
+      @JsonInclude(NON_ABSENT) Optional<String> whyNotReady) {}
+
+  /**
+   * A clustered validator as one machine sees it, with the latest takeovers first. All fields are
+   * empty on any other node.
+   */
+  record ClusterJson(
+      Optional<SeatJson> seat, Optional<DatabaseJson> database, List<TakeoverJson> takeovers) {}
+
+  /**
+   * A cluster's database.
+   *
+   * @param inOrder whether it responds and allows signing; if not, the seat's sentence says why
+   * @param asynchronous whether failovers are declared synchronous, but commits wait for no standby
+   */
+  record DatabaseJson(boolean inOrder, @Numeric long answerMillis, boolean asynchronous) {}
+
+  /**
+   * A machine has taken the seat.
+   *
+   * @param timeMillis by the database's clock
+   * @param missedHeights the Alpha heights that passed without the validator's vote, if known
+   */
+  record TakeoverJson(
+      long epoch,
+      String machine,
+      Optional<String> previous,
+      String reason,
+      @Numeric long timeMillis,
+      Optional<Long> missedHeights) {}
 
   record PeersJson(List<PeerJson> peers) {}
 

@@ -2,6 +2,7 @@ package org.alphadelta.api.routes;
 
 import static org.alphadelta.api.http.RouteTable.await;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -9,13 +10,15 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.chain.LedgerView;
+import org.alphadelta.actor.machine.HolderPort;
 import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.actor.node.PairSelector;
-import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
+import org.alphadelta.api.http.Forwarding;
 import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Problem;
+import org.alphadelta.api.http.Status;
 import org.alphadelta.api.json.JournalApi.RecordsJson;
 import org.alphadelta.api.json.JournalApi.StreamsJson;
 import org.alphadelta.api.json.Json;
@@ -40,9 +43,12 @@ import org.alphadelta.log.LogLevels;
 
 /**
  * The routes of the admin port, through which the operator makes the node sign transactions with
- * its validator key.
+ * its validator key. Each route belongs either to the validator or to this machine.
+ *
+ * @param holder present on a standby of a cluster, which forwards all routes of the validator
  */
-public record AdminRoutes(NodePort node, ValidatorPort validator) {
+public record AdminRoutes(NodePort node, Optional<HolderPort> holder) {
+  private static final String PIN_PARAMETERS = "pinParameters";
   private static final HttpOperation.Body SMALL =
       new HttpOperation.Body(List.of(Answer.JSON), 4 * 1024);
   private static final HttpOperation.Body TERMS =
@@ -54,6 +60,27 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
       new HttpOperation.Body(List.of(ChainRoutes.BINARY), UpgradeCertificate.MAX_BYTES);
 
   public List<HttpOperation> endpoints() {
+    List<HttpOperation> all = new ArrayList<>(ofValidator());
+    holder.ifPresent(
+        to -> all.replaceAll(route -> route.handledBy(call -> forward(to, route, call))));
+    all.addAll(ofMachine());
+    all.add(OpenApi.adminEndpoint(List.copyOf(all)));
+    return all;
+  }
+
+  /** A parameter file also stays here, so that its only copy is not lost with the holder. */
+  private static Answer forward(HolderPort to, HttpOperation route, Call call) {
+    if (route.contract().id().equals(PIN_PARAMETERS)) {
+      Answer stored = route.handler().handle(call);
+      if (stored.status() != Status.ACCEPTED) {
+        return stored;
+      }
+    }
+    return Forwarding.send(to, call);
+  }
+
+  /** Returns the routes that need the validator's keys or state. They run on this node. */
+  public List<HttpOperation> ofValidator() {
     List<HttpOperation> routes =
         List.of(
             post("castVote", "/votes", "Vote on a proposal", SMALL, this::vote)
@@ -70,7 +97,7 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
                 .named("transfer", AcceptedJson.class)
                 .accepting(TransferRequestJson.class),
             post(
-                "pinParameters",
+                PIN_PARAMETERS,
                 "/parameters",
                 "Store a parameter file and serve it to peers",
                 PARAMETERS,
@@ -80,7 +107,7 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
                 "/upgrades/retry",
                 "Retry a blocked upgrade",
                 HttpOperation.Body.NONE,
-                call -> validator.retryUpgrade()),
+                call -> node.retryUpgrade()),
             post(
                     "followUpgrade",
                     "/upgrades/follow",
@@ -90,6 +117,19 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
                 .with(
                     "skip_closing",
                     "If true, the node leaves the source Delta without its closing block."),
+            HttpOperation.get(
+                    "/v1/admin/holder/status",
+                    "Get the status of the machine that signs",
+                    this::status)
+                .named("getHolderStatus", StatusJson.class));
+    return Stream.concat(
+            routes.stream(), new ValidatorAdminRoutes(new NodeClient(node)).endpoints().stream())
+        .toList();
+  }
+
+  private List<HttpOperation> ofMachine() {
+    List<HttpOperation> routes =
+        List.of(
             HttpOperation.get("/v1/admin/status", "Get the node's status", this::status)
                 .named("getAdminStatus", StatusJson.class),
             HttpOperation.get("/v1/admin/peers", "List the peers with their addresses", this::peers)
@@ -103,14 +143,8 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
                         "List a stream's records as canonical bytes, for verification",
                         this::records))
                 .named("listRecords", RecordsJson.class));
-    List<HttpOperation> all =
-        Stream.of(
-                routes,
-                new ValidatorAdminRoutes(new NodeClient(node), validator).endpoints(),
-                new LogRoutes(LogLevels.ofProcess()).endpoints())
-            .flatMap(List::stream)
-            .toList();
-    return Stream.concat(all.stream(), Stream.of(OpenApi.adminEndpoint(all))).toList();
+    return Stream.concat(routes.stream(), new LogRoutes(LogLevels.ofProcess()).endpoints().stream())
+        .toList();
   }
 
   private static HttpOperation post(
@@ -127,13 +161,13 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
 
   private CompletionStage<CommandResult> vote(Call call) {
     VoteRequestJson vote = call.json(VoteRequestJson.class);
-    return validator.castVote(vote.proposal(), vote.ballot());
+    return node.castVote(vote.proposal(), vote.ballot());
   }
 
   private CompletionStage<CommandResult> propose(Call call) {
     Bytes bytes = call.json(ProposalRequestJson.class).terms();
     ProposalTerms terms = ChainRoutes.decoded(ProposalTerms.CODEC.decode(bytes));
-    return validator.submit(ChainKind.ALPHA, Draft.of(new Payload.SubmitProposal(terms)));
+    return node.submit(ChainKind.ALPHA, Draft.of(new Payload.SubmitProposal(terms)));
   }
 
   private CompletionStage<CommandResult> follow(Call call) {
@@ -143,7 +177,7 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
   }
 
   private CompletionStage<CommandResult> withdraw(Call call) {
-    return validator.submit(
+    return node.submit(
         ChainKind.ALPHA, Draft.of(new Payload.WithdrawProposal(call.hash("proposal"))));
   }
 
@@ -164,7 +198,7 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
         new Draft(
             transfer.genesisHash(), sender, sequence, maxFee.map(terms::withMaxFee).orElse(terms));
     return ChainRoutes.verdict(
-        await(validator.submit(transfer.chain(), draft)), id -> missedSplit(transfer.chain(), id));
+        await(node.submit(transfer.chain(), draft)), id -> missedSplit(transfer.chain(), id));
   }
 
   private static long fee(TransferPublic transfer, LedgerView view) {

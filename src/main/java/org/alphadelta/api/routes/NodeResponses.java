@@ -15,8 +15,10 @@ import org.alphadelta.api.json.ChainApi.KeyJson;
 import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.api.json.NodeApi.ClusterJson;
 import org.alphadelta.api.json.NodeApi.ConditionJson;
 import org.alphadelta.api.json.NodeApi.ConditionsJson;
+import org.alphadelta.api.json.NodeApi.DatabaseJson;
 import org.alphadelta.api.json.NodeApi.EvidenceJson;
 import org.alphadelta.api.json.NodeApi.GenesisStatusJson;
 import org.alphadelta.api.json.NodeApi.IdentityJson;
@@ -30,6 +32,7 @@ import org.alphadelta.api.json.NodeApi.ScheduledJson;
 import org.alphadelta.api.json.NodeApi.SeatJson;
 import org.alphadelta.api.json.NodeApi.SignedJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.api.json.NodeApi.TakeoverJson;
 import org.alphadelta.api.json.NodeApi.UpgradeJson;
 import org.alphadelta.api.json.NodeApi.UpgradesJson;
 import org.alphadelta.api.json.NodeApi.VersionJson;
@@ -106,6 +109,23 @@ final class NodeResponses {
     return new ConditionsJson(Json.list(s.conditions(), one -> ConditionJson.of(s.network(), one)));
   }
 
+  static ClusterJson cluster(NodeStatus status) {
+    Optional<SeatStatus> seat = status.seat();
+    return new ClusterJson(
+        seat.map(NodeResponses::seat),
+        seat.map(s -> new DatabaseJson(s.trouble().isEmpty(), s.answerMillis(), s.asynchronous())),
+        Json.list(
+            seat.map(s -> s.roster().takeovers()).orElse(List.of()),
+            t ->
+                new TakeoverJson(
+                    t.epoch(),
+                    t.machine(),
+                    t.previous(),
+                    t.reason(),
+                    t.timeMillis(),
+                    t.missedHeights())));
+  }
+
   private static SeatJson seat(SeatStatus s) {
     return new SeatJson(
         s.machine(),
@@ -116,7 +136,9 @@ final class NodeResponses {
         s.sentence(),
         Json.list(
             s.roster().members(),
-            m -> new MachineJson(m.name(), m.running(), m.ready(), m.blocksBehind())),
+            m ->
+                new MachineJson(
+                    m.name(), m.running(), m.ready(), m.blocksBehind(), m.whyNotReady())),
         s.roster().signedMillisAgo());
   }
 

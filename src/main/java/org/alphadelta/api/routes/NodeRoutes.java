@@ -14,6 +14,7 @@ import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Status;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.NodeApi.ClusterJson;
 import org.alphadelta.api.json.NodeApi.ConditionsJson;
 import org.alphadelta.api.json.NodeApi.EvidenceJson;
 import org.alphadelta.api.json.NodeApi.IdentityJson;
@@ -44,6 +45,11 @@ public record NodeRoutes(NodePort node) {
             .named("listConditions", ConditionsJson.class),
         status("/v1/node/peers", "List the connected peers", NodeResponses::peers)
             .named("listPeers", PeersJson.class),
+        status(
+                "/v1/cluster",
+                "Get the machines and takeovers of a clustered validator",
+                NodeResponses::cluster)
+            .named("getCluster", ClusterJson.class),
         HttpOperation.get(
                 "/v1/evidence", "List the evidence of validator misbehaviour", this::evidence)
             .named("listEvidence", EvidenceJson.class),

@@ -8,8 +8,6 @@ import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.chain.LedgerView;
-import org.alphadelta.actor.node.NodePort;
-import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.HttpOperation;
@@ -54,7 +52,7 @@ import org.alphadelta.ledger.Transaction;
  * The admin routes that change the validators. They add this node's quorum check to the chain's
  * rules, and pass the chain's rejections on unchanged.
  */
-record ValidatorAdminRoutes(NodeClient client, ValidatorPort validator) {
+record ValidatorAdminRoutes(NodeClient client) {
   private static final String PATH = "/v1/admin/validators";
   private static final HttpOperation.Body SMALL =
       new HttpOperation.Body(List.of(Answer.JSON), 4 * 1024);
@@ -228,7 +226,8 @@ record ValidatorAdminRoutes(NodeClient client, ValidatorPort validator) {
   }
 
   private Hash send(Payload payload) {
-    return switch (validator
+    return switch (client
+        .node()
         .submit(ChainKind.ALPHA, Draft.of(payload))
         .toCompletableFuture()
         .join()) {
@@ -252,13 +251,9 @@ record ValidatorAdminRoutes(NodeClient client, ValidatorPort validator) {
         outlook.map(one -> OutlookJson.of(view.network(), one)));
   }
 
-  /** Returns this validator's current key. A standby machine knows it only from the chain. */
+  /** Returns this validator's current key. */
   private PublicKey self(CommitteeView view) {
-    NodePort node = client.node();
-    return node.keys()
-        .map(keys -> keys.in(view.committee()).orElseGet(keys::current).publicKey())
-        .or(() -> node.names().ownKey(view.committee()))
-        .orElseThrow(ValidatorAdminRoutes::noKey);
+    return keys().in(view.committee()).orElseGet(keys()::current).publicKey();
   }
 
   private ValidatorKeys keys() {
@@ -269,7 +264,7 @@ record ValidatorAdminRoutes(NodeClient client, ValidatorPort validator) {
     return refused(
         Rejection.of(
             "no-validator-key",
-            "This node runs without a validator key. Use the validator's node, or in a cluster the machine that holds the seat."));
+            "This node runs without a validator key. Use the validator's node."));
   }
 
   private PublicKey named(ChangeRequestJson asked, CommitteeView view) {

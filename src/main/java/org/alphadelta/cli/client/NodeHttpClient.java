@@ -33,7 +33,8 @@ import org.alphadelta.journal.JournalDamage;
  * An HTTP client for the public port or the admin port of one node.
  *
  * <p>A failed request throws an {@link OperatorError}. The exit code is 3 if the node refuses the
- * request, 5 if the node is unreachable or not ready, and 1 if the node has an internal error.
+ * request, 5 if the node is unreachable or not ready, and 1 if the node has an internal error. It
+ * is 4 if a standby does not know whether the holder has executed the request.
  */
 public final class NodeHttpClient {
   /** The largest accepted response, in bytes. A genesis with 200 validators is far smaller. */
@@ -240,7 +241,10 @@ public final class NodeHttpClient {
               token.isPresent()
                   ? "the server rejected the admin token. Check that no other process uses this port."
                   : "the server wants a token. Give the node's public port (adn.rest.port), not its admin port.");
-      case 502, 503, 504 -> new OperatorError(ExitCode.UNREACHABLE, NOT_READY + detail);
+      case 502, 503, 504 ->
+          token.isPresent() && status == 504
+              ? OperatorError.cannotTell(detail)
+              : new OperatorError(ExitCode.UNREACHABLE, NOT_READY + detail);
       case 500 ->
           detail.startsWith(JournalDamage.CODE + ":")
               ? OperatorError.no(detail)

@@ -1,10 +1,10 @@
-// #/validators?chain=CHAIN shows who signs, the committee and its changes, the cluster,
+// #/validators?chain=CHAIN shows who signs, the committee and its changes,
 // the evidence and this node's peers.
 import { html, nothing } from '../lit.js';
 import { get, node, on } from '../api.js';
 import * as format from '../format.js';
 import {
-  account, badge, card, empty, facts, foreign, heading, href, id, notice, table,
+  account, badge, card, empty, foreign, heading, href, id, notice, table,
 } from '../ui.js';
 import {
   KINDS, ask, choices, generations, ifOpen, isCurrent, rememberLast, selectPair,
@@ -34,7 +34,6 @@ export default function open(view) {
       ${generations(pair, ['validators'], { chain: view.query.chain })}
       ${card('Signatures', signing, chainChoices(view.query, kind))}
       ${members}
-      ${node.status.seat ? cluster(node.status.seat) : nothing}
       ${card('Evidence', offences(evidence))}
       ${card(`Peers (${peers.length})`, peerTable(peers))}`;
   });
@@ -81,34 +80,6 @@ function stall({ idle_seconds: idleSeconds, missing }) {
     ${missing.map(({ validator }, index) => html`${index ? ', ' : ''}${account(validator)}`)}.`;
   return notice('bad', html`No block has come for ${format.duration(1000 * idleSeconds)}.
     ${missing.length ? silent : nothing}`);
-}
-
-function cluster(seat) {
-  const isInOrder = seat.held
-    || (seat.holder && seat.holder !== seat.machine && seat.members.length);
-  const signed = seat.signed_millis_ago;
-  const unknown = seat.members.length ? 'None yet' : 'Unknown without the database';
-  const state = ({ name, running, ready }) => {
-    if (!running) return badge('Not running', 'bad');
-    if (name === seat.holder) return badge('Holds the seat', ready ? 'good' : 'warning');
-    return ready ? badge('Ready to take over', 'info') : badge('Not ready', 'warning');
-  };
-  const name = (machine) => html`${foreign(machine.name)}
-    ${machine.name === seat.machine ? badge('This machine') : nothing}`;
-  const lag = ({ blocks_behind: blocks }) => html`<span class="muted small">
-    ${blocks === '0' ? nothing : `${format.count(blocks, 'block')} behind`}</span>`;
-  const machines = table('Machines', [
-    { title: 'Machine', cell: name },
-    { title: 'State', cell: (machine) => html`${state(machine)} ${lag(machine)}` },
-  ], seat.members, (machine) => machine.name);
-  return card('Cluster', html`<div class="columns cluster">
-    ${facts([
-      ['Seat', foreign(seat.sentence)],
-      ['Last signature', signed === null ? unknown : format.ago(node.statusMillis - signed)],
-      ['Running', format.count(seat.machines, 'machine')],
-    ])}
-    ${seat.members.length ? machines : nothing}
-  </div>`, isInOrder ? nothing : badge('Not signing', 'bad'));
 }
 
 function offences(evidence) {

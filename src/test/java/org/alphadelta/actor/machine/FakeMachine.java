@@ -1,47 +1,43 @@
 package org.alphadelta.actor.machine;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.alphadelta.wire.ListenAddress;
 
-/** A machine whose database is a few maps that it shares with the others. */
+/** A machine whose database is a map that it shares with the others. At first m1 holds the seat. */
 final class FakeMachine implements MachinePort {
-  record Tables(Map<String, Listed> machines, Map<String, String> leases, List<String> moves) {
-    Tables() {
-      this(new ConcurrentHashMap<>(), new ConcurrentHashMap<>(), new CopyOnWriteArrayList<>());
-    }
-  }
+  volatile String server = "one";
+  volatile long epoch = 1;
+  volatile boolean holds;
+  volatile List<MachineView> others = List.of();
 
   private final String name;
-  private final Tables tables;
-  private volatile List<MachineView> others = List.of();
+  private final Map<String, Listed> database;
 
-  FakeMachine(String name, Tables tables) {
+  FakeMachine(String name, Map<String, Listed> database) {
     this.name = name;
-    this.tables = tables;
+    this.database = database;
+    this.holds = name.equals("m1");
   }
 
-  /** Returns the machines in the last roster. */
+  /** Returns the other machines whose status is recent. */
   List<String> knows() {
     return others.stream().map(MachineView::name).toList();
   }
 
-  Map<String, String> leases() {
-    return tables.leases();
+  boolean hasJoined() {
+    return Optional.ofNullable(database.get(name)).filter(Listed::joined).isPresent();
   }
 
   @Override
   public MachineView view() {
-    return new MachineView(name, Optional.of("one"), 1, false, Optional.empty());
+    return new MachineView(name, Optional.of(server), epoch, holds);
   }
 
   @Override
   public List<Listed> listed() {
-    return List.copyOf(tables.machines().values());
+    return List.copyOf(database.values());
   }
 
   @Override
@@ -51,21 +47,11 @@ final class FakeMachine implements MachinePort {
 
   @Override
   public void list(Listed self) {
-    tables.machines().put(name, self);
+    database.put(name, self);
   }
 
   @Override
   public void compare(List<MachineView> views) {
     others = views;
-  }
-
-  @Override
-  public void move(long epoch, String machine) {
-    tables.moves().add(epoch + " " + machine);
-  }
-
-  @Override
-  public boolean lease(String lease, String owner, Duration time) {
-    return tables.leases().computeIfAbsent(lease, free -> owner).equals(owner);
   }
 }

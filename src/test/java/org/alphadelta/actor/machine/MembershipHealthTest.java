@@ -20,10 +20,7 @@ class MembershipHealthTest {
 
   private boolean isLostAfter(int looks, JoinRule rule, ListenAddress... roster) {
     for (int poll = 0; poll < looks; poll++) {
-      if (roster.length > 0) {
-        health.heard(Set.of(roster));
-      }
-      health.poll(rule);
+      health.poll(rule, Set.of(roster));
     }
     return health.isLost();
   }
@@ -36,26 +33,10 @@ class MembershipHealthTest {
   }
 
   @Test
-  void memberWithoutACoordinatorYieldsToAMemberWithOne() {
-    health.heard(Set.of(LOW, HIGH));
-    assertThat(isLostAfter(MembershipHealth.POLLS_FRESH, rule(LOW, true, true))).isFalse();
-    assertThat(health.isJoined()).isFalse();
-    assertThat(isLostAfter(MembershipHealth.POLLS_APART, rule(LOW, false, true))).isTrue();
-  }
-
-  @Test
-  void restartsWhenNoMachineReachesACoordinator() {
-    health.heard(Set.of(LOW, HIGH));
-    assertThat(isLostAfter(MembershipHealth.POLLS_UNANSWERED, rule(LOW, false, false))).isFalse();
-    assertThat(isLostAfter(MembershipHealth.POLLS_FRESH, rule(LOW, false, false))).isTrue();
-  }
-
-  @Test
   void aJoinThatIsNeverAnsweredIsGivenUpUnlessNobodyElseRuns() {
     assertThat(isLostAfter(1_000, new JoinRule(LOW, List.of(new MachinePort.Listed(LOW, false)))))
         .isFalse();
-    assertThat(isLostAfter(MembershipHealth.POLLS_UNANSWERED - 1, rule(LOW, false, true)))
-        .isFalse();
+    assertThat(isLostAfter(MembershipHealth.POLLS_OUTSIDE - 1, rule(LOW, false, true))).isFalse();
     assertThat(isLostAfter(1, rule(LOW, false, true))).isTrue();
   }
 }

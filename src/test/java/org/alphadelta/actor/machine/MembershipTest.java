@@ -14,9 +14,13 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.harness.Ports;
+import org.alphadelta.metrics.RecentVotes;
 import org.alphadelta.serial.AdnSerialization;
 import org.alphadelta.wire.ListenAddress;
 import org.junit.jupiter.api.AfterEach;
@@ -29,52 +33,60 @@ class MembershipTest {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
   private final KeyPair key = KeyPair.generate(new SecureRandom());
   private final int port = Ports.free(1, 13 * (int) ProcessHandle.current().pid()).getFirst();
-  private final List<Membership> running = new ArrayList<>();
+  private final List<Machines> running = new ArrayList<>();
 
   @AfterEach
   void leave() {
-    running.parallelStream().forEach(Membership::close);
+    running.parallelStream().forEach(Machines::close);
   }
 
   private ListenAddress address(int host) {
     return new ListenAddress("127.0.2." + host, port);
   }
 
-  private FakeMachine start(String name, int host, KeyPair own, FakeMachine.Tables database) {
+  private FakeMachine start(
+      String name, int host, KeyPair own, Map<String, MachinePort.Listed> database) {
     FakeMachine started = new FakeMachine(name, database);
     running.add(
-        new Membership(
-            new MembershipSettings(address(host).host(), port, 0, 2),
-            ActorSystemSetup.create(
-                AdnSerialization.ofMessages(),
-                new ClusterTls.Identity(NodeTls.of(own), own.publicKey())),
+        new Machines(
+            new Membership(
+                new MembershipSettings(address(host).host(), port, 0),
+                ActorSystemSetup.create(
+                    AdnSerialization.ofMessages(),
+                    new ClusterTls.Identity(NodeTls.of(own), own.publicKey())),
+                started),
             started,
-            new HolderRoute()));
+            new RecentVotes(),
+            MonotonicClock.system()));
     return started;
   }
 
   private static void awaitRoster(FakeMachine of, String... machines) {
+    await().atMost(PATIENCE).until(of::hasJoined);
     await().atMost(PATIENCE).untilAsserted(() -> assertThat(of.knows()).containsExactly(machines));
   }
 
   @Test
   void machinesWithTheClusterKeyFindEachOtherAtAnyAddress() {
-    FakeMachine.Tables database = new FakeMachine.Tables();
+    Map<String, MachinePort.Listed> database = new ConcurrentHashMap<>();
     FakeMachine first = start("m1", 2, key, database);
     FakeMachine second = start("m2", 3, key, database);
-    awaitRoster(first, "m1", "m2");
-    awaitRoster(second, "m1", "m2");
-    assertThat(first.leases()).as("tried before a partition needs it").containsKey("trial of m1");
+    awaitRoster(first, "m2");
+    awaitRoster(second, "m1");
+    running.getFirst().serve(1, () -> true, request -> MachinesTest.ACCEPTED);
+    assertThat(running.getLast().holder().forward(MachinesTest.LARGE))
+        .isEqualTo(MachinesTest.ACCEPTED);
 
     running.removeLast().close();
     FakeMachine moved = start("m2", 4, key, database);
     // Its address is the lowest, so it founds a cluster of its own when m1 does not admit it.
-    FakeMachine.Tables guessed = new FakeMachine.Tables();
-    guessed.machines().put("m1", new MachinePort.Listed(address(2), false));
+    Map<String, MachinePort.Listed> guessed = new ConcurrentHashMap<>();
+    guessed.put("m1", new MachinePort.Listed(address(2), false));
     FakeMachine outsider = start("m3", 1, KeyPair.generate(new SecureRandom()), guessed);
 
-    awaitRoster(moved, "m1", "m2");
-    awaitRoster(outsider, "m3");
+    awaitRoster(moved, "m1");
+    awaitRoster(outsider);
+    awaitRoster(first, "m2");
   }
 
   @Test

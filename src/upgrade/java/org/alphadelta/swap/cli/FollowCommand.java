@@ -62,6 +62,7 @@ import picocli.CommandLine.Option;
     })
 final class FollowCommand extends AdnCommand {
   private static final String BINARY = "application/octet-stream";
+  private static final String STATUS = "/v1/admin/status";
 
   /** The node's own retries grow rare, so it would notice a signer's approval late. */
   private static final int POLLS_PER_RETRY = 8;
@@ -104,7 +105,6 @@ final class FollowCommand extends AdnCommand {
     HomeLayout existing = home.existing();
     NodeHttpClient admin = AdminFile.node(existing);
     StatusJson status = status(admin);
-    requireSeat(status);
     GenesisPairId current =
         status
             .pair()
@@ -120,6 +120,9 @@ final class FollowCommand extends AdnCommand {
       return nothingToFollow(status, current);
     }
     GenesisPairId last = UpgradeCertificates.successor(missed.getLast().terms());
+    if (Progression.isFinal(last.network())) {
+      requireSeat(admin.get(STATUS, StatusJson.class));
+    }
     SentryAdvice.forFollowing(config, last.network(), context()::runs).ifPresent(this::say);
     warn(missed, status);
     for (UpgradeCertificate upgrade : missed) {
@@ -146,8 +149,10 @@ final class FollowCommand extends AdnCommand {
     return ExitCode.DONE;
   }
 
+  /** Returns the status of the node that carries out upgrades. In a cluster, that is the holder. */
   private static StatusJson status(NodeHttpClient admin) {
-    return admin.get("/v1/admin/status", StatusJson.class);
+    StatusJson own = admin.get(STATUS, StatusJson.class);
+    return own.seat().isPresent() ? admin.get("/v1/admin/holder/status", StatusJson.class) : own;
   }
 
   private static void requireSeat(StatusJson status) {
@@ -157,7 +162,7 @@ final class FollowCommand extends AdnCommand {
         .ifPresent(
             seat -> {
               throw OperatorError.no(
-                  "This machine is a standby. Run the command on the machine that holds the seat"
+                  "A handover to mainnet ends the cluster. Stop the standbys, and run the command on the machine that holds the seat"
                       + seat.holder().map(name -> ", which is " + name).orElse("")
                       + ".");
             });
@@ -301,6 +306,7 @@ final class FollowCommand extends AdnCommand {
       } catch (OperatorError notNow) {
         // The node verifies a certificate that is new to it only after its first answer.
         if (notNow.exitCode() != ExitCode.UNREACHABLE
+            && notNow.exitCode() != ExitCode.CANNOT_TELL
             && !NodeHttpClient.isRefusal(notNow, "not-ready")) {
           throw notNow;
         }

@@ -44,6 +44,7 @@ export function signingGrid(signatures) {
 function row(signatures, validator) {
   const { address, role, member } = validator;
   const missed = tally(validator, 'm');
+  const isUnknown = tally(validator, '?') && !tally(validator, 'svm');
   return html`<li class="signer">
     <span class="row who">
       ${accountLink(signatures.chain, address)}
@@ -54,7 +55,7 @@ function row(signatures, validator) {
     ${cells(signatures, validator)}
     <span class="score small">
       ${missed ? badge(`${missed} missed`, 'bad') : nothing}
-      ${tally(validator, 'sv')} of ${tally(validator, 'svm?')}
+      ${isUnknown ? 'Unknown' : `${tally(validator, 'sv')} of ${tally(validator, 'svm?')}`}
     </span>
   </li>`;
 }

@@ -1,0 +1,76 @@
+package org.alphadelta.api.http;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.alphadelta.actor.machine.AdminRequest;
+import org.alphadelta.actor.machine.HolderPort;
+import org.alphadelta.api.json.Json;
+
+/** Both ends of an HTTP request that a standby passes to the machine that holds the seat. */
+public final class Forwarding {
+  private Forwarding() {}
+
+  /** Returns the holder's answer to a call that this machine's port has admitted. */
+  public static Answer send(HolderPort holder, Call call) {
+    AdminRequest request =
+        new AdminRequest(
+            call.method().equals("HEAD") ? "GET" : call.method(),
+            call.segments(),
+            Json.list(
+                call.query().entrySet(),
+                one -> new AdminRequest.QueryParameter(one.getKey(), one.getValue())),
+            call.contentType(),
+            call.body());
+    return switch (holder.forward(request)) {
+      case HolderPort.AdminResponse response ->
+          Answer.of(Status.of(response.status()), response.contentType(), response.body());
+      case HolderPort.Unanswered why -> problem(why).answer();
+    };
+  }
+
+  private static Problem problem(HolderPort.Unanswered why) {
+    return switch (why) {
+      case NO_HOLDER ->
+          Problem.of(
+              Status.UNAVAILABLE,
+              "no-holder",
+              "Cannot reach a machine that holds the seat, so nothing was signed. Run 'adn cluster status', and try again.");
+      case OUTCOME_UNKNOWN ->
+          Problem.of(
+              Status.GATEWAY_TIMEOUT,
+              "outcome-unknown",
+              "The machine that holds the seat has not answered, and may have carried out the request. Check the chain before you repeat it.");
+    };
+  }
+
+  /** Answers a standby's request from {@code routes}. Blocks. */
+  public static HolderPort.AdminResponse receive(RouteTable routes, AdminRequest request) {
+    Map<String, String> query = new TreeMap<>();
+    request.query().forEach(one -> query.put(one.name(), one.value()));
+    Answer answer =
+        answer(
+            routes,
+            new Call(
+                request.method(),
+                request.segments(),
+                Map.of(),
+                query,
+                request.contentType(),
+                request.body(),
+                Optional.empty(),
+                false));
+    return new HolderPort.AdminResponse(
+        answer.status().code(), answer.contentType(), answer.body());
+  }
+
+  private static Answer answer(RouteTable routes, Call call) {
+    if (!(routes.find(call.method(), call.segments()) instanceof RouteTable.Found.Route route)) {
+      return RouteTable.notFound(call);
+    }
+    int maxBytes = route.operation().body().maxBytes();
+    return call.body().length() > maxBytes
+        ? Problem.bodyTooLarge(maxBytes).answer()
+        : routes.answer(route.operation(), call.at(route.parameters()));
+  }
+}

@@ -1,0 +1,110 @@
+package org.alphadelta.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.alphadelta.actor.machine.AdminRequest;
+import org.alphadelta.actor.machine.HolderPort;
+import org.alphadelta.api.http.Answer;
+import org.alphadelta.api.http.HttpOperation;
+import org.alphadelta.api.http.HttpServer;
+import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.OperatorError;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The admin port of a cluster's standby, and the holder behind it. */
+class StandbyAdminTest {
+  private final FakeNode standby = new FakeNode();
+  private final FakeNode holder = new FakeNode();
+  private final AdminServer holders = new AdminServer(holder, Optional.empty(), "other".repeat(8));
+
+  private void onStandby(HolderPort route, Consumer<NodeHttpClient> requests) {
+    try (HttpServer server =
+        new AdminServer(standby, Optional.of(route), LoopbackServers.TOKEN)
+            .bind(HttpServer::listen, 0)) {
+      NodeHttpClient client = NodeHttpClient.admin(server.port(), LoopbackServers.TOKEN);
+      requests.accept(client);
+      client.shutdown();
+    }
+  }
+
+  @Test
+  void forwardsEveryRouteThatIsNotAboutTheMachine() {
+    HolderPort.AdminResponse marked =
+        new HolderPort.AdminResponse(200, Answer.JSON, Bytes.utf8("{\"forwarded\":1}"));
+    onStandby(
+        request -> marked,
+        client -> {
+          for (HttpOperation route : ApiSchemas.ADMIN.operations) {
+            String path = route.template().replaceAll("[{}]", "");
+            if (!path.matches("/v1/admin/(status|peers|journal/.*|log/levels|openapi.json)")) {
+              String type = route.body().contentTypes().stream().findFirst().orElse(Answer.JSON);
+              JsonNode answer =
+                  route.method() == HttpOperation.Method.GET
+                      ? client.get(path)
+                      : client.post(path, type, Bytes.utf8("x"));
+              assertThat(answer.has("forwarded")).as(path).isTrue();
+            }
+          }
+          assertThat(client.get("/v1/admin/status").has("forwarded")).isFalse();
+        });
+  }
+
+  @Test
+  void passesPathQueryAndBodyAndKeepsAParameterFile() {
+    String id = "ab".repeat(32);
+    onStandby(
+        holders::answer,
+        client -> {
+          client.post("/v1/admin/parameters", "application/octet-stream", Bytes.utf8("file"));
+          assertThat(holder.commands).hasSize(1).isEqualTo(standby.commands);
+          client.post("/v1/admin/proposals/" + id + "/withdraw", Map.of());
+          assertThat(client.post("/v1/admin/validators/application?name=zoe", Map.of()).toString())
+              .contains("zoe");
+          assertThatThrownBy(() -> client.post("/v1/admin/votes", Map.of()))
+              .hasMessageContaining("malformed-");
+        });
+    assertThat(holder.commands).endsWith("withdraw " + id);
+    assertThat(standby.commands).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NO_HOLDER, no-holder, 5", "OUTCOME_UNKNOWN, outcome-unknown, 4"})
+  void aCommandSaysWhetherItMayHaveTakenEffect(HolderPort.Unanswered why, String code, int exit) {
+    onStandby(
+        request -> why,
+        client ->
+            assertThatThrownBy(() -> client.post("/v1/admin/upgrades/retry", Map.of()))
+                .hasMessageContaining(code)
+                .isInstanceOfSatisfying(
+                    OperatorError.class, error -> assertThat(error.exitCode()).isEqualTo(exit)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"GET, peers, 0, 404", "POST, votes, 5000, 413"})
+  void theHolderServesOnlyTheValidatorsRoutesWithinTheirLimits(
+      String method, String route, int bytes, int status) {
+    AdminRequest request =
+        new AdminRequest(
+            method,
+            List.of("v1", "admin", route),
+            List.of(),
+            Answer.JSON,
+            Bytes.of(new byte[bytes]));
+    assertThat(holders.answer(request).status()).isEqualTo(status);
+  }
+
+  @Test
+  void theLargestBodyCanBeForwarded() {
+    assertThat(ApiSchemas.ADMIN.operations)
+        .allMatch(route -> route.body().maxBytes() + 65_536 < AdminRequest.MAX_BYTES);
+  }
+}
