@@ -9,10 +9,23 @@ import java.util.Optional;
 import org.alphadelta.api.json.Json.Numeric;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.journal.Streams;
 
 /** The JSON records for a node's event journal and its streams. */
 public interface JournalApi {
-  record StreamsJson(List<String> streams) {}
+  /** Clients of 0.2.0 hash each name in {@code streams} as it is, so it has no machine's stream. */
+  record StreamsJson(
+      List<String> streams,
+      @JsonPropertyDescription("The own streams of a cluster's machines, such as `node@m1`.")
+          @JsonInclude(NON_ABSENT)
+          Optional<List<String>> machineStreams) {
+    public static StreamsJson of(List<String> names) {
+      return new StreamsJson(
+          names.stream().filter(name -> !Streams.isOfMachine(name)).toList(),
+          Optional.of(names.stream().filter(Streams::isOfMachine).toList())
+              .filter(some -> !some.isEmpty()));
+    }
+  }
 
   /**
    * A page of journal events. To get the following page, pass the value of {@code next} as the

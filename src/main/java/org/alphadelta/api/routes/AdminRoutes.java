@@ -249,7 +249,7 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder) {
   }
 
   private Answer streams(Call call) {
-    return Answer.ok(new StreamsJson(await(node.journal().streams())));
+    return Answer.ok(StreamsJson.of(await(node.journal().streams())));
   }
 
   private Answer records(Call call) {

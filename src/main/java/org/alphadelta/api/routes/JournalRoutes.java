@@ -54,7 +54,7 @@ public final class JournalRoutes {
   }
 
   private Answer streams(Call call) {
-    return Answer.ok(new StreamsJson(await(node.journal().streams())));
+    return Answer.ok(StreamsJson.of(await(node.journal().streams())));
   }
 
   private Answer events(Call call) {

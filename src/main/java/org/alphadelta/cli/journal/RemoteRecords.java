@@ -1,5 +1,6 @@
 package org.alphadelta.cli.journal;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.api.json.JournalApi.EventJson;
 import org.alphadelta.api.json.JournalApi.EventsJson;
@@ -25,7 +26,9 @@ record RemoteRecords(NodeHttpClient node, boolean isAdminPort, List<String> allS
 
   /** Asks the node which streams it has now. */
   static RemoteRecords of(NodeHttpClient node, boolean isAdminPort) {
-    List<String> streams = node.get(isAdminPort ? ADMIN : PUBLIC, StreamsJson.class).streams();
+    StreamsJson listed = node.get(isAdminPort ? ADMIN : PUBLIC, StreamsJson.class);
+    List<String> streams = new ArrayList<>(listed.streams());
+    listed.machineStreams().ifPresent(streams::addAll);
     return new RemoteRecords(node, isAdminPort, streams.stream().sorted().toList());
   }
 
