@@ -69,7 +69,10 @@ public final class LevelDatabase implements AutoCloseable {
 
   private static DB verifyAndOpen(Path directory) {
     LevelFiles.checkBeforeOpening(directory).requireUndamaged();
-    return LevelEngine.current().open(directory);
+    LevelEngine engine = LevelEngine.current();
+    try (Underway call = Underway.disk(directory)) {
+      return engine.open(directory);
+    }
   }
 
   public Path directory() {
