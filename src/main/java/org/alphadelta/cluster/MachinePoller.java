@@ -516,6 +516,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
         fitness.vitals().stuck().orElse(""),
         fitness.vitals().busy(),
         heights.isolation(identity.keys()).isPresent(),
+        heights.hears(identity.keys()).orElse(0),
         MachineSession.byHash(heights.duties()));
   }
 

@@ -46,10 +46,15 @@ public record MachineRow(
    * @param stuck which of its actors or disks does not respond, or empty
    * @param busy whether it does long work that keeps it from voting, such as starting its node
    * @param isolated whether it is connected to too few validators for a quorum
+   * @param hears the number of other validators that it is connected to
    */
   public record Progress(
-      String stuck, boolean busy, boolean isolated, Map<String, MemberHeights.Duty> duties) {
-    static final Progress NONE = new Progress("", false, false, Map.of());
+      String stuck,
+      boolean busy,
+      boolean isolated,
+      int hears,
+      Map<String, MemberHeights.Duty> duties) {
+    static final Progress NONE = new Progress("", false, false, 0, Map.of());
   }
 
   ListenAddress address() {

@@ -20,10 +20,10 @@ import org.alphadelta.core.chain.ChainId;
  *   <li>a block is overdue, and no vote has come either.
  * </ol>
  *
- * <p>Other validators can cause the last three. These therefore need a ready standby, and each is a
- * <i>strike</i>, which doubles the delay of the next. The last two give each machine one try at a
- * height. Votes are taken from the holder's own report, because a proposer can leave them out of a
- * certificate.
+ * <p>Other validators can cause the last three. These therefore need a ready standby (for the
+ * second, a much better connected one will do), and each is a <i>strike</i>, which doubles the
+ * delay of the next. The last two give each machine one try at a height. Votes are taken from the
+ * holder's own report, because a proposer can leave them out of a certificate.
  */
 final class TakeoverRule {
   private static final long DELAY_MILLIS = 5_000;
@@ -159,7 +159,8 @@ final class TakeoverRule {
       SeatPoll poll, MachineRow holder, Standby own, int strikes) {
     List<Complaint> complaints =
         poll.machine(name)
-            .filter(row -> own.readiness() == Readiness.READY)
+            .filter(
+                row -> own.readiness() == Readiness.READY || isBetterConnected(own, row, holder))
             // A standby that has yet to follow an upgrade cannot judge the holder.
             .filter(row -> row.heights().keySet().containsAll(holder.progress().duties().keySet()))
             .map(row -> complaints(holder.progress(), own, row.tried()))
@@ -176,6 +177,16 @@ final class TakeoverRule {
                     poll, holder.name() + " " + one.reason(), Math.min(strikes + 1, MAX_STRIKES)));
   }
 
+  /**
+   * If the holders of several validators are cut off together, no standby hears a quorum until
+   * others have taken over. With a smaller margin, a few silent validators could move the seat.
+   */
+  private static boolean isBetterConnected(Standby own, MachineRow row, MachineRow holder) {
+    return own.readiness() == Readiness.UNREADY
+        && row.blocksBehind(holder.heights()) <= 1
+        && row.progress().hears() > 2 * holder.progress().hears();
+  }
+
   private static boolean isDue(Complaint complaint, int strikes) {
     long delay = complaint.busy() ? BUSY_DELAY_MILLIS : DELAY_MILLIS;
     return complaint.forMillis() >= Math.min(delay << strikes, MAX_DELAY_MILLIS);
@@ -190,6 +201,9 @@ final class TakeoverRule {
               "was connected to too few validators",
               lasted("isolated", holder.busy()),
               holder.busy()));
+    }
+    if (own.readiness() != Readiness.READY) {
+      return all;
     }
     own.heights()
         .forEach(

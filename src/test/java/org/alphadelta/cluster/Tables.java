@@ -13,6 +13,7 @@ final class Tables {
   final Map<String, Long> millis = new TreeMap<>(Map.of("m1", 9_000L, "m2", 9_000L));
   final Map<String, Map<String, Long>> tried = new TreeMap<>();
   MachineRow.Progress progress = MachineRow.Progress.NONE;
+  MachineRow.Progress standbys = MachineRow.Progress.NONE;
   String server = "first";
   String checked = "first";
   String beatenOn = "first";
@@ -56,6 +57,6 @@ final class Tables {
         Map.of(CHAIN, height),
         Map.of(),
         tried.getOrDefault(name, Map.of()),
-        name.equals(holder) ? progress : MachineRow.Progress.NONE);
+        name.equals(holder) ? progress : standbys);
   }
 }

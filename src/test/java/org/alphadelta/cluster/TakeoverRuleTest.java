@@ -38,7 +38,7 @@ class TakeoverRuleTest {
     for (int second = 0; second < seconds; second++) {
       millis += 1_000;
       eachSecond.run();
-      tables.progress = new MachineRow.Progress(stuck, busy, isolated, duties);
+      tables.progress = new MachineRow.Progress(stuck, busy, isolated, 1, duties);
       SeatPoll poll = tables.poll();
       for (String name : Tables.NAMES) {
         Optional<SeatWatch.Free> claim = claim(name, poll);
@@ -107,6 +107,20 @@ class TakeoverRuleTest {
     isolated = true;
     readiness = Readiness.UNREADY;
     assertThat(halted(HOUR)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "UNREADY, 3, true, 5",
+    "UNREADY, 2, true, -1",
+    "UNREADY, 3, false, -1",
+    "KEYLESS, 3, true, -1"
+  })
+  void aMuchBetterConnectedStandbyNeedsNoQuorum(Readiness own, int hears, boolean cut, int second) {
+    isolated = cut;
+    readiness = own;
+    tables.standbys = new MachineRow.Progress("", false, true, hears, Map.of());
+    assertThat(halted(60).stream().findFirst().orElse(-1)).isEqualTo(second);
   }
 
   @Test
