@@ -471,7 +471,9 @@ final class NodeProcess {
             .with(budget)
             .with(metrics)
             .with(IpfsKeys.gateways(config.settings(), context.shell().environment()));
-    List<PublicKey> own = self.isPresent() ? home.validatorKeyFiles().publicKeys() : List.of();
+    // A standby's storage is in follower/, which has no keys.
+    List<PublicKey> own =
+        self.isPresent() ? config.home().validatorKeyFiles().publicKeys() : List.of();
     var names = new AtomicReference<>(ValidatorNames.NONE.withOwn(own));
     Journaling journaling =
         new Journaling(context.codecs(), clock, anchor, states)

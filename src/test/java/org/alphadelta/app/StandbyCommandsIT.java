@@ -2,12 +2,14 @@ package org.alphadelta.app;
 
 import static org.alphadelta.app.ClusterStatus.awaitStatus;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.app.Adn.Outcome;
@@ -55,6 +57,19 @@ class StandbyCommandsIT extends OnClusterHome {
           m1,
           "/v1/cluster",
           answer -> answer.body().at("/takeovers/0/machine").asText().equals("m2"));
+
+      m1.kill();
+      try (Adn.RunningNode back = Adn.RunningNode.start(home, directory.resolve("back.log"))) {
+        await()
+            .atMost(SoleValidator.PATIENCE)
+            .pollInterval(Duration.ofSeconds(1))
+            .until(() -> at(home, "upgrade retry").err().contains("no-upgrade"));
+        await()
+            .atMost(SoleValidator.PATIENCE)
+            .pollInterval(Duration.ofSeconds(1))
+            .until(() -> server().joined() == 2);
+        assertThat(back.log() + m2.log()).doesNotContain("ERROR");
+      }
     }
   }
 

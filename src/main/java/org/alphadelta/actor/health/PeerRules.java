@@ -39,7 +39,11 @@ final class PeerRules {
             joining(facts),
             unattested(facts),
             contested(facts),
-            withoutQuorum(facts).or(() -> unlinked(facts)),
+            // A standby does not connect as a member. Its readiness says whether it has enough
+            // peers.
+            withoutQuorum(facts)
+                .or(() -> unlinked(facts))
+                .filter(any -> facts.seat().map(Facts.Seat::heldHere).orElse(true)),
             sentries(facts),
             slow(facts),
             exhausted(facts))

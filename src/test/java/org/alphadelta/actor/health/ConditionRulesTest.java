@@ -347,4 +347,12 @@ class ConditionRulesTest {
     assertThat(codes(standby)).containsExactly(ConditionCode.CANNOT_TAKE_OVER);
     assertThat(codes(holder)).containsExactly(NOT_SIGNING);
   }
+
+  @Test
+  void aStandbyNeedsNoLinkToEveryMember() {
+    Facts member = SampleFacts.causing(ConditionCode.LINKS_MISSING);
+    Facts standby =
+        with(member, "seat", SampleFacts.causing(ConditionCode.CANNOT_TAKE_OVER).seat());
+    assertThat(codes(standby)).doesNotContain(ConditionCode.LINKS_MISSING);
+  }
 }
