@@ -67,8 +67,22 @@ public final class HeldSeat implements AutoCloseable {
       connection.clearWarnings();
       return result;
     } catch (SQLException e) {
-      throw lose(String.valueOf(e.getMessage()));
+      throw lose(reason(e));
     }
+  }
+
+  /** Words a failure for the journal. SQLSTATE 08 and 57P mean a broken and an ended session. */
+  static String reason(SQLException failure) {
+    String said =
+        String.valueOf(failure.getMessage())
+            .lines()
+            .findFirst()
+            .orElse("")
+            .replaceAll("^(ERROR|FATAL): |[.]$", "")
+            .replaceFirst("held by $", "held by no machine");
+    return String.valueOf(failure.getSQLState()).matches("(08|57P).*")
+        ? "its connection to the database ended (" + said + ")"
+        : said;
   }
 
   /** Runs one statement like {@link #run}, and returns the number of changed rows. */
