@@ -11,12 +11,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.api.EventClient;
@@ -383,6 +385,146 @@ class ClusteredValidatorIT extends OnPostgres {
         assertThat(back.isAlive() && second.isAlive()).isTrue();
       }
     }
+  }
+
+  /** strace holds back each sync of a file in the holder's chains/, as a hung disk would. */
+  @Test
+  @Tag("full")
+  void aHolderWhoseDiskHangsLosesTheSeatAndReturnsWithItsDisk() throws IOException {
+    SoleValidator sole = SoleValidator.found(directory);
+    join(sole.home(), 0);
+    Path home = another(sole);
+    join(home, 1);
+    leavesTheSeatWithoutAGenesis(home);
+    SoleValidator.command("genesis", "import", sole.pair().toString(), "--home", home.toString());
+    try (sole;
+        Adn.RunningNode first = holding(sole);
+        Adn.RunningNode second = Adn.RunningNode.start(home, directory.resolve("m1.log"))) {
+      until(() -> server().joined() == 2);
+      until(
+          () ->
+              sole.get(second, "/v1/node/status")
+                  .body()
+                  .findValuesAsText("role")
+                  .contains("governor"));
+      long height = height(sole, first);
+      Process hang = hangChains(sole, first);
+      try {
+        until(() -> sql("SELECT holder FROM adn.seat").equals("m1"));
+        until(() -> height(sole, second) > height + 40);
+        until(() -> first.log().contains("the disk of chains/ does not respond"));
+        assertThat(sole.get(second, "/livez").status()).isEqualTo(200);
+      } finally {
+        hang.destroy();
+      }
+      until(() -> first.log().contains("has lost the seat"));
+      long later = height(sole, second);
+      second.kill();
+      until(() -> height(sole, first) > later + 20);
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void aHolderThatStaysHungFailsLivezAndExitsOnceItHasLostTheSeat() throws IOException {
+    SoleValidator sole = SoleValidator.found(directory);
+    join(sole.home(), 0);
+    try (sole;
+        Adn.RunningNode node = holding(sole)) {
+      until(() -> sole.get(node, "/readyz").status() == 200);
+      Process hang = hangChains(sole, node);
+      try {
+        until(() -> sole.get(node, "/v1/node/conditions").body().toString().contains("node-stuck"));
+        assertThat(sole.get(node, "/readyz").status()).isEqualTo(503);
+        assertThat(sole.get(node, "/livez").status()).isEqualTo(200);
+        until(() -> sole.get(node, "/livez").status() == 503);
+        SoleValidator.command("cluster", "seat", "release", "--home", sole.home().toString());
+        until(() -> node.log().contains("the node cannot stop"));
+      } finally {
+        hang.destroy();
+      }
+      assertThat(node.awaitEnd()).isEqualTo(1);
+    }
+  }
+
+  private static Process hangChains(SoleValidator sole, Adn.RunningNode node) throws IOException {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                "strace",
+                "-fqq",
+                "-o/dev/null",
+                "-etrace=fsync,fdatasync",
+                "-einject=fsync,fdatasync:delay_enter=600s",
+                "-p" + node.pid()));
+    try (Stream<Path> files = Files.walk(new HomeLayout(sole.home()).chains(), 3)) {
+      files.forEach(file -> command.add("-P" + file));
+    }
+    return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+  }
+
+  /** Each takeover stops two nodes in one process. {@code adn.takeovers} sets their number. */
+  @Test
+  @Tag("full")
+  void takeoversLeaveNothingBehindButTrueSentences() throws IOException {
+    int takeovers = Integer.getInteger("adn.takeovers", 10);
+    SoleValidator sole = SoleValidator.found(directory);
+    String home = sole.home().toString();
+    join(sole.home(), 0);
+    try (sole;
+        Adn.RunningNode node = holding(sole)) {
+      retakes(
+          sole,
+          node,
+          () -> {
+            server().kill();
+            server().begin();
+          });
+      long warm = 0;
+      for (int i = 0; i < takeovers; i++) {
+        retakes(
+            sole, node, () -> SoleValidator.command("cluster", "seat", "release", "--home", home));
+        if (i == takeovers / 3) {
+          warm = settledHeap(node);
+        }
+      }
+      assertThat(settledHeap(node)).as("live bytes").isLessThan(warm + (2 << 20));
+      assertThat(node.log()).doesNotContain("as observer");
+    }
+    assertThat(Adn.run("journal", "show", "--home", home).out())
+        .contains("took the seat")
+        .doesNotContain("changed:", "killed", "the seat is lost");
+  }
+
+  private static void retakes(SoleValidator sole, Adn.RunningNode node, Runnable loss) {
+    int logged = node.log().length();
+    loss.run();
+    until(() -> node.log().substring(logged).matches("(?s).*holds the seat at.*node.listening.*"));
+    until(() -> height(sole, node) > 0);
+  }
+
+  /**
+   * Waits until only the actor systems of the node and of Akka Cluster live. Returns the live
+   * bytes.
+   */
+  private static long settledHeap(Adn.RunningNode node) {
+    String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+    Pattern twoSystems = Pattern.compile(": +[12] +\\d+ +akka.actor.ActorSystemImpl\\s");
+    String histogram =
+        await()
+            .atMost(Duration.ofSeconds(30))
+            .pollInterval(Duration.ofSeconds(2))
+            .until(
+                () ->
+                    SystemCommand.run(
+                        List.of(jcmd, String.valueOf(node.pid()), "GC.class_histogram")),
+                twoSystems.asPredicate());
+    // Fillers are gaps that the collector has not closed.
+    return Pattern.compile(": +\\d+ +(\\d+) (?!.*Filler)")
+        .matcher(histogram)
+        .results()
+        .mapToLong(row -> Long.parseLong(row.group(1)))
+        .sum();
   }
 
   /**
