@@ -251,6 +251,28 @@ class SeatIT extends OnPostgres {
   }
 
   @Test
+  void aWitnessNoticesASignatureThatWasLostBetweenTwoHeartbeats() throws Exception {
+    FileSignState signer = one.firstSigns(one.take());
+    SeatWatch watch = new SeatWatch("m2", new FileDisk(), two.home(), () -> 0, line -> {});
+    server().saveDump();
+    sign(signer, 1);
+    assertThat(doubts(watch)).isFalse();
+    server().restoreDump();
+    assertThat(doubts(watch)).isTrue();
+  }
+
+  private boolean doubts(SeatWatch watch) throws SQLException {
+    try (Connection open = two.watch()) {
+      return watch
+          .look(new MachineSession(open, "m2", "m2"), false, poll -> Optional.empty())
+          .look()
+          .seat()
+          .doubt()
+          .exists();
+    }
+  }
+
+  @Test
   void aSignatureIsNeverForgotten() throws Exception {
     HeldSeat seat = one.take();
     FileSignState signer = one.firstSigns(seat);

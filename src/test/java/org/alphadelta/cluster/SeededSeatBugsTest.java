@@ -36,7 +36,7 @@ class SeededSeatBugsTest extends OnPostgres {
       CREATE FUNCTION append() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS
         'BEGIN INSERT INTO history VALUES (new.epoch); RETURN NULL; END';
       CREATE TRIGGER append AFTER UPDATE ON seat FOR EACH ROW EXECUTE FUNCTION append();
-      CREATE TABLE machine\
+      CREATE TABLE machine (\
       """;
 
   @TempDir private Path directory;
@@ -49,7 +49,7 @@ class SeededSeatBugsTest extends OnPostgres {
             "append-only seat",
             WAITS,
             Map.of(
-                "CREATE TABLE machine",
+                "CREATE TABLE machine (",
                 HISTORY,
                 "FROM seat FOR SHARE",
                 "FROM seat WHERE epoch = (SELECT epoch FROM history ORDER BY 1 DESC LIMIT 1 FOR"
@@ -146,6 +146,18 @@ class SeededSeatBugsTest extends OnPostgres {
             SIMULATION,
             new SourceEdit(SeatWatch.class, "if (!vouched)", "if (false)")),
         arguments(
+            "an unchecked poll vouches for itself",
+            "cluster.WitnessTest#aNewProcessVouchesForNothingUntilTheServerIsChecked",
+            new SourceEdit(Witness.class, "if (poll.isChecked())", "if (true)")),
+        arguments(
+            "no time to check a new server",
+            "cluster.HeartbeatsTest#everyMachineGetsThreeSecondsToCheckANewServer",
+            new SourceEdit(Heartbeats.class, "if (awaitsChecks(poll))", "if (false)")),
+        arguments(
+            "endless tries in a halt",
+            "cluster.TakeoverRuleTest#inAnHourOfAHaltEachMachineTakesTheSeatOnce",
+            new SourceEdit(TakeoverRule.class, "height <= tried.getOrDefault(key, -1L)", "false")),
+        arguments(
             "a refused write is passed over",
             SIMULATION,
             new SourceEdit(
@@ -154,7 +166,7 @@ class SeededSeatBugsTest extends OnPostgres {
                 "")),
         arguments(
             "a database that forgot is believed",
-            SIMULATION,
+            SEAT + "aWitnessNoticesASignatureThatWasLostBetweenTwoHeartbeats",
             new SourceEdit(SeatWatch.class, "if (forgotten.isPresent())", "if (false)")));
   }
 
