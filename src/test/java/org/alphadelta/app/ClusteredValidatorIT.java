@@ -191,7 +191,7 @@ class ClusteredValidatorIT extends OnPostgres {
       until(() -> client.readsTakeovers(ports.get(0), 1));
       for (String holder : List.of("m1", "m0")) {
         long takeovers = client.takeovers + 1;
-        until(() -> OnClusterHome.at(home, "cluster seat move " + holder).exitCode() == 0);
+        until(() -> OnClusterHome.at(home, "cluster seat move --force " + holder).exitCode() == 0);
         until(() -> client.readsTakeovers(ports.get(0), takeovers));
       }
       String all = "/v1/journal/events?limit=200";
