@@ -209,7 +209,7 @@ final class Metrics {
                 all.add(
                     info(
                         "adn_validator",
-                        "Identity (first address) of the validator for which this node signs",
+                        "Identity (first address) of the validator to which this node belongs",
                         own)));
     all.add(
         gauge(
