@@ -94,7 +94,7 @@ public final class SampleFacts {
               Optional.of(new Facts.Signer(true, List.of(), Optional.empty())),
               Optional.empty()),
           Optional.of(
-              new Facts.Seat(true, Optional.empty(), Optional.empty(), false, Optional.empty())));
+              new Facts.Seat(true, Optional.empty(), Optional.empty(), true, Optional.empty())));
 
   static final Facts.Proposal UNVOTED =
       new Facts.Proposal(Hash.of(new byte[Hash.LENGTH]), 150, 200, true, true, List.of(), false);
@@ -291,7 +291,11 @@ public final class SampleFacts {
 
   private static Facts seatWith(String component, String sentence) {
     return with(
-        HEALTHY, "seat", HEALTHY.seat().map(seat -> with(seat, component, Optional.of(sentence))));
+        HEALTHY,
+        "seat",
+        seat(true, Optional.empty())
+            .seat()
+            .map(seat -> with(seat, component, Optional.of(sentence))));
   }
 
   public static Facts disk(long freeMib) {
