@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -198,10 +199,7 @@ public final class RealRun {
     List<String> relayed = scenario.deployment().relays() ? Homes.names(scenario) : List.of();
     try (Relays relays = new Relays(relayed);
         Processes processes =
-            new Processes(
-                directory.resolve("processes.json"),
-                OperatorCommands.environment(System.getenv()),
-                List.of())) {
+            new Processes(directory.resolve("processes.json"), nodeEnvironment(), List.of())) {
       Homes homes =
           new Homes(
               scenario, Files.createDirectories(directory.resolve("homes")), relays, terminal);
@@ -232,5 +230,14 @@ public final class RealRun {
         }
       }
     }
+  }
+
+  /** The audits read lines of level INFO, so the caller's {@code ADN_LOG} may only add detail. */
+  private static Map<String, String> nodeEnvironment() {
+    Map<String, String> environment = OperatorCommands.environment(System.getenv());
+    if (environment.getOrDefault("ADN_LOG", "").matches("(?i)WARN|ERROR|OFF")) {
+      environment.remove("ADN_LOG");
+    }
+    return environment;
   }
 }
