@@ -48,36 +48,6 @@ class CampaignTest {
     survived(new Shape(8, true, false, Duration.ZERO), 1, SEEDS);
   }
 
-  @Test
-  void noFaultOfMachinesOrDatabaseMakesAValidatorSignTwice() {
-    Shape clustered = new Shape(40, false, true, Duration.ZERO);
-    assertThat(survived(clustered, 132, 2).sum(run -> run.tally().takeovers())).isPositive();
-  }
-
-  /** Generated storms seldom strike a database at the right moment, so these faults never rest. */
-  @Test
-  void noLostWriteOfADatabaseMakesAValidatorForgetASignature() {
-    Scenario scenario =
-        FakeRunner.read(
-            """
-            network { block-interval = 100ms, min-block-interval = 0s, delta-starts-at = never }
-            load.transfers-per-second = 0
-            faults = [
-              { does = database-restore, node = v1, at.signs = prevote, for = 1s, chance = 0.5 }
-              { does = database-rollback, node = v2, at.signs = precommit, for = 1s, chance = 0.5 }
-              { does = database-write-error, node = v3, at.signs = prevote, for = 1s, chance = 0.5 }
-              { does = drop, kind = [precommit], chance = 0.4 }
-            ]
-            calm { height = 20, at-latest = 60s }
-            end { height = 21, at-most = 600s }
-            """);
-    Runner simulator = ChaosCatalog.builtIn().engine();
-    for (long seed = 1; seed <= 5; seed++) {
-      assertThat(simulator.run(scenario.withSeed(seed), entry -> {}, () -> false).violated())
-          .isEmpty();
-    }
-  }
-
   /** Generated storms seldom rebuild a node in a late round, so these faults never rest. */
   @Test
   void aNodeWithASignerMayBeRebuiltAgainAndAgain() {
@@ -106,7 +76,7 @@ class CampaignTest {
   }
 
   @Test
-  void clustersWithSignersAreDeterministic() {
+  void bothChainsWithSignersAreDeterministic() {
     Shape both = new Shape(8, true, true, Duration.ZERO);
     assertThat(survived(both, 6, 1).traceHash()).isEqualTo(survived(both, 6, 1).traceHash());
   }

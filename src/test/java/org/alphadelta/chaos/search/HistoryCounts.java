@@ -23,7 +23,6 @@ public final class HistoryCounts implements Consumer<Entry> {
    * @param finished whether every honest node has reached its last height
    * @param oldDisks the nodes that were restarted from an old or damaged disk
    * @param oldDisksRefused those of them that did not run at the end
-   * @param takeovers how often a machine of a clustered validator has taken over the signing
    * @param traceHash a hash over the order and times of all events, and over all blocks
    */
   public record Counts(
@@ -32,7 +31,6 @@ public final class HistoryCounts implements Consumer<Entry> {
       boolean finished,
       int oldDisks,
       int oldDisksRefused,
-      long takeovers,
       String traceHash) {}
 
   private final Scenario scenario;
@@ -41,7 +39,6 @@ public final class HistoryCounts implements Consumer<Entry> {
   private final Set<String> damaged = new HashSet<>();
   private final Set<String> stopped = new HashSet<>();
   private long events;
-  private long takeovers;
   private boolean finished;
 
   HistoryCounts(Scenario scenario) {
@@ -59,7 +56,7 @@ public final class HistoryCounts implements Consumer<Entry> {
       trace.add(stored.block().block().hash().bytes());
       heights.merge(stored.chain(), stored.block().block().height(), Math::max);
     } else if (event instanceof Event.NodeStarted(String node)) {
-      takeovers += stopped.remove(node) && scenario.network().clustered().contains(node) ? 1 : 0;
+      stopped.remove(node);
     } else if (event instanceof Event.NodeStopped stop) {
       stopped.add(stop.node());
     } else if (event instanceof Event.DiskDamaged(String node)) {
@@ -79,7 +76,6 @@ public final class HistoryCounts implements Consumer<Entry> {
         finished,
         damaged.size(),
         Sets.intersection(damaged, stopped).size(),
-        takeovers,
         trace.finish().hex());
   }
 

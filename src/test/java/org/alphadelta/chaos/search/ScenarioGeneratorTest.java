@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class ScenarioGeneratorTest {
   private static final ScenarioGenerator GENERATOR = new ScenarioGenerator(FakeRunner.behaviours());
   private static final List<Scenario> PLAIN = scenarios(ScenarioGenerator.Shape.plain(15));
-  private static final List<Scenario> CLUSTERED =
+  private static final List<Scenario> BOTH_CHAINS =
       scenarios(new ScenarioGenerator.Shape(25, false, true, Duration.ZERO));
 
   private static final List<Scenario> SIGNERS =
@@ -38,7 +38,7 @@ class ScenarioGeneratorTest {
         .extracting(s -> s.network().members().size())
         .contains(1, 2, 3, 4, 5, 6, 7, 10, 13);
     Set<String> used =
-        Stream.of(PLAIN, CLUSTERED, SIGNERS)
+        Stream.of(PLAIN, BOTH_CHAINS, SIGNERS)
             .flatMap(List::stream)
             .flatMap(s -> s.rules().stream())
             .map(Rule::does)
@@ -55,7 +55,7 @@ class ScenarioGeneratorTest {
 
   @Test
   void fewerThanAThirdAreFaultyAndTheCalmHasItsBound() {
-    for (Scenario scenario : Stream.concat(PLAIN.stream(), CLUSTERED.stream()).toList()) {
+    for (Scenario scenario : Stream.concat(PLAIN.stream(), BOTH_CHAINS.stream()).toList()) {
       int size = scenario.network().members().size();
       assertThat(3 * Tolerance.faulty(scenario.rules()).size()).isLessThan(size);
       assertThat(scenario.calm()).isPresent();
@@ -69,7 +69,7 @@ class ScenarioGeneratorTest {
         List.of(
             PLAIN.get(1),
             PLAIN.get(3),
-            CLUSTERED.get(2),
+            BOTH_CHAINS.get(2),
             SIGNERS.get(2),
             SIGNERS.get(3),
             GENERATOR.brief(new Dice(1)))) {

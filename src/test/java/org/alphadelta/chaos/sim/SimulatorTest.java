@@ -8,11 +8,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.HistoryFile;
+import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.Position;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("campaign")
 class SimulatorTest {
@@ -74,7 +77,7 @@ class SimulatorTest {
   void aHeightThatForgetsRoundsSurvivesCrashesAndHiddenLocks() {
     Run.of(
 """
-network { governors = 4, remote-signers = v1, clustered = v2, delta-starts-at = never }
+network { governors = 4, remote-signers = v1, delta-starts-at = never }
 load.transfers-per-second = 0
 byzantine.v4 = [{ does = hidden-lock, heights = "3-4" }]
 faults = [
@@ -130,10 +133,18 @@ end { height = 12, at-most = 60m }
     assertThat(rounds.subList(12, 16)).containsOnly(0);
   }
 
+  @Test
+  void refusesACluster() {
+    assertThat(Simulator.refusals(Run.scenario("network.clustered = [v1]"))).hasSize(1);
+  }
+
+  static Stream<HostFault> hostFaults() {
+    return Stream.of(HostFault.values())
+        .filter(fault -> fault.entry().runsOn().contains(Mode.ENGINE));
+  }
+
   @ParameterizedTest
-  @EnumSource(
-      mode = EnumSource.Mode.MATCH_NONE,
-      names = "SIGNER_CUT|TOTAL_POWER_LOSS|COMMAND_.*|.*_AT_SYNC")
+  @MethodSource("hostFaults")
   void eachHostFaultFiresAndIsSurvived(HostFault fault) {
     Run run =
         withFault(
@@ -229,12 +240,5 @@ end { height = 12, at-most = 60m }
             ALPHA_ONLY
                 + "end.height = 4, faults = [{ does = kill, node = v1, through-calm = true }]")
         .valid();
-  }
-
-  @Test
-  void refusesToDamageTheDiskOfAClusteredValidator() {
-    Scenario scenario =
-        Run.scenario("network.clustered = [v1], faults = [{ does = flipped-bit, node = v1 }]");
-    assertThat(Simulator.refusals(scenario)).singleElement().asString().startsWith("flipped-bit");
   }
 }

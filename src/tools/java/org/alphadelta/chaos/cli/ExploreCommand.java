@@ -71,7 +71,7 @@ public final class ExploreCommand extends SearchCommand {
   @Option(
       names = "--storms",
       description =
-          "With --on engine: draw long runs of up to 13 validators, some of them clustered.")
+          "With --on engine: draw long runs of up to 13 validators, some with remote signers.")
   private boolean storms;
 
   @Option(

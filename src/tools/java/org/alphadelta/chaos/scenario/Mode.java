@@ -6,10 +6,7 @@ import org.alphadelta.core.Labeled;
 public enum Mode implements Labeled {
   /** Whole nodes, signers and commands on a simulated machine, in virtual time. */
   SIM,
-  /**
-   * Only the consensus engine and the ledger, in virtual time. It has a cluster's seat, which
-   * {@link #SIM} lacks.
-   */
+  /** Only the consensus engine and the ledger, in virtual time. */
   ENGINE,
   /** Real node processes on this machine. */
   REAL;

@@ -75,8 +75,7 @@ final class Rebuilds {
         new RuleDraft(dice.among(SIGNER_FAULTS)).on(withSigner).in(window),
         moment(height, withSigner));
 
-    boolean restores = dice.oneIn(3) && !scenario.network().clustered().contains(victim);
-    HostFault fault = restores ? HostFault.RESTORED_DISK : HostFault.LOST_DISK;
+    HostFault fault = dice.oneIn(3) ? HostFault.RESTORED_DISK : HostFault.LOST_DISK;
     add(new RuleDraft(fault).on(victim).in(window), moment);
     if (dice.oneIn(3)) {
       add(new RuleDraft(HostFault.POWER_LOSS).on(dice.among(honest)).in(window), moment);

@@ -19,7 +19,6 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.chaos.scenario.ScenarioDraft;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Trigger;
 
@@ -62,10 +61,10 @@ public final class ScenarioGenerator {
    * What all scenarios of a campaign have in common.
    *
    * @param heights the heights to decide
-   * @param clustered whether each honest validator runs on several machines
+   * @param delta whether Delta runs beside Alpha
    * @param signers whether honest validators have remote signers, and lose their disks
    */
-  public record Shape(int heights, boolean signers, boolean clustered, Duration minBlockInterval) {
+  public record Shape(int heights, boolean signers, boolean delta, Duration minBlockInterval) {
     public static Shape plain(int heights) {
       return new Shape(heights, false, false, Duration.ZERO);
     }
@@ -103,12 +102,12 @@ public final class ScenarioGenerator {
 
   private Scenario stormy(long seed, int size, Shape shape, Dice dice) {
     Scenario quiet = quiet("seed-" + seed, seed, size, shape);
-    if (!shape.clustered() && size == 4 && Math.floorMod(seed, LONE_LOCK_EVERY) == 6) {
+    if (!shape.delta() && size == 4 && Math.floorMod(seed, LONE_LOCK_EVERY) == 6) {
       return loneLocks(quiet, dice);
     }
     Scenario faulty = withFaultyValidators(quiet, dice);
     Scenario hurried = shape.minBlockInterval().isZero() ? faulty : hurrying(faulty);
-    return Storms.addTo(shape.clustered() ? clustered(hurried) : hurried, dice);
+    return Storms.addTo(hurried, dice);
   }
 
   /**
@@ -194,7 +193,7 @@ public final class ScenarioGenerator {
             List.of(),
             Collections.max(List.of(BLOCK_INTERVAL, shape.minBlockInterval())),
             shape.minBlockInterval(),
-            OptionalLong.empty(),
+            shape.delta() ? OptionalLong.of(Defaults.DELTA_GATE) : OptionalLong.empty(),
             Scenario.Signers.NONE),
         0,
         Defaults.WORKLOAD,
@@ -205,17 +204,6 @@ public final class ScenarioGenerator {
         Scenario.Expectations.NONE,
         Deployment.DEFAULT,
         List.of());
-  }
-
-  /**
-   * Every other seed also runs Delta, whose blocks a new holder of the seat may have to hold back.
-   */
-  private static Scenario clustered(Scenario scenario) {
-    OptionalLong gate =
-        scenario.seed() % 2 == 0 ? OptionalLong.empty() : OptionalLong.of(Defaults.DELTA_GATE);
-    Scenario.Network n = scenario.network();
-    return ScenarioDraft.of(
-        scenario, d -> d.network = n.with(honest(scenario), n.signers()).withDeltaGate(gate));
   }
 
   private Scenario attacked(Scenario frame, Dice dice) {
@@ -260,7 +248,7 @@ public final class ScenarioGenerator {
     for (String node : nodes) {
       Scenario more =
           scenario.withRules(RuleDraft.join(scenario.rules(), List.of(fault.apply(node))));
-      if (Tolerance.holds(more) && !scenario.network().clustered().contains(node)) {
+      if (Tolerance.holds(more)) {
         return more;
       }
     }

@@ -6,7 +6,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.MessageKind;
@@ -56,25 +55,19 @@ record Storm(
     CRASHES_AT_LOCKS,
     BLACKOUT,
     DISK_ERRORS,
-    WRONG_CLOCKS,
-    /** Faults of the database and the standby machines of clustered validators. */
-    CLUSTER_FAULTS
+    WRONG_CLOCKS
   }
 
   static final List<SigningStep> VOTES = List.of(SigningStep.PREVOTE, SigningStep.PRECOMMIT);
   private static final Duration HOUR = Duration.ofHours(1);
 
-  /** Draws this many kinds. Clustered validators get their own kind in addition. */
-  static List<Kind> kinds(int count, Scenario scenario, Dice dice) {
-    List<Kind> general =
-        List.copyOf(EnumSet.complementOf(EnumSet.of(Kind.CLUSTER_FAULTS, Kind.RIVAL_LOCKS)));
+  /** Draws this many kinds. */
+  static List<Kind> kinds(int count, Dice dice) {
+    List<Kind> general = List.copyOf(EnumSet.complementOf(EnumSet.of(Kind.RIVAL_LOCKS)));
     List<Kind> kinds = new ArrayList<>(dice.some(count, general));
     if (dice.oneIn(2)) {
       // Most rules of consensus matter only when locks outlive their round.
       kinds.set(0, Kind.RIVAL_LOCKS);
-    }
-    if (!scenario.network().clustered().isEmpty()) {
-      kinds.add(Kind.CLUSTER_FAULTS);
     }
     return kinds;
   }
@@ -111,10 +104,6 @@ record Storm(
           case BLACKOUT -> blackout();
           case DISK_ERRORS -> List.of(diskError(dice.among(honest)));
           case WRONG_CLOCKS -> wrongClocks();
-          case CLUSTER_FAULTS ->
-              dice.some(dice.between(1, 4), network.clustered()).stream()
-                  .map(this::clusterFault)
-                  .toList();
         };
     return rules.stream().map(RuleDraft::build).toList();
   }
@@ -225,14 +214,6 @@ record Storm(
 
   private Trigger inRound(int later) {
     return Trigger.ANY.fromRound((int) window.rounds().first() + later);
-  }
-
-  private RuleDraft clusterFault(String node) {
-    List<HostFault> faults =
-        Stream.of(HostFault.values())
-            .filter(fault -> fault.needsCluster() || fault == HostFault.PAUSE)
-            .toList();
-    return afterVotes(dice.among(faults), node);
   }
 
   private RuleDraft diskError(String node) {

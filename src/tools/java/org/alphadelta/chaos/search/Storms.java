@@ -57,7 +57,7 @@ final class Storms {
 
   private static Scenario withOneStorm(Scenario scenario, Dice dice) {
     Scenario stormy = scenario;
-    for (Storm.Kind kind : Storm.kinds(dice.between(2, 4), scenario, dice)) {
+    for (Storm.Kind kind : Storm.kinds(dice.between(2, 4), dice)) {
       stormy = withFault(stormy, kind, Window.EVERYWHERE, Optional.empty(), dice);
     }
     return calmed(
@@ -65,7 +65,7 @@ final class Storms {
   }
 
   private static Scenario withStorms(Scenario scenario, Dice dice) {
-    List<Storm.Kind> kinds = Storm.kinds(dice.between(3, 8), scenario, dice);
+    List<Storm.Kind> kinds = Storm.kinds(dice.between(3, 8), dice);
     Scenario stormy = scenario;
     Duration total = Duration.ZERO;
 

@@ -52,7 +52,7 @@ record Variations(ScenarioGenerator generator, Dice dice) {
   }
 
   private Scenario withFault(Scenario scenario, Window window) {
-    Storm.Kind kind = dice.among(Storm.kinds(1, scenario, dice));
+    Storm.Kind kind = dice.among(Storm.kinds(1, dice));
     return Storms.withFault(scenario, kind, window, Optional.empty(), dice);
   }
 

@@ -13,7 +13,6 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
-import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.OwnSignatures;
 import org.alphadelta.store.signing.FileSignState;
@@ -63,53 +62,17 @@ final class SimChain {
     advancedAtMillis = world.time.now() - (head().height() > 0 ? world.emptyBlockMillis(name) : 0);
   }
 
-  /**
-   * Replays the stored blocks. A machine that takes over signing for a clustered validator then
-   * adds the blocks that only the shared database has.
-   */
+  /** Replays the stored blocks. */
   private void load() {
     for (StoredBlock stored : home.blocks()) {
       restore(
           new CertifiedBlock(world.cache.block(stored.body()).orElseThrow(), stored.certificate()));
     }
-    while (true) {
-      Optional<CertifiedBlock> next =
-          home.shared()
-              .block(head().chain(), head().nextHeight())
-              .flatMap(CommittedBlock::certified)
-              .filter(b -> ChainHome.anchor(b) <= alpha.map(a -> a.head().height()).orElse(0L));
-      if (next.isEmpty()) {
-        break;
-      }
-      home.append(next.get());
-      restore(next.get());
-    }
-    if (head().height() < home.height()
-        && node.cluster().filter(SimCluster::hasRolledBack).isPresent()) {
-      world.record(
-          node.remoteSigner().isPresent()
-              ? new Event.NodeRebuilt(node.name())
-              : new Event.DiskDamaged(node.name()));
-    } else if (head().height() < home.height() && lacksStandbyBlock()) {
-      world.record(new Event.SnapshotInstalled(node.name(), name, head().height(), head().hash()));
-    }
-  }
-
-  /**
-   * A block that a machine has fetched as a standby is not in the database, so the next machine may
-   * start below it. No disk has lost it. A Delta block in the database may wait for such a block.
-   */
-  private boolean lacksStandbyBlock() {
-    long next = head().nextHeight();
-    return home.shared().block(head().chain(), next).isPresent()
-        ? alpha.filter(SimChain::lacksStandbyBlock).isPresent()
-        : home.wasBroughtByAnotherMachine(next);
   }
 
   private void restore(CertifiedBlock block) {
     ledger.restore(block);
     if (head().height() > home.height()) {
-      home.brought(head().height());
       recordStored(block);
     }
   }
@@ -117,7 +80,6 @@ final class SimChain {
   private void recordStored(CertifiedBlock block) {
     home.stored(head().height());
     world.record(new Event.BlockStored(node.name(), name, block));
-    world.stored(name, block);
   }
 
   /** Begins to take part, once the chain is loaded. */
@@ -223,7 +185,6 @@ final class SimChain {
   }
 
   private void store(LedgerStep.Applied applied) {
-    home.shared().share(head().chain(), applied.batch());
     home.append(applied.batch().last());
     ledger.advance(applied);
     advancedAtMillis = world.time.now();

@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.alphadelta.chaos.fault.HostFault;
@@ -16,10 +15,7 @@ import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Trigger;
 
-/**
- * Injects host faults into simulated nodes. A fault on a clustered validator strikes the machine
- * that signs, or the database.
- */
+/** Injects host faults into simulated nodes. */
 final class SimFaults implements Machines {
   private static final Duration STORM_EVERY = Duration.ofSeconds(2);
   private static final Duration JUMP_BY = Duration.ofHours(1);
@@ -62,7 +58,7 @@ final class SimFaults implements Machines {
     private final Rule rule;
     private final Draws draws;
     private final SimNode node;
-    private SimulatedHome home;
+    private final SimulatedHome home;
     private Runnable undo = () -> {};
     private int operations;
     private boolean over;
@@ -72,15 +68,11 @@ final class SimFaults implements Machines {
       this.rule = rule;
       this.draws = draws;
       this.node = world.node(rule.node().orElseThrow());
-      this.home = machine();
+      this.home = endsSigner() ? node.remoteSigner().orElseThrow().home() : node.home();
     }
 
     private boolean endsSigner() {
       return fault == HostFault.SIGNER_KILL || fault == HostFault.SIGNER_POWER_LOSS;
-    }
-
-    private SimulatedHome machine() {
-      return endsSigner() ? node.remoteSigner().orElseThrow().home() : node.home();
     }
 
     /** Strikes as soon as the node runs. */
@@ -88,11 +80,9 @@ final class SimFaults implements Machines {
       if (over) {
         return;
       }
-      home = machine();
       if (node.process().runs() || endsSigner()) {
         strike();
-      } else if (node.cluster().isEmpty()
-          && (fault == HostFault.KILL || fault == HostFault.POWER_LOSS)) {
+      } else if (fault == HostFault.KILL || fault == HostFault.POWER_LOSS) {
         home.hold(rule.id());
         fired("keeps the node down");
       } else {
@@ -113,23 +103,10 @@ final class SimFaults implements Machines {
         case FAILED_FSYNC -> fail(FaultyDisk.Fault.IO_ERROR, op -> op.startsWith("sync"));
         case SLOW_FSYNC -> slow(rule.arguments().duration("by").orElse(FSYNC_DELAY).toMillis());
         case TORN_WRITE -> tear();
-        case KILL_AT_SYNC,
-            FAIL_AT_SYNC,
-            POWER_LOSS_AT_SYNC,
-            SIGNER_POWER_LOSS_AT_SYNC,
-            COMMAND_POWER_LOSS,
-            TOTAL_POWER_LOSS ->
-            throw new IllegalStateException(fault.label() + " needs whole nodes");
         case FLIPPED_BIT -> node.process().interrupt(this::flip);
         case RESTORED_DISK -> backUp();
         case LOST_DISK -> node.process().interrupt(this::erase);
-        case SIGNER_CUT -> throw new IllegalStateException(fault.label() + " needs whole nodes");
-        case DATABASE_RESTART -> inCluster(SimCluster::restartDatabase);
-        case DATABASE_ROLLBACK -> inCluster(SimCluster::rollBack);
-        case DATABASE_WRITE_ERROR ->
-            undo = node.cluster().orElseThrow().failWrite(draws, this::fired);
-        case DATABASE_RESTORE -> inCluster(SimCluster::restoreBehindStaleMachines);
-        case STANDBY_POWER_LOSS -> inCluster(SimCluster::losePowerOnStandby);
+        default -> throw new IllegalStateException(fault.label() + " needs whole nodes");
       }
     }
 
@@ -143,16 +120,6 @@ final class SimFaults implements Machines {
 
     private void fired(String action) {
       world.record(new Event.RuleFired(rule.id(), node.name(), action, Optional.empty()));
-    }
-
-    /** Runs a fault of a clustered validator's machines or database outside the node's code. */
-    private void inCluster(BiFunction<SimCluster, Draws, Optional<String>> action) {
-      world.time.after(
-          0,
-          () ->
-              action
-                  .apply(node.cluster().orElseThrow(), draws)
-                  .ifPresentOrElse(this::fired, () -> world.time.after(RETRY_MILLIS, this::begin)));
     }
 
     /**
@@ -258,21 +225,8 @@ final class SimFaults implements Machines {
 
     private void pause() {
       fired("freezes the process");
-      if (node.cluster().isEmpty()) {
-        node.process().pause(rule.id());
-        undo = () -> node.process().resume(rule.id());
-        return;
-      }
-      home.hold(rule.id());
-      node.process()
-          .interrupt(
-              () -> {
-                Runnable resume = node.cluster().orElseThrow().pause();
-                undo = () -> world.time.after(0, resume);
-                if (over) {
-                  undo.run();
-                }
-              });
+      node.process().pause(rule.id());
+      undo = () -> node.process().resume(rule.id());
     }
 
     private void storm() {

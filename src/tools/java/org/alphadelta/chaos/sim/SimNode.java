@@ -36,7 +36,7 @@ final class SimNode {
   private final SimProcess process;
   private final SimulatedHome home;
   private final WallClock clock;
-  private final Optional<SimCluster> cluster;
+
   private final Optional<SimSigner> remoteSigner;
   private final Map<ChainName, ChainHome> homes = new EnumMap<>(ChainName.class);
   private final Map<ChainName, SimChain> open = new EnumMap<>(ChainName.class);
@@ -61,10 +61,6 @@ final class SimNode {
     this.remoteSigner =
         world.scenario.network().hasSigner(identity.name())
             ? Optional.of(new SimSigner(world, this))
-            : Optional.empty();
-    this.cluster =
-        SimCluster.isClustered(world.scenario, identity.name())
-            ? Optional.of(new SimCluster(world, this))
             : Optional.empty();
   }
 
@@ -109,18 +105,8 @@ final class SimNode {
     return remoteSigner;
   }
 
-  Optional<SimCluster> cluster() {
-    return cluster;
-  }
-
-  /** Returns the node's disk, or the disk of the signing machine of a clustered validator. */
   SimulatedHome home() {
-    return cluster.isPresent() ? cluster.get().home() : home;
-  }
-
-  /** Returns the files of all chains that the node runs. */
-  Collection<ChainHome> homes() {
-    return homes.values();
+    return home;
   }
 
   /** Returns the height of the node's newest block, also while the node is down. */
@@ -134,7 +120,7 @@ final class SimNode {
     return Optional.ofNullable(open.get(chain));
   }
 
-  Collection<SimChain> chains() {
+  private Collection<SimChain> chains() {
     return open.values();
   }
 
@@ -146,24 +132,18 @@ final class SimNode {
     interceptor = Optional.of(adversary);
   }
 
-  /** Starts the node for the first time. */
-  void admit() {
-    cluster.ifPresentOrElse(SimCluster::start, () -> restartAfter(0));
-  }
-
   /** Starts the node after this time, unless a fault holds it down then. */
   void restartAfter(long millis) {
     world.time.after(
         millis,
         () -> {
-          if (cluster.isEmpty() && !gone && !process.runs() && !home.isHeld()) {
+          if (!gone && !process.runs() && !home.isHeld()) {
             run();
           }
         });
   }
 
-  /** Starts the process. */
-  void run() {
+  private void run() {
     process.start();
     world.record(new Event.NodeStarted(name()));
     process.execute(this::openChains);
@@ -209,8 +189,6 @@ final class SimNode {
     Optional<Event.StopCause> injected = home().takeCause();
     if (injected.isPresent()) {
       die(injected.get(), reason);
-    } else if (cluster.filter(machines -> !machines.holds()).isPresent()) {
-      end(Event.StopCause.DISK_FAULT, "it has lost the seat: " + reason);
     } else {
       gone = !isByzantine();
       die(damaged ? Event.StopCause.DISK_FAULT : Event.StopCause.CRASHED, reason);
@@ -221,14 +199,13 @@ final class SimNode {
   void die(Event.StopCause cause, String detail) {
     if (process.runs()) {
       end(cause, detail);
-      boolean powerLoss = cause == Event.StopCause.POWER_LOSS;
-      cluster.ifPresentOrElse(machines -> machines.crashed(powerLoss), () -> home.crash(powerLoss));
+      home.crash(cause == Event.StopCause.POWER_LOSS);
       restartAfter(RESTART_MILLIS);
     }
   }
 
   /** Discards everything that the process has in memory, and closes its connections. */
-  void end(Event.StopCause cause, String detail) {
+  private void end(Event.StopCause cause, String detail) {
     process.end();
     open.clear();
     List.copyOf(connections()).forEach(world.links::close);

@@ -6,7 +6,6 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.alphadelta.cluster.SeatLost;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.StoreDamage;
 
@@ -94,7 +93,7 @@ final class SimProcess {
     try {
       body.run();
       busy = false;
-    } catch (Exit | FaultyDisk.Crash | IOException | DiskFailure | StoreDamage | SeatLost end) {
+    } catch (Exit | FaultyDisk.Crash | IOException | DiskFailure | StoreDamage end) {
       busy = false;
       if (!(end instanceof Exit) || interrupts.isEmpty()) {
         failed.accept(String.valueOf(end.getMessage()));

@@ -23,7 +23,7 @@ import org.alphadelta.store.signing.FollowedCommittee;
 
 /**
  * A validator's remote signer: the real {@link ChainGuard} of each chain, on a machine of its own.
- * It is here for the seat, which whole nodes cannot simulate.
+ * It lets the consensus search erase a node between a signature and its arrival.
  */
 final class SimSigner {
   private final World world;

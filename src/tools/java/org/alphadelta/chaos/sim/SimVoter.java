@@ -274,18 +274,4 @@ final class SimVoter {
       case BlockExecutor.Verdict.Later later -> {}
     }
   }
-
-  /**
-   * Wakes the engine of a machine that has lost the seat during a pause. All its timers fire, and
-   * whatever it still manages to sign is broadcast.
-   */
-  void wakeUp() {
-    for (Timeout timeout : timers.keySet()) {
-      for (Effect effect : engine.handle(new EngineInput.Elapse(timeout))) {
-        if (effect instanceof Effect.Broadcast(ConsensusMessage message)) {
-          broadcast(message);
-        }
-      }
-    }
-  }
 }

@@ -74,7 +74,7 @@ public final class Simulator {
     world.record(new Event.RunStarted(Mode.ENGINE, world.roster));
     world.record(new Event.GenesisCreated(PairName.SOURCE, world.genesis.pair()));
     for (SimNode node : world.nodes()) {
-      node.admit();
+      node.restartAfter(0);
       if (node.isByzantine()) {
         Adversary adversary =
             new Adversary(
@@ -112,6 +112,9 @@ public final class Simulator {
         || scenario.expect().sometimes().contains("transfer-final")) {
       refusals.add("Joiners and transfers need whole nodes, and faults that those can have");
     }
+    if (!scenario.network().clustered().isEmpty()) {
+      refusals.add("A cluster needs whole nodes. Use --on sim.");
+    }
     for (Rule rule : scenario.rules()) {
       refusal(scenario, rule).ifPresent(why -> refusals.add(rule.id() + ": " + why));
     }
@@ -120,9 +123,6 @@ public final class Simulator {
       if (scenario.network().hasSigner(name)) {
         refusals.add(
             name + " is Byzantine and signs by itself; remove it from network.remote-signers");
-      }
-      if (SimCluster.isClustered(scenario, name)) {
-        refusals.add(name + " is Byzantine, so it cannot be a clustered validator");
       }
     }
     return refusals;
@@ -139,15 +139,6 @@ public final class Simulator {
       return Optional.of(
           "this fault needs a remote signer; add " + node + " to network.remote-signers");
     }
-    if (fault.filter(HostFault::needsCluster).isPresent()
-        && !scenario.network().members().contains(node)) {
-      return Optional.of("only a validator has a database and standby machines");
-    }
-    return fault
-        .filter(kind -> kind == HostFault.FLIPPED_BIT || kind == HostFault.RESTORED_DISK)
-        .filter(kind -> SimCluster.isClustered(scenario, node))
-        .map(
-            kind ->
-                "a clustered validator keeps its signing files in its database; use database-rollback");
+    return Optional.empty();
   }
 }

@@ -2,12 +2,10 @@ package org.alphadelta.chaos.sim;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import org.alphadelta.chaos.behavior.Adversary;
 import org.alphadelta.chaos.fault.FaultPlan;
 import org.alphadelta.chaos.history.Event;
@@ -19,7 +17,6 @@ import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.ledger.CertifiedBlock;
 
 /** Everything that the nodes of one simulated run share. */
 final class World {
@@ -37,7 +34,6 @@ final class World {
   final FaultPlan plan;
   final Links links;
   private final Map<String, SimNode> nodes = new LinkedHashMap<>();
-  private final Map<ChainName, List<CertifiedBlock>> finals = new EnumMap<>(ChainName.class);
 
   World(Scenario scenario, RunHistory history, Simulator.Options options) {
     this.scenario = scenario;
@@ -98,27 +94,5 @@ final class World {
     long least =
         chain.kind() == ChainKind.ALPHA ? scenario.network().minBlockInterval().toMillis() : 0;
     return Timeouts.STANDARD.withBlockInterval(least, emptyBlockMillis(chain));
-  }
-
-  /** Notes that a node has stored a block. */
-  void stored(ChainName chain, CertifiedBlock block) {
-    if (block.block().height() == height(chain) + 1) {
-      finals(chain).add(block);
-    }
-  }
-
-  /** Returns the height of the newest block that any node has stored. */
-  long height(ChainName chain) {
-    return finals(chain).size();
-  }
-
-  Optional<CertifiedBlock> block(ChainName chain, long height) {
-    return height > height(chain)
-        ? Optional.empty()
-        : Optional.of(finals(chain).get((int) height - 1));
-  }
-
-  private List<CertifiedBlock> finals(ChainName chain) {
-    return finals.computeIfAbsent(chain, any -> new ArrayList<>());
   }
 }
