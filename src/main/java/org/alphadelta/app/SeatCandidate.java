@@ -6,7 +6,6 @@ import java.time.Duration;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.HeldSeat;
 import org.alphadelta.cluster.MachinePoller;
-import org.alphadelta.cluster.PostgresStore;
 import org.alphadelta.cluster.SeatLost;
 import org.alphadelta.cluster.SeatWatch;
 import org.alphadelta.cluster.SharedHome;
@@ -116,7 +115,7 @@ final class SeatCandidate {
   }
 
   private SharedHome share(HeldSeat seat) {
-    return new SharedHome(disk, home, new PostgresStore(seat));
+    return new SharedHome(disk, home, seat);
   }
 
   private Taken caughtUp(HeldSeat seat, String reason) throws InterruptedException {
@@ -129,8 +128,7 @@ final class SeatCandidate {
         throw seat.lose("a machine that has the source chains must finish the upgrade");
       }
       for (int poll = 1;
-          !shared.hasGenesis(validator.identity())
-              || !shared.hasBlocks(SharedHome::storedHeight, true);
+          !shared.hasGenesis(validator.identity()) || !shared.hasBlocks(true);
           poll++) {
         seat.check();
         Thread.sleep(CATCH_UP);

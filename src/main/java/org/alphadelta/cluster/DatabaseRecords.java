@@ -46,7 +46,7 @@ public final class DatabaseRecords {
    */
   public static void copySigning(NodeConfig config, HomeLayout to) {
     try (HeldSeat reader = reader(config)) {
-      SharedStore files = new PostgresStore(reader);
+      SharedStore files = new SharedStore(reader);
       files
           .entries()
           .forEach(

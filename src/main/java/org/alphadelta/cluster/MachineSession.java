@@ -22,7 +22,7 @@ import org.postgresql.PGConnection;
  * @param process a random id of the running node process; empty if a command-line tool opened the
  *     session
  */
-public record MachineSession(Connection open, String name, String process) implements SeatView {
+public record MachineSession(Connection open, String name, String process) {
   private static final String SEEN =
       """
       INSERT INTO machine (name, process, node_key, host, port, joined, heights, trouble, votes, progress,
@@ -62,20 +62,32 @@ public record MachineSession(Connection open, String name, String process) imple
       Map<ChainId, Long> votes,
       MachineRow.Progress progress) {}
 
-  @Override
-  public SeatPoll look() throws SQLException {
+  SeatPoll look() throws SQLException {
     return SeatPoll.at(open);
   }
 
-  @Override
-  public void doubt(Seat seen, long epoch, String reason, List<String> machines)
-      throws SQLException {
+  /**
+   * Marks the database as rolled back, which pauses signing. Does nothing if the seat (the right to
+   * sign) has changed since it was read as {@code seen}.
+   *
+   * @param epoch the highest value of the seat's change counter that this machine has seen; the
+   *     counter is raised above it
+   * @param machines the machines that must report their last signatures before signing resumes
+   */
+  void doubt(Seat seen, long epoch, String reason, List<String> machines) throws SQLException {
     SigningRecovery.name(open, machines);
     Database.doubt(open, seen, epoch, reason);
   }
 
-  @Override
-  public boolean tell(long doubt, List<String> signed, List<String> machines) throws SQLException {
+  /**
+   * Reports this machine's last signatures to the database, for recovery from a rollback. Returns
+   * false while another process is registered under this machine's name.
+   *
+   * @param doubt identifies the rollback by the epoch at which it was detected
+   * @param machines the validator's machines that this machine knows of; recovery waits for their
+   *     reports too
+   */
+  boolean tell(long doubt, List<String> signed, List<String> machines) throws SQLException {
     SigningRecovery.name(open, machines);
     String update =
         "UPDATE machine SET signed = ?, doubted = ?, told_to = server_id()"
@@ -83,8 +95,7 @@ public record MachineSession(Connection open, String name, String process) imple
     return Sql.execute(open, update, String.join("\n", signed), doubt, name, process) == 1;
   }
 
-  @Override
-  public SigningRecovery recollection() throws SQLException {
+  SigningRecovery recollection() throws SQLException {
     return SigningRecovery.of(open);
   }
 

@@ -146,7 +146,7 @@ public final class Migration {
       database.fill(
           validator,
           seat -> {
-            new SharedHome(disk, home, new PostgresStore(seat)).copyThere();
+            new SharedHome(disk, home, seat).copyThere();
             SharedJournal.copy(journal, seat);
           });
       remember();
@@ -196,7 +196,7 @@ public final class Migration {
     if (look.seat().doubt().exists()
         && (database.hasRemoteSigner() || database.recollection().needs(database.machine()))) {
       try (HeldSeat seat = database.take(validator, look)) {
-        SharedHome shared = new SharedHome(disk, home, new PostgresStore(seat));
+        SharedHome shared = new SharedHome(disk, home, seat);
         if (database.hasRemoteSigner()) {
           shared.resumeWithSigner();
         } else {
@@ -233,9 +233,9 @@ public final class Migration {
   }
 
   private void fetch(HeldSeat seat) throws IOException {
-    SharedHome shared = new SharedHome(disk, home, new PostgresStore(seat));
+    SharedHome shared = new SharedHome(disk, home, seat);
     shared.copyHere();
-    if (!shared.hasBlocks(SharedHome::storedHeight, false)) {
+    if (!shared.hasBlocks(false)) {
       seat.giveUp();
       throw OperatorError.no(
           home.root()

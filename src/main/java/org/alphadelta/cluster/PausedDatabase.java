@@ -36,8 +36,7 @@ public record PausedDatabase(Database database, SeatPoll seen) {
    */
   public void resume(SigningOrigin scratch, Recovery recovery) {
     try (HeldSeat seat = database.take(scratch.validator(), seen)) {
-      new SharedHome(scratch.disk(), scratch.home(), new PostgresStore(seat))
-          .recover(scratch.validator(), recovery);
+      new SharedHome(scratch.disk(), scratch.home(), seat).recover(scratch.validator(), recovery);
       database.complete(seat.seat());
     } catch (SQLException e) {
       throw database.failure(e);

@@ -14,8 +14,7 @@ import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * Decides when one machine of a clustered validator should take the seat (the right to sign), and
- * detects database rollbacks. It owns no thread or connection, so the node and the simulator run
- * the same code.
+ * detects database rollbacks. It owns no thread or connection.
  *
  * <p>Each poll finds the database in one of two states:
  *
@@ -46,7 +45,7 @@ public final class SeatWatch {
   private static final Duration WITNESS_FIRST = Duration.ofSeconds(2);
 
   /** Why signing is paused on an unchecked server for which no machine can vouch. */
-  public static final String UNWITNESSED =
+  static final String UNWITNESSED =
       "restart, "
           + RollbackDetector.CAUSE
           + "the database server changed while no machine was watching";
@@ -88,7 +87,7 @@ public final class SeatWatch {
    * The result of polling the database, and the action that this machine should take as a result,
    * if any.
    */
-  public record Seen(SeatPoll look, Optional<Call> call) {}
+  record Seen(SeatPoll look, Optional<Call> call) {}
 
   private final String name;
   private final Witness witness;
@@ -122,8 +121,7 @@ public final class SeatWatch {
   private long doubtedAt;
   private boolean reported;
 
-  public SeatWatch(
-      String name, Disk disk, HomeLayout home, MonotonicClock clock, Consumer<String> log) {
+  SeatWatch(String name, Disk disk, HomeLayout home, MonotonicClock clock, Consumer<String> log) {
     this.name = name;
     this.witness = new Witness(name);
     this.copies = new LocalCopies(disk, home);
@@ -141,8 +139,10 @@ public final class SeatWatch {
    * @param synchronousFailover whether the operator has declared that failovers lose no commit
    * @param vacancy says why the seat is vacant in a poll, if it is; called once
    */
-  public Seen look(
-      SeatView database, boolean synchronousFailover, Function<SeatPoll, Optional<String>> vacancy)
+  Seen look(
+      MachineSession database,
+      boolean synchronousFailover,
+      Function<SeatPoll, Optional<String>> vacancy)
       throws SQLException {
     SeatPoll look = check(database, synchronousFailover);
     Optional<String> free = vacancy.apply(look);
@@ -167,7 +167,7 @@ public final class SeatWatch {
    * Compares the database with this machine's files for a command, and reports the machine's
    * signatures if signing is paused. It writes no local file, so a node may be running.
    */
-  SeatPoll inspect(SeatView database, boolean synchronousFailover) throws SQLException {
+  SeatPoll inspect(MachineSession database, boolean synchronousFailover) throws SQLException {
     SeatPoll look = check(database, synchronousFailover);
     if (look.seat().doubt().exists()) {
       report(database, look);
@@ -181,7 +181,7 @@ public final class SeatWatch {
    *
    * @throws SQLException also if the seat has changed since {@code look}
    */
-  SeatPoll pause(SeatView database, SeatPoll look, String reason) throws SQLException {
+  SeatPoll pause(MachineSession database, SeatPoll look, String reason) throws SQLException {
     database.doubt(
         look.seat(), remembered.map(RollbackDetector::epoch).orElse(0L), reason, machines());
     SeatPoll paused = database.look();
@@ -192,7 +192,7 @@ public final class SeatWatch {
   }
 
   /** Polls the database, and pauses signing if it lacks data that this machine knows of. */
-  private SeatPoll check(SeatView database, boolean synchronousFailover) throws SQLException {
+  private SeatPoll check(MachineSession database, boolean synchronousFailover) throws SQLException {
     SeatPoll look = database.look();
     if (look.seat().doubt().exists()) {
       return look;
@@ -205,7 +205,7 @@ public final class SeatWatch {
   }
 
   /** Leaves the seat of an unchecked server to a witness, and pauses signing if none takes it. */
-  private SeatPoll awaitWitness(SeatView database, SeatPoll look, boolean free)
+  private SeatPoll awaitWitness(MachineSession database, SeatPoll look, boolean free)
       throws SQLException {
     if (!free || !unwitnessed.equals(look.server())) {
       unwitnessed = free ? look.server() : "";
@@ -216,8 +216,8 @@ public final class SeatWatch {
         : look;
   }
 
-  private Optional<String> forgotten(SeatView database, SeatPoll look, boolean synchronousFailover)
-      throws SQLException {
+  private Optional<String> forgotten(
+      MachineSession database, SeatPoll look, boolean synchronousFailover) throws SQLException {
     Optional<String> since =
         remembered
             .filter(last -> last.epoch() >= look.seat().doubt().trusted())
@@ -231,7 +231,7 @@ public final class SeatWatch {
     return database.look().now().lacks(signed);
   }
 
-  private void report(SeatView database, SeatPoll look) throws SQLException {
+  private void report(MachineSession database, SeatPoll look) throws SQLException {
     Seat seat = look.seat();
     // Include the server, because a second rollback can reach the same epoch again.
     String which = seat.doubt().since() + " of " + look.server();
@@ -247,7 +247,7 @@ public final class SeatWatch {
     }
   }
 
-  private Call doubted(SeatView database, SeatPoll look) throws SQLException {
+  private Call doubted(MachineSession database, SeatPoll look) throws SQLException {
     report(database, look);
     return database.recollection().needs(name)
         ? new Remind(look, look.seat().doubt().reason())

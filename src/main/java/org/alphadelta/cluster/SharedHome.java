@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
@@ -53,10 +52,10 @@ public final class SharedHome {
   private final SharedDisk disk;
   private final LocalCopies copies;
 
-  public SharedHome(Disk local, HomeLayout home, SharedStore store) {
+  public SharedHome(Disk local, HomeLayout home, HeldSeat seat) {
     this.local = local;
     this.home = home;
-    this.store = store;
+    this.store = new SharedStore(seat);
     this.disk = new SharedDisk(local, home, store);
     this.copies = new LocalCopies(local, home);
   }
@@ -84,7 +83,7 @@ public final class SharedHome {
    * @throws SeatLost if a local file shows that the database has lost a signature; signing is then
    *     paused until recovery
    */
-  public void copyHere() {
+  void copyHere() {
     copyKnown().forEach(this::download);
   }
 
@@ -242,11 +241,9 @@ public final class SharedHome {
    * validator's consensus has reached height h on a chain, the machine needs that chain's blocks up
    * to h - 1.
    *
-   * @param stored given the path of a chain's consensus log, returns the height of this machine's
-   *     newest block of that chain
    * @param withShared whether blocks in the shared database count as available
    */
-  public boolean hasBlocks(ToLongFunction<Path> stored, boolean withShared) {
+  public boolean hasBlocks(boolean withShared) {
     for (Path copy : copies.signStates()) {
       SignRecord signed = copies.record(copy);
       Optional<Path> log = copies.log(signed.chain());
@@ -256,7 +253,7 @@ public final class SharedHome {
       long needed =
           Math.max(recover(log.get()), signed.last().isPresent() ? signed.watermark().height() : 0)
               - 1;
-      long here = stored.applyAsLong(log.get());
+      long here = storedHeight(log.get());
       if (here < needed && !(withShared && store.hasBlocks(signed.chain(), here, needed))) {
         return false;
       }
@@ -287,7 +284,7 @@ public final class SharedHome {
    * Returns the height of a chain's local block store, given the path of that chain's consensus
    * log. It is safe to call this while a node has the block store open.
    */
-  public static long storedHeight(Path log) {
+  private static long storedHeight(Path log) {
     try {
       return StoredBlocks.height(log.resolveSibling("blocks"));
     } catch (DiskFailure failure) {
@@ -377,7 +374,7 @@ public final class SharedHome {
    * Applies {@link SigningOrigin#recover} to the database. Signing stays paused. The logs of barred
    * chains are emptied, or a machine would wait for old blocks that no peer may have.
    */
-  public void recover(ValidatorId validator, Recovery recovery) {
+  void recover(ValidatorId validator, Recovery recovery) {
     uploadLost();
     new SigningOrigin(disk, home, validator).recover(recovery);
     store.entries().keySet().stream()

@@ -159,7 +159,7 @@ final class Machine {
 
   /** Returns the shared files without updating the local copies. */
   SharedHome beside(HeldSeat seat) {
-    return new SharedHome(new FileDisk(), home, new PostgresStore(seat));
+    return new SharedHome(new FileDisk(), home, seat);
   }
 
   /** Creates the validator's signing state in the database. */

@@ -290,7 +290,7 @@ class SeatIT extends OnPostgres {
     log.sync();
     FileSignState signer = one.firstSigns(one.take());
     signer.change(record -> record.stoppedAfter(5));
-    assertThat(two.shares(two.take()).hasBlocks(SharedHome::storedHeight, true)).isTrue();
+    assertThat(two.shares(two.take()).hasBlocks(true)).isTrue();
     assertThat(two.home().chains()).doesNotExist();
   }
 
@@ -312,7 +312,7 @@ class SeatIT extends OnPostgres {
     one.signs(one.take()).change(record -> record.stoppedAfter(5));
     SharedHome later = two.beside(two.take());
     assertThat(later.copyUnlessTooLate()).isTrue();
-    assertThat(later.hasBlocks(SharedHome::storedHeight, true)).isTrue();
+    assertThat(later.hasBlocks(true)).isTrue();
   }
 
   @Test
@@ -321,7 +321,7 @@ class SeatIT extends OnPostgres {
     log.startHeight(5);
     log.sync();
     one.signs(one.take()).create();
-    assertThat(one.shares(one.take()).hasBlocks(SharedHome::storedHeight, true)).isFalse();
+    assertThat(one.shares(one.take()).hasBlocks(true)).isFalse();
     GenesisPairId next =
         new GenesisPairId(
             Machine.CHAIN.network(),
@@ -333,7 +333,7 @@ class SeatIT extends OnPostgres {
     one.shares(one.take())
         .recover(validator, new Recovery(Map.of(next.chain(ChainKind.ALPHA), Position.NONE), 0));
 
-    assertThat(one.shares(one.take()).hasBlocks(SharedHome::storedHeight, true)).isTrue();
+    assertThat(one.shares(one.take()).hasBlocks(true)).isTrue();
     new ChainPointer(new FileDisk(), two.home()).pointAt(next);
     assertThat(two.beside(two.take()).copyUnlessTooLate()).isTrue();
   }
@@ -365,7 +365,7 @@ class SeatIT extends OnPostgres {
       awaitWaiting(watching);
     }
     execute(seat, "COMMIT");
-    assertThat(new PostgresStore(taking.get()).entries().values())
+    assertThat(new SharedStore(taking.get()).entries().values())
         .extracting(SharedStore.Entry::position)
         .containsExactly(Optional.of("late"));
   }
@@ -383,7 +383,7 @@ class SeatIT extends OnPostgres {
   void afterOneFailureNothingIsTriedInThatEpoch() throws Exception {
     HeldSeat seat = machine("m1").take();
     assertThatThrownBy(() -> execute(seat, "SELECT 1 / 0")).isInstanceOf(SeatLost.class);
-    assertThatThrownBy(new PostgresStore(seat)::entries).isInstanceOf(SeatLost.class);
+    assertThatThrownBy(new SharedStore(seat)::entries).isInstanceOf(SeatLost.class);
   }
 
   /** PostgreSQL reports such a commit as a success, although no standby has it. */
@@ -439,7 +439,7 @@ class SeatIT extends OnPostgres {
   @Test
   void aBlockStaysUntilEveryMachineStoresIt() throws Exception {
     HeldSeat seat = one.take();
-    PostgresStore store = new PostgresStore(seat);
+    SharedStore store = new SharedStore(seat);
     execute(
         seat,
         "INSERT INTO decided SELECT '"

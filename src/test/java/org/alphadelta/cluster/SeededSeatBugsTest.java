@@ -133,7 +133,7 @@ class SeededSeatBugsTest extends OnPostgres {
             "a cancelled commit counts",
             SEAT + "aCommitThatWasCancelledReleasesNoSignatureAndIsKnownAfterwards",
             new SourceEdit(
-                PostgresStore.class, "Replication.requireConfirmed(write.getWarnings());", "")),
+                SharedStore.class, "Replication.requireConfirmed(write.getWarnings());", "")),
         arguments(
             "a halt in any epoch",
             SEAT + "aFormerHolderCannotHaltTheSeat",
