@@ -13,7 +13,8 @@ import java.lang.ProcessBuilder.Redirect;
  */
 final class ExitGuard {
   /** The JVM closes the input of a process that has ended, so {@code cat} stays for the orphan. */
-  private static final String DETACH = "exec 3<&0; (setsid sh -c \"$0\" <&3 &) | cat";
+  private static final String DETACH =
+      "trap '' HUP INT TERM; exec 3<&0; (setsid sh -c \"$0\" <&3 &) | cat";
 
   private final Process shell;
 

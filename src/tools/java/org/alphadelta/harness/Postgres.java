@@ -11,14 +11,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.core.Digits;
 
 /**
  * A temporary PostgreSQL server, run from the locally installed programs. It has the database roles
  * that {@code deploy/postgresql} defines. If this process is root, the server runs as the user
  * {@code postgres}, because PostgreSQL refuses to run as root.
  */
-public final class Postgres implements AutoCloseable {
+public final class Postgres implements ClusterDatabase {
   private static final Path INSTALLED = Path.of("/usr/lib/postgresql");
   private static final String LOOPBACK = "127.0.0.1";
   private static final String USER = "postgres";
@@ -60,10 +59,17 @@ public final class Postgres implements AutoCloseable {
    * {@code adn} without a password. A second role, {@code locked}, needs a password.
    */
   public static Postgres start() throws IOException {
+    return start("");
+  }
 
+  private static Postgres start(String settings) throws IOException {
     Postgres server = inNewFolder();
-    server.asOwner("initdb", "-D %s -A trust -U %s --no-sync --wal-segsize=1", server.data(), USER);
-    server.configure(LOOPBACK);
+    server.asOwner(
+        "initdb",
+        "-D %s -A trust -U %s --no-sync --wal-segsize=1 --no-locale -E UTF8",
+        server.data(),
+        USER);
+    server.configure(settings);
     Path access = server.folder.resolve("data").resolve("pg_hba.conf");
     Files.writeString(
         access,
@@ -73,6 +79,28 @@ public final class Postgres implements AutoCloseable {
     String locked = "CREATE ROLE locked LOGIN PASSWORD 'known'";
     server.sql("postgres", "-v", "passwords=off", "-f", roles().toString(), "-c", locked);
     server.renew();
+    return server;
+  }
+
+  /**
+   * Starts a server that is not durable and changes nothing by itself. It stops only after this
+   * process has ended, so that an interrupted run can end in good order.
+   */
+  static Postgres startForSimulator() throws IOException {
+    Postgres server =
+        start(
+            """
+            fsync = off
+            autovacuum = off
+            track_counts = off
+            track_activity_query_size = 100
+            update_process_title = off
+            max_connections = 300
+            max_wal_size = 64MB
+            lock_timeout = 1s
+            log_min_messages = fatal
+            """);
+    Runtime.getRuntime().removeShutdownHook(server.atExit);
     return server;
   }
 
@@ -87,7 +115,7 @@ public final class Postgres implements AutoCloseable {
     return server;
   }
 
-  private void configure(String hosts) throws IOException {
+  private void configure(String settings) throws IOException {
     Files.writeString(
         folder.resolve("data").resolve("postgresql.auto.conf"),
         """
@@ -97,8 +125,9 @@ public final class Postgres implements AutoCloseable {
         shared_buffers = 16MB
         max_connections = 60
         wal_keep_size = 16MB
+        %s
         """
-            .formatted(hosts, port),
+            .formatted(LOOPBACK, port, settings),
         StandardOpenOption.CREATE,
         StandardOpenOption.APPEND);
   }
@@ -150,28 +179,25 @@ public final class Postgres implements AutoCloseable {
         .toAbsolutePath();
   }
 
-  /** Takes a base backup of the running server. */
+  @Override
   public synchronized void save() {
     SystemCommand.run(List.of("rm", "-rf", folder.resolve("saved").toString()));
     backUp(port, folder.resolve("saved"));
   }
 
-  /**
-   * Simulates a disk snapshot. Crashes the server, copies its data directory for {@link #restore},
-   * and restarts the server.
-   */
+  @Override
   public synchronized void saveDisk() {
     kill();
     SystemCommand.run(List.of("cp", "-aT", data(), folder.resolve("saved").toString()));
     begin();
   }
 
-  /** Takes a logical backup with pg_dump, for {@link #restoreDump}. */
+  @Override
   public void saveDump() {
     asOwner("pg_dump", "%s --clean -f %s adn", login(port), dump());
   }
 
-  /** Replaces the tables with those of the saved dump, while the server keeps running. */
+  @Override
   public void restoreDump() {
     sql("adn", "-1", "-f", dump());
   }
@@ -180,13 +206,13 @@ public final class Postgres implements AutoCloseable {
     return folder.resolve("dump.sql").toString();
   }
 
-  /** Makes every commit wait for the standby of this name. An empty name turns that off. */
+  @Override
   public void waitFor(String standby) {
     String setting = "ALTER SYSTEM SET synchronous_standby_names = '" + standby + "'";
     sql(USER, "-c", setting, "-c", "SELECT pg_reload_conf()");
   }
 
-  /** Restarts the server from the saved backup. */
+  @Override
   public synchronized void restore() {
     kill();
     SystemCommand.run(List.of("rm", "-rf", data()));
@@ -194,20 +220,16 @@ public final class Postgres implements AutoCloseable {
     begin();
   }
 
-  /**
-   * Starts an asynchronous standby.
-   *
-   * @param way the port through which the standby connects to this server
-   */
+  @Override
   public synchronized Postgres standby(int way) throws IOException {
     Postgres standby = inNewFolder();
     standby.backUp(way, standby.folder.resolve("data"), "-R");
-    standby.configure(LOOPBACK);
+    standby.configure("");
     standby.begin();
     return standby;
   }
 
-  /** Promotes this standby to a primary. The caller is responsible for stopping the old primary. */
+  @Override
   public void promote() {
     asOwner("pg_ctl", "-D %s -w promote", data());
   }
@@ -216,43 +238,35 @@ public final class Postgres implements AutoCloseable {
     asOwner("pg_basebackup", "-D %s -c fast --no-sync %s %s", to, login(from), List.of(more));
   }
 
-  /**
-   * Returns how many of a clustered validator's machines are running and have joined the
-   * validator's Akka cluster, according to the database.
-   */
-  public int joined() {
-    return Digits.toInt(
-        sql(
-            "adn",
-            "-c",
-            "SELECT count(*) FROM adn.machine WHERE joined AND seen_at > clock_timestamp() -"
-                + " interval '3 s'"));
+  @Override
+  public String query(String sql) {
+    return sql("adn", "-c", sql);
   }
 
+  @Override
   public int port() {
     return port;
   }
 
-  /**
-   * Starts the stopped server on its existing data directory, and waits until it accepts
-   * connections.
-   */
+  @Override
   public void begin() {
     asOwner("pg_ctl", "-D %s -w -l %s start", data(), folder.resolve("log"));
   }
 
-  /** Stops the server immediately, as a crash would. */
+  @Override
   public void kill() {
     asOwner("pg_ctl", "-D %s -w -m immediate stop", data());
   }
 
   /** Kills and starts the server. Queries and backups of other threads wait meanwhile. */
+  @Override
   public synchronized void restart() {
     kill();
     begin();
   }
 
   /** Restarts the server under libfaketime, for {@link #setClock}. */
+  @Override
   public synchronized void restartWithSettableClock() {
     kill();
     clock = SettableClock.at(folder.resolve("clock"));
@@ -268,7 +282,7 @@ public final class Postgres implements AutoCloseable {
                 variables, programs.resolve("pg_ctl"), data(), folder.resolve("log"))));
   }
 
-  /** Sets the server's clock ahead of the true time, and waits until the server shows it. */
+  @Override
   public synchronized void setClock(Duration ahead) {
     clock.orElseThrow().set(ahead);
     Uninterruptibles.sleepUninterruptibly(SettableClock.LAG);

@@ -191,7 +191,7 @@ public final class Relay implements AutoCloseable {
     close(socket);
   }
 
-  private static void close(Closeable socket) {
+  static void close(Closeable socket) {
     try {
       socket.close();
     } catch (IOException e) {
