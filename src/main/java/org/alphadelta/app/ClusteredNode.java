@@ -288,7 +288,7 @@ final class ClusteredNode {
       NodeIncarnation incarnation = new NodeIncarnation(validator(taken, heights));
       AtomicReference<String> successor = new AtomicReference<>(SeatHandoff.ANY);
       onStop(() -> {}); // awaitHandoff ends the node, at a moment that costs no vote
-      seat.lost().thenAccept(why -> incarnation.over(NodeStopped.GOES_ON + why));
+      seat.lost().thenAccept(why -> incarnation.fenced(NodeStopped.GOES_ON + why));
       Optional<Node.Stop> end =
           incarnation.run(
               recovered,

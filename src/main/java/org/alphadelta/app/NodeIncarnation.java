@@ -43,6 +43,12 @@ final class NodeIncarnation {
     node.end(why);
   }
 
+  /** Like {@link #over}, after the loss of the seat. The next node journals the reason. */
+  void fenced(String reason) {
+    node.fence();
+    over(reason);
+  }
+
   /**
    * Runs the node until it stops. Returns why the process must exit, or empty if it should start
    * the next node.

@@ -319,6 +319,11 @@ final class NodeProcess {
     return chosenPort.getLocalPort();
   }
 
+  /** Tells the node that it has lost the seat, and with it the right to write the journal. */
+  void fence() {
+    shutdown.fence();
+  }
+
   /** Starts an orderly shutdown. If one is already in progress, its reason is kept. */
   void end(Node.Stop why) {
     shutdown.begin(why);

@@ -24,6 +24,7 @@ final class NodeShutdown {
   private static final Duration JOURNAL_TIMEOUT = Duration.ofSeconds(2);
 
   private final CompletableFuture<Node.Stop> reason = new CompletableFuture<>();
+  private volatile boolean isFenced;
 
   void begin(int exitCode, String why) {
     begin(new Node.Stop(exitCode, why));
@@ -31,6 +32,11 @@ final class NodeShutdown {
 
   void begin(Node.Stop why) {
     reason.complete(why);
+  }
+
+  /** Leaves the stop out of the journal, whose database would refuse it. */
+  void fence() {
+    isFenced = true;
   }
 
   /** Returns the reason if a safety stop has begun. */
@@ -117,6 +123,9 @@ final class NodeShutdown {
    */
   private CompletionStage<Done> journal(ActorSystem<Node.Command> system) {
     Node.Stop why = reason.getNow(reasonOf(CoordinatedShutdown.get(system)));
+    if (isFenced || why.exitCode() == ExitCode.UNREACHABLE) {
+      return CompletableFuture.completedFuture(Done.getInstance());
+    }
     return Replies.<Node.Command, Done>ask(
             system, replyTo -> new Node.Ending(why, replyTo), JOURNAL_TIMEOUT, system.scheduler())
         .exceptionally(silence -> Done.getInstance());

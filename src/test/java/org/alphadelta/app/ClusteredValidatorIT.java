@@ -488,7 +488,17 @@ class ClusteredValidatorIT extends OnPostgres {
           warm = settledHeap(node);
         }
       }
-      assertThat(settledHeap(node)).as("live bytes").isLessThan(warm + (2 << 20));
+      long last = settledHeap(node);
+      System.out.println(
+          "Live bytes after "
+              + (takeovers / 3 + 1)
+              + " takeovers: "
+              + warm
+              + ", after "
+              + takeovers
+              + ": "
+              + last);
+      assertThat(last).as("live bytes").isPositive().isLessThan(warm + (2 << 20));
       assertThat(node.log()).doesNotContain("as observer");
     }
     assertThat(Adn.run("journal", "show", "--home", home).out())
@@ -498,9 +508,12 @@ class ClusteredValidatorIT extends OnPostgres {
 
   private static void retakes(SoleValidator sole, Adn.RunningNode node, Runnable loss) {
     int logged = node.log().length();
+    long before = height(sole, node);
     loss.run();
-    until(() -> node.log().substring(logged).matches("(?s).*holds the seat at.*node.listening.*"));
-    until(() -> height(sole, node) > 0);
+    until(
+        () ->
+            node.log().substring(logged).matches("(?s).*holds the seat at.*node.listening.*")
+                && height(sole, node) > before);
   }
 
   /**

@@ -21,6 +21,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.actor.UpgradeProtocol;
+import org.alphadelta.actor.node.Node;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.Typed;
@@ -69,6 +70,16 @@ class NodeShutdownTest {
 
     Adn.Outcome journal = Adn.run("journal", "show", "--home", home.toString());
     assertThat(journal.out()).contains("Stopped with exit code " + exitCode + ": " + why);
+  }
+
+  @Test
+  void aFencedNodeDoesNotTryToJournalItsStop() throws Exception {
+    NodeProcess node = node(home, new CompletableFuture<>());
+    node.fence();
+    node.end(new Node.Stop(0, "fenced"));
+    assertThat(run(node)).isZero();
+    assertThat(Adn.run("journal", "show", "--home", home.toString()).out())
+        .doesNotContain("fenced");
   }
 
   /** A leftover watchdog could halt the test JVM during another test's garbage collection. */

@@ -205,7 +205,7 @@ public final class BlockSync<P> {
 
   /**
    * Counts the peers that lack the next block. Untrusted peers count only if there is no other, and
-   * never for a member: any stranger could hide the outage of its committee.
+   * never for a member: any untrusted peer could hide the outage of its committee.
    */
   public Gap gap(ChainHead head) {
     if (!lacks.containsValue(head.nextHeight()) || !offers.isEmpty()) {
