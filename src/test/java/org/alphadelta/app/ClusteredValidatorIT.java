@@ -42,6 +42,7 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -466,6 +467,7 @@ class ClusteredValidatorIT extends OnPostgres {
   /** Each takeover stops two nodes in one process. {@code adn.takeovers} sets their number. */
   @Test
   @Tag("full")
+  @Timeout(3_600)
   void takeoversLeaveNothingBehindButTrueSentences() throws IOException {
     int takeovers = Integer.getInteger("adn.takeovers", 10);
     SoleValidator sole = SoleValidator.found(directory);
