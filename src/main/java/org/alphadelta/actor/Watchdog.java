@@ -32,6 +32,13 @@ public final class Watchdog implements Vitals, AutoCloseable {
 
   static final int DEAD_SECONDS = 60;
 
+  /**
+   * Long work may compute for a while between two calls of a disk, and a restart would repeat it.
+   */
+  static final int WORK_STUCK_SECONDS = 60;
+
+  static final int WORK_DEAD_SECONDS = 600;
+
   /** After a hang, the node must read its peers' messages before it may judge them again. */
   static final int RECOVERY_SECONDS = 3;
 
@@ -130,13 +137,16 @@ public final class Watchdog implements Vitals, AutoCloseable {
     Map<Underway, Integer> next = new LinkedHashMap<>();
     for (Underway one : open) {
       int step = one.kind() == Kind.ACTOR && excusesActors ? 0 : 1;
-      next.put(one, ages.getOrDefault(one, -1) + step);
+      next.put(one, one.pollProgress() ? 0 : ages.getOrDefault(one, -1) + step);
     }
     ages = next;
     Optional<Hang> disk = oldest(Kind.DISK, isBusy ? PATIENT_SECONDS : DISK_SECONDS);
     // An actor that waits for a disk is only the effect.
     Optional<Hang> actor = oldest(Kind.ACTOR, PATIENT_SECONDS);
-    Optional<Hang> worst = disk.filter(Hang::isStuck).or(() -> actor.filter(Hang::isStuck));
+    Optional<Hang> worst =
+        disk.filter(Hang::isStuck)
+            .or(() -> actor.filter(Hang::isStuck))
+            .or(() -> oldest(Kind.LONG_WORK, WORK_STUCK_SECONDS).filter(Hang::isStuck));
     recovering = worst.isPresent() ? RECOVERY_SECONDS : Math.max(0, recovering - 1);
     if (worst.isPresent() || recovering == 0) {
       hang = worst.or(() -> disk).or(() -> actor);
@@ -146,14 +156,15 @@ public final class Watchdog implements Vitals, AutoCloseable {
   private Optional<Hang> oldest(Kind kind, int stuckSeconds) {
     return ages.entrySet().stream()
         .filter(one -> one.getKey().kind() == kind && one.getValue() >= SLOW_SECONDS)
-        .findFirst()
+        .max(Map.Entry.comparingByValue())
         .map(
             one ->
-                new Hang(part(one.getKey()), one.getValue(), level(one.getValue(), stuckSeconds)));
+                new Hang(
+                    part(one.getKey()), one.getValue(), level(kind, one.getValue(), stuckSeconds)));
   }
 
-  private static Hang.Level level(int seconds, int stuckSeconds) {
-    if (seconds >= DEAD_SECONDS) {
+  private static Hang.Level level(Kind kind, int seconds, int stuckSeconds) {
+    if (seconds >= (kind == Kind.LONG_WORK ? WORK_DEAD_SECONDS : DEAD_SECONDS)) {
       return Hang.Level.DEAD;
     }
     return seconds >= stuckSeconds ? Hang.Level.STUCK : Hang.Level.SLOW;
@@ -162,6 +173,8 @@ public final class Watchdog implements Vitals, AutoCloseable {
   private String part(Underway operation) {
     if (operation.kind() == Kind.ACTOR) {
       return "the actor " + operation.subject();
+    } else if (operation.kind() == Kind.LONG_WORK) {
+      return operation.subject();
     }
     Path path = Path.of(operation.subject());
     return path.startsWith(home) && !path.equals(home)

@@ -278,7 +278,7 @@ final class ClusteredNode {
     SharedHome shared = taken.shared();
     try {
       List<String> recovered;
-      try (Underway checking = Underway.longWork()) {
+      try (Underway checking = Underway.longWork("the check of the home")) {
         journal.requireReadable(seat);
         shared.putFollowedAside(keys.validator().orElseThrow().identity());
         recovered = StartCheck.run(shared.disk(), home, new SharedJournal(seat), shared.blocks());

@@ -253,7 +253,7 @@ final class NodeProcess {
 
     shutdown.follow(system);
     space.start(system, shortage -> shutdown.begin(ExitCode.NO_ROOM, shortage));
-    try (Underway starting = Underway.longWork()) {
+    try (Underway starting = Underway.longWork("the start of the node")) {
       signatures.join();
       open(system, peers, rest);
     } catch (BindFailure e) {

@@ -11,7 +11,9 @@ import java.util.Optional;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.Underway;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("another watchdog would poll the progress of the long work")
 class WatchdogTest {
   private static final HomeLayout HOME = new HomeLayout(Path.of("/srv/node1"));
 
@@ -58,16 +60,38 @@ class WatchdogTest {
   }
 
   @Test
-  void longWorkAndTheDatabaseExcuseActorsButNoDisk() {
-    for (Underway excuse : List.of(Underway.longWork(), Underway.remote())) {
-      open.clear();
-      begin(Underway.actor("consensus-alpha"));
-      begin(excuse);
-      assertThat(after(3_600)).isEmpty();
-      assertThat(watchdog.busy()).isEqualTo(excuse.kind() == Underway.Kind.LONG_WORK);
-      begin(Underway.disk(HOME.current()));
-      assertThat(after(61)).hasValue(Hang.Level.DEAD);
+  void theDatabaseExcusesActorsButNoDisk() {
+    begin(Underway.actor("consensus-alpha"));
+    begin(Underway.remote());
+    assertThat(after(3_600)).isEmpty();
+    assertThat(watchdog.busy()).isFalse();
+    begin(Underway.disk(HOME.current()));
+    assertThat(after(61)).hasValue(Hang.Level.DEAD);
+  }
+
+  @Test
+  void longWorkExcusesActorsOnlyWhileItsOwnThreadAdvances() throws InterruptedException {
+    begin(Underway.actor("consensus-alpha"));
+    try (Underway work = Underway.longWork("the copy")) {
+      open.add(work);
+      for (int minute = 0; minute < 60; minute++) {
+        Underway.disk(HOME.current()).close();
+        assertThat(after(Watchdog.WORK_STUCK_SECONDS)).isEmpty();
+      }
+      assertThat(watchdog.busy()).isTrue();
+      Thread.ofPlatform().start(Underway::progress).join();
+      assertThat(after(1)).hasValue(Hang.Level.STUCK);
+      assertThat(watchdog.stuck().orElseThrow()).contains("the copy");
+      assertThat(after(539)).hasValue(Hang.Level.STUCK);
+      assertThat(after(1)).hasValue(Hang.Level.DEAD);
     }
+  }
+
+  @Test
+  void longWorkExcusesNoDisk() {
+    begin(Underway.longWork("the copy"));
+    begin(Underway.disk(HOME.current()));
+    assertThat(after(61)).hasValue(Hang.Level.DEAD);
   }
 
   @Test

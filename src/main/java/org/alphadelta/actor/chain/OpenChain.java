@@ -131,7 +131,7 @@ record OpenChain(
     }
 
     private Loaded load(ChainKind kind, Optional<OpenChain> above) {
-      try (Underway opening = Underway.longWork()) {
+      try (Underway opening = Underway.longWork("the opening of a chain")) {
         return openStore(kind, above);
       }
     }

@@ -122,7 +122,7 @@ final class StateMigrator extends AbstractOnMessageBehavior<StateMigrator.Comman
           fetched.put(found.proof().kind(), found.proof());
       case Tick tick -> tick();
     }
-    try (Underway migrating = Underway.longWork()) {
+    try (Underway migrating = Underway.longWork("the migration of accounts")) {
       for (ChainKind kind : ChainKind.values()) {
         if (!stores.canOpen(pair.id(), kind) && !obtain(kind, command instanceof Tick)) {
           return this;

@@ -18,21 +18,26 @@ public final class Underway implements AutoCloseable {
     DISK,
     /** An actor's handling of one message. */
     ACTOR,
-    /** Work that takes as long as the data is large. Actors may have to wait for it. */
+    /**
+     * Work that takes as long as the data is large. Actors may have to wait for it. It must show
+     * {@link Underway#progress}.
+     */
     LONG_WORK,
     /** A wait for another process, which is not this node's fault. */
     REMOTE
   }
 
-  private record Table(AtomicLong ids, Map<Long, Underway> open) {}
+  private record Table(AtomicLong ids, Map<Long, Underway> open, Map<Thread, Underway> working) {}
 
   private static final ProcessLocal<Table> TABLE =
-      new ProcessLocal<>(() -> new Table(new AtomicLong(), new ConcurrentHashMap<>()));
+      new ProcessLocal<>(
+          () -> new Table(new AtomicLong(), new ConcurrentHashMap<>(), new ConcurrentHashMap<>()));
 
   private final Table table = TABLE.get();
   private final long id = table.ids().incrementAndGet();
   private final Kind kind;
   private final String subject;
+  private volatile boolean progressed;
 
   private Underway(Kind kind, String subject) {
     this.kind = kind;
@@ -40,6 +45,7 @@ public final class Underway implements AutoCloseable {
   }
 
   private static Underway begin(Kind kind, String subject) {
+    progress();
     Underway begun = new Underway(kind, subject);
     begun.table.open().put(begun.id, begun);
     return begun;
@@ -53,8 +59,28 @@ public final class Underway implements AutoCloseable {
     return begin(Kind.ACTOR, name);
   }
 
-  public static Underway longWork() {
-    return begin(Kind.LONG_WORK, "");
+  /** Begins long work on this thread. {@code what} is the subject of a public sentence. */
+  public static Underway longWork(String what) {
+    Underway work = begin(Kind.LONG_WORK, what);
+    work.table.working().put(Thread.currentThread(), work);
+    return work;
+  }
+
+  /** Notes that this thread's long work, if any, advances. Beginning any operation does so too. */
+  public static void progress() {
+    Underway work = TABLE.get().working().get(Thread.currentThread());
+    if (work != null) {
+      work.progressed = true;
+    }
+  }
+
+  /** Returns whether this long work has advanced since the last call. */
+  public boolean pollProgress() {
+    boolean was = progressed;
+    if (was) {
+      progressed = false;
+    }
+    return was;
   }
 
   public static Underway remote() {
@@ -70,7 +96,7 @@ public final class Underway implements AutoCloseable {
     return kind;
   }
 
-  /** Returns the path or the actor's name. */
+  /** Returns the path, or the name of the actor or of the work. */
   public String subject() {
     return subject;
   }
@@ -78,5 +104,8 @@ public final class Underway implements AutoCloseable {
   @Override
   public void close() {
     table.open().remove(id);
+    if (kind == Kind.LONG_WORK) {
+      table.working().values().remove(this);
+    }
   }
 }

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.Underway;
 
 /**
  * Copies a LevelDB that another process may be writing, without locking or changing it. The copy is
@@ -108,6 +109,7 @@ public record LevelCopy(Path from, Path to) {
   private void copy(Path file, Copier copier, Set<Path> kept) throws IOException {
     Path copy = to.resolve(from.relativize(file));
     try {
+      Underway.progress();
       copier.copy(file, copy);
       kept.add(copy);
     } catch (NoSuchFileException compacted) {
