@@ -2,17 +2,25 @@ package org.alphadelta.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.alphadelta.actor.machine.AdminRequest;
 import org.alphadelta.actor.machine.HolderPort;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.HttpServer;
+import org.alphadelta.api.http.Problem;
+import org.alphadelta.api.http.Status;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
@@ -106,5 +114,33 @@ class StandbyAdminTest {
   void theLargestBodyCanBeForwarded() {
     assertThat(ApiSchemas.ADMIN.operations)
         .allMatch(route -> route.body().maxBytes() + 65_536 < AdminRequest.MAX_BYTES);
+  }
+
+  @Test
+  void theOutcomeIsUnknownIfTheHoldersActorsDoNotAnswer() {
+    Answer silent = Problem.of(Status.UNAVAILABLE, "node-silent", "silence", "an answer").answer();
+    onStandby(
+        request -> new HolderPort.AdminResponse(503, silent.contentType(), silent.body()),
+        client -> assertThat(exitCodeOfAVote(client)).isEqualTo(4));
+  }
+
+  @Test
+  void theOutcomeIsUnknownIfTheStandbyDiesAfterReceivingTheRequest() throws IOException {
+    NodeHttpClient client;
+    try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      client = NodeHttpClient.admin(port.getLocalPort(), LoopbackServers.TOKEN);
+      var exitCode = CompletableFuture.supplyAsync(() -> exitCodeOfAVote(client));
+      try (Socket accepted = port.accept()) {
+        assertThat(accepted.getInputStream().read()).isPositive();
+      }
+      assertThat(exitCode.join()).isEqualTo(4);
+    }
+    assertThat(exitCodeOfAVote(client)).as("never sent").isEqualTo(5);
+    client.shutdown();
+  }
+
+  private static int exitCodeOfAVote(NodeHttpClient client) {
+    return assertThrows(OperatorError.class, () -> client.post("/v1/admin/votes", Map.of()))
+        .exitCode();
   }
 }

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -34,7 +35,7 @@ import org.alphadelta.journal.JournalDamage;
  *
  * <p>A failed request throws an {@link OperatorError}. The exit code is 3 if the node refuses the
  * request, 5 if the node is unreachable or not ready, and 1 if the node has an internal error. It
- * is 4 if a standby does not know whether the holder has executed the request.
+ * is 4 if an admin request may have been executed, but its answer is missing.
  */
 public final class NodeHttpClient {
   /** The largest accepted response, in bytes. A genesis with 200 validators is far smaller. */
@@ -163,12 +164,13 @@ public final class NodeHttpClient {
     if (!lastId.isEmpty()) {
       request.header("Last-Event-ID", lastId);
     }
-    HttpResponse<InputStream> response = open(request.GET().build());
+    HttpRequest get = request.GET().build();
+    HttpResponse<InputStream> response = open(get);
     if (response.statusCode() == 200
         && response.headers().firstValue("Content-Type").orElse("").startsWith(EVENT_STREAM)) {
       return new EventReader(response.body(), LONGEST_SILENCE);
     }
-    checked(whole(response));
+    checked(whole(get, response));
     throw unreachable(
         "the response is not an event stream. Check that this is the HTTP port of an adn node.");
   }
@@ -202,10 +204,16 @@ public final class NodeHttpClient {
   }
 
   private Response send(HttpRequest request) {
-    return whole(open(request));
+    Response response = whole(request, open(request));
+    if (isOrder(request)
+        && response.status() == 503
+        && problem(response).startsWith("node-silent:")) {
+      throw outcomeUnknown();
+    }
+    return response;
   }
 
-  private Response whole(HttpResponse<InputStream> response) {
+  private Response whole(HttpRequest request, HttpResponse<InputStream> response) {
     try (TimedBody body = new TimedBody(response.body(), RESPONSE_TIMEOUT)) {
       byte[] content = body.readAll(MAX_RESPONSE_BYTES);
       if (content.length > MAX_RESPONSE_BYTES) {
@@ -214,7 +222,7 @@ public final class NodeHttpClient {
       }
       return new Response(response.statusCode(), Bytes.of(content));
     } catch (IOException e) {
-      throw unreachable(advice(e));
+      throw unanswered(request, e);
     }
   }
 
@@ -222,7 +230,7 @@ public final class NodeHttpClient {
     try {
       return client.send(request, BodyHandlers.ofInputStream());
     } catch (IOException e) {
-      throw unreachable(advice(e));
+      throw unanswered(request, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw unreachable("the request was interrupted.");
@@ -300,6 +308,22 @@ public final class NodeHttpClient {
               + e.getMessage()
               + ". Check that it is an adn node of this version.");
     }
+  }
+
+  /** Returns whether a request makes the node act, so that repeating it may act twice. */
+  private boolean isOrder(HttpRequest request) {
+    return token.isPresent() && request.method().equals("POST");
+  }
+
+  private OperatorError unanswered(HttpRequest request, IOException failure) {
+    boolean isUnsent =
+        failure instanceof ConnectException || failure instanceof HttpConnectTimeoutException;
+    return isOrder(request) && !isUnsent ? outcomeUnknown() : unreachable(advice(failure));
+  }
+
+  private static OperatorError outcomeUnknown() {
+    return OperatorError.cannotTell(
+        "outcome-unknown: The node has not answered, but the request may have been carried out. Check the chain before you repeat it.");
   }
 
   private OperatorError unreachable(String reason) {
