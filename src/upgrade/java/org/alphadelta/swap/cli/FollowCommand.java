@@ -222,11 +222,12 @@ final class FollowCommand extends AdnCommand {
   private void warn(List<UpgradeCertificate> missed, StatusJson status) {
     List<PublicKey> own = new ArrayList<>(home.existing().validatorKeyFiles().publicKeys());
     status.validator().ifPresent(validator -> own.add(validator.key()));
+    status.firstKey().ifPresent(own::add);
     Optional<Long> height = status.chain(ChainKind.ALPHA).map(ChainStatusJson::height);
     for (UpgradeCertificate upgrade : missed) {
       new FollowWarning(
               upgrade,
-              key -> status.validator().isPresent() && own.contains(key),
+              key -> status.firstKey().isPresent() && own.contains(key),
               height.filter(any -> upgrade.equals(missed.getFirst())))
           .lines()
           .forEach(this::say);

@@ -3,6 +3,7 @@ package org.alphadelta.swap.cli;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -10,12 +11,14 @@ import org.alphadelta.api.json.ChainApi.BlockJson;
 import org.alphadelta.api.json.ChainApi.HeadJson;
 import org.alphadelta.api.json.ChainApi.HeaderJson;
 import org.alphadelta.api.json.ChainApi.KeyJson;
+import org.alphadelta.api.json.ChainApi.MemberJson;
 import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.api.json.GovernanceApi.ToleranceJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
@@ -63,7 +66,8 @@ final class NodeChecks {
     if (isAlone(status)) {
       return new Check("clock", Answer.OK, "there is no other validator to compare clocks with");
     }
-    Optional<Address> self = status.validator().map(KeyJson::address);
+    Optional<Address> self =
+        status.validator().map(KeyJson::address).or(() -> status.firstKey().flatMap(this::member));
     MonotonicClock elapsed = MonotonicClock.system();
     long end = elapsed.millis() + patience.toMillis();
     long seen = node.get("/network/alpha/height/latest", HeadJson.class).height();
@@ -96,6 +100,15 @@ final class NodeChecks {
         "cannot compare clocks: no other validator proposed a block within "
             + patience.toSeconds()
             + " s");
+  }
+
+  /** A standby signs with no key, so its status has only the validator's first one. */
+  private Optional<Address> member(PublicKey firstKey) {
+    record Members(List<MemberJson> members) {}
+    return node.get("/network/alpha/committee/latest", Members.class).members().stream()
+        .filter(member -> member.firstKey().equals(firstKey))
+        .map(MemberJson::address)
+        .findFirst();
   }
 
   private HeaderJson header(long height) {
