@@ -211,6 +211,11 @@ class ClusteredValidatorIT extends OnPostgres {
                     .toString())
             .contains("node@m0 ");
         SoleValidator.command("journal", "verify", source);
+        assertThat(Adn.run("journal", "export", source).err()).contains("--machine");
+        Path export = directory.resolve("m0.jsonl");
+        Files.writeString(export, Adn.run("journal", "export", "--machine=m0", source).out());
+        assertThat(export).content().contains("node.seat-lost").doesNotContain("node.seat-taken");
+        SoleValidator.command("journal", "verify", "--file=" + export);
       }
 
       first.kill();

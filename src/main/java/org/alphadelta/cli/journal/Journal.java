@@ -28,6 +28,7 @@ import org.alphadelta.inspect.read.VerificationReport;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.Streams;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
@@ -75,6 +76,13 @@ public record Journal(
               }
             });
     return events;
+  }
+
+  /** Returns the records that {@code --machine} selects. Fails if that machine has none. */
+  RecordSource recordsOf(Optional<String> machine) {
+    machine.ifPresent(
+        name -> EventFilterOptions.require(this, Streams.ofMachine(Streams.NODE, name)));
+    return machine.map(source::ofMachine).orElse(source);
   }
 
   /** Returns a copy that shows reading progress on the terminal. */

@@ -12,7 +12,6 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.inspect.explain.BlockTimes;
 import org.alphadelta.inspect.explain.Question;
 import org.alphadelta.inspect.explain.Story;
-import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.Streams;
 import picocli.CommandLine.Command;
@@ -72,9 +71,7 @@ final class JournalExplain extends JournalVerb {
         new Question(topic, topic == Question.Topic.VALIDATOR ? id.map(this::key) : id);
     BlockTimes times = home().map(BlockTimes::of).orElse(BlockTimes.UNKNOWN);
     String stream = machine.map(name -> Streams.ofMachine(Streams.NODE, name)).orElse(Streams.NODE);
-    machine.ifPresent(name -> EventFilterOptions.require(journal, stream));
-    RecordSource source = machine.map(journal.source()::ofMachine).orElse(journal.source());
-    Story story = question.answer(source, codecs(), times);
+    Story story = question.answer(journal.recordsOf(machine), codecs(), times);
     if (story.sentences().isEmpty()) {
       throw OperatorError.no(
           "The journal has no events for "

@@ -1,11 +1,15 @@
 package org.alphadelta.cli.journal;
 
 import java.util.List;
+import java.util.Optional;
 import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.inspect.read.RecordJson;
+import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.journal.Streams;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * {@code adn journal export}: prints every record as one line of canonical JSON, stream by stream.
@@ -19,12 +23,23 @@ import picocli.CommandLine.Command;
     footer = {"  adn journal export --home node1", "  adn journal verify --file node1.jsonl"})
 @ShowsAddresses
 final class JournalExport extends JournalVerb {
+  @Option(
+      names = "--machine",
+      paramLabel = "NAME",
+      description =
+          "In a cluster, export what this machine has recorded as a standby (default: the validator's events).")
+  private Optional<String> machine = Optional.empty();
+
   @Override
   protected int show(Journal journal) {
 
-    for (String stream : journal.source().streams()) {
+    RecordSource source = journal.recordsOf(machine);
+    if (source.allStreams().stream().anyMatch(Streams::isOfMachine)) {
+      say("This export has the validator's events. Export each machine's own with --machine NAME.");
+    }
+    for (String stream : source.streams()) {
       // Unreadable records are reported on stderr after the export.
-      if (!Timeline.of(journal.source(), List.of(stream))
+      if (!Timeline.of(source, List.of(stream))
           .records()
           .allMatch(record -> printLine(RecordJson.exported(record).toString()))) {
         break;
