@@ -247,6 +247,10 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     return obstacle().or(() -> why.map(reason -> "not ready to take over: " + reason));
   }
 
+  private Optional<String> unreadable() {
+    return fitness.unreadable().get().map(why -> name + " cannot take the seat: " + why);
+  }
+
   private Optional<String> whyUnfit() {
     return leaving
         ? Optional.of("it is stopping")
@@ -299,7 +303,10 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     Optional<Integer> hears = now.hears(identity.keys());
     String obstacle = "";
     Optional<Loss> last = unresolvedLoss();
-    if (last.isPresent()) {
+    Optional<String> unreadable = fitness.unreadable().get().filter(any -> !status.held());
+    if (unreadable.isPresent()) {
+      obstacle = "cannot take the seat: " + unreadable.get();
+    } else if (last.isPresent()) {
       obstacle = "lost the seat (" + last.get().reason() + ")";
     } else if (now.heights().isEmpty()) {
       obstacle = "has not opened its chains";
@@ -466,7 +473,9 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             second.or(() -> Optional.of(seat.doubt().reason()).filter(why -> !why.isEmpty())),
             database.failsOverSynchronously() && !look.synchronous(),
             roster,
-            obstacle()));
+            holder.filter(name::equals).isPresent()
+                ? obstacle()
+                : obstacle().or(this::unreadable)));
   }
 
   /** Publishes the status, and logs each reason once until the database has settled again. */

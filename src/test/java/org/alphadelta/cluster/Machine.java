@@ -33,6 +33,7 @@ final class Machine {
       new ChainId(NetworkId.DEVNET, 0, ChainKind.ALPHA, Hash.of(new byte[Hash.LENGTH]));
 
   volatile Optional<String> stuck = Optional.empty();
+  volatile Optional<String> unreadable = Optional.empty();
 
   private final Database database;
   private final HomeLayout home;
@@ -127,7 +128,7 @@ final class Machine {
             PublicKey.ofHex(nodeKey.repeat(32)),
             ValidatorKeys.of(new MissingKey(VALIDATOR.firstKey())),
             VALIDATOR.firstKey()),
-        new MachinePoller.Fitness(() -> stuck, Optional::empty),
+        new MachinePoller.Fitness(() -> stuck, () -> unreadable),
         (code, line) -> log.accept(line));
   }
 

@@ -131,4 +131,15 @@ class TakeoverIT extends OnPostgres {
           .isBetween(0.0, 60.0);
     }
   }
+
+  @Test
+  void aMachineThatCannotReplayTheJournalSaysWhyNothingIsSigned() throws Exception {
+    one.unreadable = Optional.of("node 7 is damaged");
+    try (MachinePoller poller = one.looks("01")) {
+      await()
+          .atMost(PATIENCE)
+          .until(() -> one.database().overview().whyNotSigning().orElse("").contains("node 7"));
+      assertThat(poller.status().obstacle().orElseThrow()).contains("node 7");
+    }
+  }
 }

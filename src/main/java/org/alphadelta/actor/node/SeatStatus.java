@@ -15,7 +15,8 @@ import java.util.Optional;
  * @param trouble why the database is not responding, or why no machine may sign
  * @param asynchronous whether failovers are declared synchronous, but commits wait for no standby
  * @param roster the machines and the last signature, at most about a second old
- * @param obstacle why this machine's keys cannot sign, whether or not it holds the seat
+ * @param obstacle why this machine's keys cannot sign, whether or not it holds the seat, or why
+ *     this standby cannot replay the journal
  */
 public record SeatStatus(
     String machine,

@@ -286,8 +286,8 @@ public enum ConditionCode implements Labeled {
       5,
       3,
       "not-signing",
-      "This standby machine of a clustered validator lacks the key that the committee names, or cannot use the remote signer.",
-      "Copy the key to this machine and restart it, or repair the signer. 'adn cluster status' shows which machines are ready."),
+      "This standby machine of a clustered validator lacks the key that the committee names, cannot use the remote signer, or cannot replay the journal.",
+      "Copy the key to this machine and restart it, or repair the signer or the journal. 'adn cluster status' shows which machines are ready."),
   DATABASE_ASYNCHRONOUS(
       WARNING,
       3,
