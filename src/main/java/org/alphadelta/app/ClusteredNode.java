@@ -137,7 +137,7 @@ final class ClusteredNode {
             LogCode::log);
 
     MachineLink link =
-        new Membership(
+        Membership.link(
             finding,
             ActorSystemSetup.create(
                 AdnSerialization.ofMessages(),

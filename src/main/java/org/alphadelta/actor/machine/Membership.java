@@ -57,11 +57,16 @@ public final class Membership implements MachineLink {
   private volatile Optional<ActorSystem<MachineMessage>> current = Optional.empty();
   private List<ListenAddress> asked = List.of();
 
-  /** {@code setup} must contain the serializers and a {@link ClusterTls.Identity}. */
-  public Membership(MembershipSettings settings, ActorSystemSetup setup, MachinePort machine) {
+  Membership(MembershipSettings settings, ActorSystemSetup setup, MachinePort machine) {
     this.settings = settings;
     this.machine = machine;
     this.setup = setup;
+  }
+
+  /** {@code setup} must contain the serializers and a {@link ClusterTls.Identity}. */
+  public static MachineLink link(
+      MembershipSettings settings, ActorSystemSetup setup, MachinePort machine) {
+    return new Membership(settings, setup, machine);
   }
 
   @Override

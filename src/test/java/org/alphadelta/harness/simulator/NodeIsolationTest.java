@@ -29,10 +29,9 @@ import org.objectweb.asm.Opcodes;
 class NodeIsolationTest {
   private static final Path PRODUCT = Path.of(System.getProperty("adn.classes"));
 
-  /** PostgreSQL, Akka Cluster, Jetty and IPFS run only on real processes. */
+  /** Jetty and IPFS run only on real processes. */
   private static final Pattern REAL_ONLY =
-      Pattern.compile(
-          "/(cluster|machine|ipfs|proto)/|/api/http/(ClientTimeShare|ClientConnection|SlotConnector)");
+      Pattern.compile("/(ipfs|proto)/|/api/http/(ClientTimeShare|ClientConnection|SlotConnector)");
 
   /**
    * The JDK's sources of time, randomness, threads, sockets, file changes and hash order, as in a

@@ -53,6 +53,7 @@ final class ClassRewriter extends ClassVisitor {
   private static final List<Class<?>> TABLES =
       List.of(
           BuildCalls.class,
+          ClusterCalls.class,
           CryptoCalls.class,
           FileCalls.class,
           HttpCalls.class,

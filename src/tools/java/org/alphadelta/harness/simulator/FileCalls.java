@@ -104,7 +104,7 @@ public final class FileCalls {
   public static void force(FileChannel self, boolean metadata) throws IOException {
     SimulatedProcess process = SimulatedProcess.current();
     process.reportSync(self);
-    process.awaitDisk();
+    process.awaitDisk(self);
     if (!self.isOpen()) {
       throw new ClosedChannelException();
     }
@@ -168,7 +168,7 @@ public final class FileCalls {
       DB database, WriteOptions options, Function<WriteOptions, Snapshot> write) {
     SimulatedProcess process = SimulatedProcess.current();
     if (options.sync()) {
-      process.awaitDisk();
+      process.awaitDisk(database);
     }
     Snapshot written = write.apply(new WriteOptions().snapshot(options.snapshot()));
     cache().logged(database);

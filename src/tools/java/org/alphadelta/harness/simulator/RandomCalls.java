@@ -65,6 +65,11 @@ public final class RandomCalls {
   }
 
   @Replaces(ThreadLocalRandom.class)
+  public static long nextLong(ThreadLocalRandom self, long bound) {
+    return random().nextLong(bound);
+  }
+
+  @Replaces(ThreadLocalRandom.class)
   public static long nextLong(ThreadLocalRandom self, long least, long bound) {
     return random().nextLong(least, bound);
   }

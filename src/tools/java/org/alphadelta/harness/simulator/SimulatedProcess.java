@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -68,7 +69,7 @@ public final class SimulatedProcess extends Process {
   private SyncListener syncListener = file -> {};
   private OptionalInt exitCode = OptionalInt.empty();
   private boolean isPaused;
-  private boolean isDiskHung;
+  private Predicate<Path> isHung = file -> false;
   private boolean isExiting;
 
   SimulatedProcess(
@@ -169,7 +170,7 @@ public final class SimulatedProcess extends Process {
   void reportSync(AutoCloseable file) throws IOException {
     syncListener.syncing(open.getOrDefault(file, Path.of("")));
     if (isPaused || !isAlive()) {
-      awaitDisk();
+      awaitDisk(file);
     }
   }
 
@@ -183,17 +184,22 @@ public final class SimulatedProcess extends Process {
   }
 
   /** Takes the time of a sync, in which other threads run. The real disk is spared. */
-  void awaitDisk() {
+  void awaitDisk(AutoCloseable file) {
     new WaitList()
         .awaitUninterruptibly(timing.nextLong(MIN_SYNC_NANOS, MAX_SYNC_NANOS), () -> false);
-    while (isDiskHung) {
+    while (isHung.test(open.getOrDefault(file, Path.of("")))) {
       new WaitList().awaitUninterruptibly(TimeUnit.SECONDS.toNanos(1), () -> false);
     }
   }
 
   /** Holds back every sync of this process, or lets them go on. */
   public void hangDisk(boolean hung) {
-    isDiskHung = hung;
+    hangDisk(file -> hung);
+  }
+
+  /** Holds back the syncs of these files, directories and databases, and lets all others go on. */
+  public void hangDisk(Predicate<Path> hung) {
+    isHung = hung;
   }
 
   /** Runs the shutdown hooks and ends the process, unless that has begun already. */

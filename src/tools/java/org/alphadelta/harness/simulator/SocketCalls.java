@@ -19,6 +19,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.WritableByteChannel;
 import java.util.Optional;
+import javax.net.SocketFactory;
 
 /** The JDK's sockets, channels and selectors, on the {@link Loopback} of the simulated machine. */
 public final class SocketCalls {
@@ -34,6 +35,11 @@ public final class SocketCalls {
     Socket socket = newSocket();
     socket.connect(new InetSocketAddress(host, port));
     return socket;
+  }
+
+  @Replaces(SocketFactory.class)
+  public static Socket createSocket(SocketFactory self) throws IOException {
+    return self.equals(SocketFactory.getDefault()) ? newSocket() : self.createSocket();
   }
 
   @Replaces(value = ServerSocket.class, name = Replaces.CONSTRUCTOR)

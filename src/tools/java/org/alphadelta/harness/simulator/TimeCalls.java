@@ -101,6 +101,12 @@ public final class TimeCalls {
     return inTime(timeout.toNanos(), TimeUnit.NANOSECONDS, self::join);
   }
 
+  @Replaces(TimeUnit.class)
+  public static void timedJoin(TimeUnit self, Thread thread, long timeout)
+      throws InterruptedException {
+    inTime(timeout, self, thread::join);
+  }
+
   @Replaces(CountDownLatch.class)
   public static boolean await(CountDownLatch self, long timeout, TimeUnit unit)
       throws InterruptedException {
