@@ -100,6 +100,7 @@ public final class HandMadeRun {
   private GenesisPair target = TARGET;
   private List<Operation> life = List.of();
   Deployment deployment = Deployment.DEFAULT;
+  List<String> clustered = List.of();
   private boolean relays = true;
   private long millis;
 
@@ -393,7 +394,7 @@ public final class HandMadeRun {
         new Scenario.Network(
             NAMES.subList(0, 4),
             List.of(),
-            List.of(),
+            clustered,
             Duration.ofMillis(INTERVAL_MILLIS),
             Duration.ofMillis(INTERVAL_MILLIS),
             OptionalLong.of(GATE),

@@ -35,6 +35,7 @@ class ClusterFaultsTest {
       value = {
         "life = [{ does = fail-over, node = v1, fault = peers-cut }] | network.relays",
         "faults = [{ does = database-restart, node = v2 }] | network.clustered",
+        "faults = [{ does = kill, node = v2, machine = holder }] | network.clustered",
         "faults = [{ does = signer-kill, node = v1 }] | network.remote-signers"
       })
   void refusesAFaultOfAPartThatTheNetworkLacks(String line, String setting) {
@@ -45,5 +46,16 @@ class ClusterFaultsTest {
 
     assertThatThrownBy(() -> ChaosCatalog.builtIn().read(source, Set.of(Mode.REAL)))
         .hasMessageContaining(setting);
+  }
+
+  @Test
+  void withoutALifeAFaultImpliesItsClusterAndAimsAtTheHolder() {
+    Scenario read =
+        ChaosCatalog.builtIn()
+            .read(
+                new ScenarioSource("test", "faults = [{ does = database-write-error, node = v2 }]"),
+                Set.of(Mode.SIM));
+    assertThat(read.network().clustered()).containsExactly("v2");
+    assertThat(read.aim(read.faults().getFirst())).contains("holder");
   }
 }

@@ -206,13 +206,14 @@ class LifeSearchTest {
                 Verdict.VALID));
     explorer.explore(() -> false, () -> explorer.begun() < 20);
     for (int seed = 0; seed < 20; seed++) {
-      uniform.addAll(Features.planned(LifeGenerator.draw(CATALOG.names(), seed)));
+      uniform.addAll(Features.planned(LifeGenerator.draw(CATALOG.names(), seed, false)));
     }
     assertThat(guided).hasSizeGreaterThan(uniform.size() * 5 / 4);
   }
 
   private static Explorer explorer(Runner runner) {
-    return new Explorer(runner, new LifeGuide(CATALOG.names(), runner::accepts, 1));
+    return new Explorer(
+        runner, new LifeGuide(CATALOG.names(), runner::accepts, 1, LifeGuide.Clusters.NONE));
   }
 
   private static boolean isReadable(Scenario life) {

@@ -2,6 +2,7 @@ package org.alphadelta.chaos.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -10,6 +11,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.ShortRun;
 import org.alphadelta.actor.UpgradeStep;
+import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.real.RealRun;
@@ -43,9 +45,12 @@ class LifeGeneratorTest {
   private static void check(int seeds) {
     Catalog names = CATALOG.names();
     for (int seed = 0; seed < seeds; seed++) {
-      Scenario life = LifeGenerator.draw(names, seed);
+      Scenario life = LifeGenerator.draw(names, seed, seed % 3 == 2);
       String text = ScenarioWriter.write(life);
-      assertThat(read(text)).as(text).isEqualTo(life).isEqualTo(LifeGenerator.draw(names, seed));
+      assertThat(read(text))
+          .as(text)
+          .isEqualTo(life)
+          .isEqualTo(LifeGenerator.draw(names, seed, seed % 3 == 2));
       assertThat(RealRun.refusals(life.withRules(List.of()))).as(text).isEmpty();
       assertThat(4 * LifeModel.of(life, life.life().size()).past.size())
           .isGreaterThanOrEqualTo(3 * life.life().size());
@@ -88,7 +93,9 @@ class LifeGeneratorTest {
   void drawsEveryOperationCommitteeSizeAndKindOfTrouble() {
     Catalog names = CATALOG.names();
     List<Scenario> lives =
-        LongStream.range(0, 600).mapToObj(seed -> LifeGenerator.draw(names, seed)).toList();
+        LongStream.range(0, 600)
+            .mapToObj(seed -> LifeGenerator.draw(names, seed, seed % 3 == 2))
+            .toList();
     assertThat(lives)
         .map(life -> life.network().members().size())
         .containsOnly(1, 2, 3, 4, 5, 6, 7);
@@ -126,6 +133,9 @@ class LifeGeneratorTest {
             "signer-power-loss-at-sync");
     EnumSet.complementOf(EnumSet.of(UpgradeStep.ANNOUNCED))
         .forEach(step -> assertThat(drawn).contains("outage at " + step));
+    Stream.of(HostFault.values())
+        .filter(fault -> fault.needsCluster() || fault == HostFault.HUNG_DISK)
+        .forEach(fault -> assertThat(drawn).contains(fault.label()));
   }
 
   private static Set<String> traits(Scenario life) {
@@ -163,7 +173,7 @@ class LifeGeneratorTest {
   @Test
   @Tag("full")
   void anyFiveLivesOfASearchHaveTheEssentialOperations() {
-    LifeGuide guide = new LifeGuide(CATALOG.names(), any -> true, 1);
+    LifeGuide guide = new LifeGuide(CATALOG.names(), any -> true, 1, LifeGuide.Clusters.NONE);
     List<Scenario> lives =
         Stream.generate(() -> guide.plan().getFirst().scenario()).limit(12).toList();
     for (int first = 0; first + 5 <= lives.size(); first++) {
@@ -197,5 +207,34 @@ class LifeGeneratorTest {
         .anyMatch(one -> one.network().members().equals(List.of("v1", "v2", "v3")));
     assertThat(Reductions.withoutParts(failure))
         .anyMatch(one -> one.deployment().sentries().isEmpty());
+  }
+
+  @Test
+  @Tag("full")
+  void skippingTheClusteredLivesChangesNoOther() {
+    LifeGuide whole = new LifeGuide(CATALOG.names(), any -> true, 1, LifeGuide.Clusters.SOME);
+    LifeGuide part = new LifeGuide(CATALOG.names(), any -> true, 1, LifeGuide.Clusters.SOME);
+    List<Scenario> seen = new ArrayList<>();
+    part.skipClusters(seen::add);
+    for (int i = 0; i < 3; i++) {
+      seen.add(part.plan().getFirst().scenario());
+    }
+    assertThat(seen)
+        .isEqualTo(Stream.generate(() -> whole.plan().getFirst().scenario()).limit(4).toList())
+        .map(life -> life.network().clustered().isEmpty())
+        .containsExactly(true, true, false, true);
+  }
+
+  @Test
+  void shrinkingPutsAClusterOnFewerMachines() {
+    Scenario life =
+        read(
+            "network {clustered=v1, machines=3}, life=[{does=wait}], faults=[{does=kill, node=v1, machine=holder}, {does=database-cut, node=v1b}]");
+    Failure failure =
+        new Failure(
+            life, new Result(Verdict.INVALID, "", List.of(), List.of()), "no-crash", false, 1);
+    assertThat(Reductions.withoutParts(failure))
+        .contains(read("network.machines=3, life=[{does=wait}], faults=[{does=kill, node=v1}]"))
+        .anyMatch(one -> one.deployment().machines() == 2);
   }
 }

@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.check;
 
-import java.util.Optional;
 import org.alphadelta.chaos.history.Event;
 
 /** Judges what attackers have seen of the honest nodes' deadlines and budgets. */
@@ -35,6 +34,6 @@ final class DefencesHold extends NamedProperty.GapTolerant {
   /** A node that is killed or frozen cannot keep a deadline. */
   private static boolean mayBeExcused(String node, RunFacts run) {
     return run.scenario().faults().stream()
-        .anyMatch(fault -> fault.node().equals(Optional.of(node)) && run.fired(fault) > 0);
+        .anyMatch(fault -> run.scenario().targets(fault).contains(node) && run.fired(fault) > 0);
   }
 }

@@ -104,10 +104,8 @@ final class FinalIsKept extends NamedProperty {
           node, copy.chain(), had, lost + ", but restarted at height " + opened.height());
     }
     Position signed = signedAtStop.getOrDefault(copy, Position.NONE);
-    boolean rolledBack =
-        run.suffers(node, "database-rollback") || run.suffers(node, "database-restore");
-    if (!rolledBack
-        && opened.lastSigned().filter(last -> last.position().compareTo(signed) < 0).isPresent()) {
+
+    if (opened.lastSigned().filter(last -> last.position().compareTo(signed) < 0).isPresent()) {
       String clause =
           "had signed %s on %s, but restarted with a signing state of %s"
               .formatted(

@@ -13,6 +13,7 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.ObservedLife;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.ClusterFault;
 import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
@@ -57,6 +58,16 @@ final class LifeFacts {
   /** Returns what the network looked like when the present operation began. */
   Stage before() {
     return starts.isEmpty() ? stage() : starts.getLast();
+  }
+
+  /** Returns the fault of a {@code fail-over} that is under way on a cluster. */
+  Optional<ClusterFault> failOver(String node) {
+    return scenario.life().stream()
+        .limit(begun)
+        .skip(ended.size())
+        .filter(one -> one.node().equals(node))
+        .findFirst()
+        .flatMap(Operation::fault);
   }
 
   /** Returns the Alpha chain on which the present operation began. */

@@ -372,6 +372,8 @@ public final class RunFacts {
       case Event.OperationStarted e -> {}
       case Event.OperationEnded e -> {}
       case Event.NodePlaced e -> {}
+      case Event.SeatRead e -> {}
+      case Event.LivenessFailed e -> {}
       case Event.HealthReported e -> {}
       case Event.Inspected e -> {}
       case Event.RuleStarted e -> {}

@@ -65,7 +65,7 @@ final class TrueConditions extends NamedProperty {
     }
     findings.checked();
     for (ConditionCode code : ConditionCode.values()) {
-      if (conditions.contains(code.label()) && !canHappen(code, node, run)) {
+      if (conditions.contains(code.label()) && !canHappen(code, run.scenario().nodeOf(node), run)) {
         findings.violation(
             node + " reported " + code.label() + ", which nothing in this run has caused.", node);
       }
@@ -90,21 +90,24 @@ final class TrueConditions extends NamedProperty {
   private static boolean canHappen(ConditionCode code, String node, RunFacts run) {
     Scenario scenario = run.scenario();
     List<String> faults = scenario.faults().stream().map(Rule::does).toList();
+    boolean hasFaults =
+        !faults.isEmpty() || scenario.life().stream().anyMatch(one -> one.fault().isPresent());
     boolean hasLiars =
         !scenario.byzantine().isEmpty()
             || run.honestNodes().keySet().stream().anyMatch(run::isDamaged);
     return switch (code) {
-      case DATABASE_TROUBLE, DATABASE_ASYNCHRONOUS, CANNOT_TAKE_OVER ->
-          !scenario.network().clustered().isEmpty();
+      case DATABASE_TROUBLE, DATABASE_ASYNCHRONOUS, CANNOT_TAKE_OVER -> scenario.isInCluster(node);
       case SIGNER_AWAY, SIGNER_REFUSES, APPROVAL_NEEDED -> scenario.network().hasSigner(node);
       case NODE_STUCK -> !faults.isEmpty();
       case SENTRY_DOWN -> scenario.deployment().sentries().containsKey(node);
       case CLOCK_WRONG, BLOCK_FROM_FUTURE ->
-          hasLiars || faults.stream().anyMatch(fault -> fault.matches(".*(clock|pause|delay).*"));
+          hasLiars
+              || faults.stream()
+                  .anyMatch(fault -> fault.matches("clock-jump|pause|delay|hung-disk"));
       case HISTORIES_DIFFER, HISTORY_CONTESTED, GENESIS_DIFFERS, RULES_UNKNOWN -> hasLiars;
       case SHARE_EXHAUSTED, SNAPSHOT_FAILED, MEMPOOL_STUCK, LINK_SLOW ->
           hasLiars
-              || !faults.isEmpty()
+              || hasFaults
               || scenario.deployment().relays()
               // A node that catches up may prune the block of an unfinished snapshot.
               || (code == ConditionCode.SNAPSHOT_FAILED

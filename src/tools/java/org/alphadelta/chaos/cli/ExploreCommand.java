@@ -31,7 +31,10 @@ import org.alphadelta.chaos.search.Runner;
 import org.alphadelta.chaos.search.ScenarioGenerator;
 import org.alphadelta.chaos.search.Shrinker;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Quantities;
+import org.alphadelta.harness.Postgres;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -73,6 +76,13 @@ public final class ExploreCommand extends SearchCommand {
       description =
           "With --on engine: draw long runs of up to 13 validators, some with remote signers.")
   private boolean storms;
+
+  @Option(
+      names = "--clusters",
+      paramLabel = "WHICH",
+      description =
+          "Which drawn lives have a clustered validator: all, some or none (default: some, which is every third). They need PostgreSQL.")
+  private Optional<String> clusters = Optional.empty();
 
   @Option(
       names = "--keep-going",
@@ -118,6 +128,12 @@ public final class ExploreCommand extends SearchCommand {
         !storms || (mode == Mode.ENGINE && name.isEmpty()),
         "--storms needs --on engine, and no file.");
     require(jobs.isEmpty() || mode == Mode.SIM, "--jobs needs --on sim.");
+    require(
+        clusters.isEmpty() || (mode != Mode.ENGINE && name.isEmpty()),
+        "--clusters needs whole nodes, and no file.");
+    require(
+        clusters() != LifeGuide.Clusters.ALL || Postgres.programs().isPresent(),
+        "--clusters all needs PostgreSQL. Install the Debian package postgresql.");
     Optional<Scenario> given = source.map(file -> catalog.read(file, Set.of(mode)));
     RunDirectory directory = out("explored");
     int atOnce = Math.min(jobs.orElseGet(Simulators::mostAtOnce), runs.orElse(Integer.MAX_VALUE));
@@ -148,13 +164,25 @@ public final class ExploreCommand extends SearchCommand {
     }
   }
 
+  private LifeGuide.Clusters clusters() {
+    return Labeled.of(LifeGuide.Clusters.class, clusters.orElse("some"))
+        .orElseThrow(() -> OperatorError.usage("--clusters must be all, some or none."));
+  }
+
   private Explorer.Guide guide(
       ChaosCatalog catalog, Mode mode, Runner runner, Optional<Scenario> given) {
     if (given.isPresent()) {
       return Explorer.Guide.ofSeeds(seed, given.get()::withSeed);
     }
     if (mode != Mode.ENGINE) {
-      return new LifeGuide(catalog.names(), runner::accepts, seed);
+      LifeGuide lives = new LifeGuide(catalog.names(), runner::accepts, seed, clusters());
+      if (Postgres.programs().isEmpty() && clusters() == LifeGuide.Clusters.SOME) {
+        say(
+            "Lives with a cluster are skipped. To run them, install the Debian package postgresql.");
+        lives.skipClusters(
+            life -> say("Seed " + life.seed() + ": skipped, because it has a cluster."));
+      }
+      return lives;
     }
     ScenarioGenerator generator = new ScenarioGenerator(catalog.behaviors().entries());
     return storms

@@ -114,7 +114,10 @@ public final class FaultPlan implements RuleSchedule.Listener {
       sent.position()
           .filter(position -> roster.isSigner(sent) && !isNilPrecommit(sent))
           .ifPresent(
-              position -> schedule.signed(sent.from(), sent.chain().orElseThrow(), position));
+              position ->
+                  names(sent.from())
+                      .forEach(
+                          node -> schedule.signed(node, sent.chain().orElseThrow(), position)));
     } else if (event instanceof Event.SignerSigned signed && !isNilPrecommit(signed.message())) {
       schedule.signed(signed.node(), signed.chain(), signed.message().position());
     } else if (event instanceof Event.BlockStored stored && roster.isHonest(stored.node())) {
@@ -123,13 +126,18 @@ public final class FaultPlan implements RuleSchedule.Listener {
     } else if (event instanceof Event.ChainOpened opened) {
       opened(opened);
     } else if (event instanceof Event.UpgradeStepReached(String node, UpgradeStep step)) {
-      schedule.reached(node, step);
+      names(node).forEach(name -> schedule.reached(name, step));
     } else if (event instanceof Event.ChangeScheduled change) {
       schedule.scheduled(change.chain(), change.effectiveHeight());
     } else if (event instanceof Event.OperationStarted(int number)) {
       schedule.operating(number);
     }
     roster = roster.after(event);
+  }
+
+  /** A trigger that names a cluster waits for any of its machines. */
+  private Stream<String> names(String machine) {
+    return Stream.of(machine, scenario.nodeOf(machine)).distinct();
   }
 
   /**
@@ -182,7 +190,7 @@ public final class FaultPlan implements RuleSchedule.Listener {
   public void started(Rule rule) {
     selectCurrent();
     Draws draws = draws(rule).of(starts.merge(rule.id(), 1, Integer::sum));
-    Optional<HostFault> fault = hostFault(rule);
+    Optional<HostFault> fault = HostFault.of(rule);
     if (fault.isPresent() && !draws.chance(rule.chance())) {
       return;
     }
@@ -202,16 +210,12 @@ public final class FaultPlan implements RuleSchedule.Listener {
     selectCurrent();
     if (injected.remove(rule.id())) {
       history.record(new Event.RuleEnded(rule.id()));
-      hostFault(rule).ifPresent(kind -> machines.lift(kind, rule));
+      HostFault.of(rule).ifPresent(kind -> machines.lift(kind, rule));
     }
   }
 
   private void selectCurrent() {
     current = messageFaults.stream().filter(fault -> schedule.mayApply(fault.rule())).toList();
-  }
-
-  private static Optional<HostFault> hostFault(Rule rule) {
-    return rule.actor().isPresent() ? Optional.empty() : Labeled.of(HostFault.class, rule.does());
   }
 
   private Draws draws(Rule rule) {

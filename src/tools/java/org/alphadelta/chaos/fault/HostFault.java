@@ -2,11 +2,13 @@ package org.alphadelta.chaos.fault;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Category;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Parameter;
+import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.core.Labeled;
 
 /** The faults that affect one node's process, clock or disk. {@link Machines} injects them. */
@@ -85,21 +87,53 @@ public enum HostFault implements Labeled {
   TOTAL_POWER_LOSS(
       "Cuts the power of all nodes and signers at once, and starts them again when the fault ends.",
       "No final block is lost, and the chains go on without an operator."),
+  HUNG_DISK(
+      "Holds back the node's syncs until the fault ends.",
+      "The node goes on afterwards. In a cluster, another machine takes over.",
+      Parameter.optional(
+              "directory",
+              Parameter.Type.WORD,
+              "The folder of the home whose disk hangs. The default is all.")
+          .oneOf(
+              List.of("chains", "signing", "journal", "follower", "mempool", "state", "params"))),
   DATABASE_RESTART(
-      "Runs the validator on several machines, and restarts their shared database.",
+      "Crashes a cluster's database server, and starts it again at once.",
       "One machine takes the seat again, and signs nothing twice."),
+  DATABASE_KILL(
+      "Crashes a cluster's database server, and starts it again when the fault ends.",
+      "The machines follow the chains, and then one takes the seat."),
   DATABASE_ROLLBACK(
-      "Runs the validator on several machines, and makes their database lose its latest writes.",
-      "The machines notice the loss, and sign nothing twice."),
-  DATABASE_WRITE_ERROR(
-      "Runs the validator on several machines, and breaks the connection during a database write, which may commit or not.",
-      "The machine gives up the seat, and sends nothing that it could not store."),
+      "Copies a cluster's database, and returns to that copy when the fault ends, while the machines run.",
+      "The machines notice the loss, and sign nothing twice.",
+      copy()),
   DATABASE_RESTORE(
-      "Runs the validator on several machines, and restores their database from a backup that only the stale machines have seen.",
-      "No stale machine vouches for the database, and nothing is signed twice."),
+      "Does the same while the standbys are down. The holder dies at the restore, and starts 8s after the stale standbys.",
+      "No stale machine vouches for the database, and nothing is signed twice.",
+      copy()),
+  DATABASE_WRITE_ERROR(
+      "Spoils one of the holder's next writes to the database.",
+      "The machine sends nothing that it could not store.",
+      Parameter.optional(
+              "outcome",
+              Parameter.Type.WORD,
+              "Whether the connection breaks before or after the commit, or the write takes 12s. By default, the seed decides.")
+          .oneOf(List.of("lost", "unanswered", "late"))),
+  DATABASE_CLOCK_JUMP(
+      "Sets the clock of a cluster's database forwards or backwards.",
+      "Takeovers go on.",
+      Parameter.optional("by", Parameter.Type.OFFSET, "The size of the jump. The default is 1h.")),
+  DATABASE_CUT(
+      "Holds back all traffic between a machine and its database.",
+      "Another machine takes over, and the database refuses late writes."),
+  MACHINES_CUT("Cuts a machine off from the others of its cluster.", "The holder keeps signing."),
+  PEERS_CUT(
+      "Loses all messages between a cluster's machine and its peers.",
+      "A ready machine takes over."),
+  SEAT_MOVE(
+      "Types 'adn cluster seat move' for a standby.", "The standby takes over if it is ready."),
   STANDBY_POWER_LOSS(
-      "Runs the validator on several machines, and cuts the power of one that is not signing.",
-      "The signing machine is not disturbed, and the standby catches up."),
+      "Is short for 'power-loss' with 'machine = standby'.",
+      "The holder is not disturbed, and the standby catches up."),
   LOST_DISK(
       "Kills a node that has a remote signer, and starts it with an empty disk when the fault ends. A life has the operation 'lose-disk' instead.",
       "The node recalls its lock and its messages from the signer, and votes again."),
@@ -130,18 +164,32 @@ public enum HostFault implements Labeled {
                 Parameter.Type.NODE,
                 "The node whose signature or step starts the fault. The default is any node.")
             : Parameter.required("node", Parameter.Type.NODE, "The node that suffers the fault."));
+    if (strikesOneMachine()) {
+      parameters.add(
+          Parameter.optional(
+                  "machine",
+                  Parameter.Type.WORD,
+                  "In a cluster: strikes a machine that has this role when the fault starts.")
+              .oneOf(List.of("holder", "standby")));
+    }
     parameters.addAll(List.of(own));
     // A real power loss cannot be injected into a process: the kernel keeps what was written.
     Set<Mode> modes =
         switch (name()) {
           case "POWER_LOSS", "SIGNER_POWER_LOSS" -> Set.of(Mode.SIM, Mode.ENGINE);
-          case "SIGNER_POWER_LOSS_AT_SYNC", "COMMAND_POWER_LOSS", "TOTAL_POWER_LOSS" ->
+          case "SIGNER_POWER_LOSS_AT_SYNC",
+              "COMMAND_POWER_LOSS",
+              "TOTAL_POWER_LOSS",
+              "STANDBY_POWER_LOSS",
+              "HUNG_DISK",
+              "DATABASE_WRITE_ERROR",
+              "DATABASE_CLOCK_JUMP" ->
               Set.of(Mode.SIM);
           case "SIGNER_CUT" -> CatalogEntry.ON_NODES;
-          case "DATABASE_RESTART", "SIGNER_KILL" -> CatalogEntry.EVERYWHERE;
+          case "LOST_DISK" -> Set.of(Mode.ENGINE);
           default ->
-              needsCluster() || needsSigner()
-                  ? Set.of(Mode.ENGINE)
+              needsCluster()
+                  ? CatalogEntry.ON_NODES
                   : countsSyncs() ? Set.of(Mode.SIM) : CatalogEntry.EVERYWHERE;
         };
     entry =
@@ -152,12 +200,51 @@ public enum HostFault implements Labeled {
             mustHold,
             modes,
             parameters,
-            name().startsWith("COMMAND_") ? Set.of(CatalogEntry.Need.LIFE) : Set.of());
+            name().startsWith("COMMAND_")
+                ? Set.of(CatalogEntry.Need.LIFE)
+                : needsCluster() ? Set.of(CatalogEntry.Need.CLUSTER) : Set.of());
   }
 
   /** Returns whether the fault strikes a part that only a clustered validator has. */
   public boolean needsCluster() {
-    return name().startsWith("DATABASE_") || name().startsWith("STANDBY_");
+    return name().matches("(DATABASE|STANDBY|MACHINES|PEERS|SEAT)_.*");
+  }
+
+  /** Returns whether a rule can choose the machine of a cluster that suffers the fault. */
+  public boolean strikesOneMachine() {
+    return needsCluster()
+        ? name().matches(".*_(CUT|ERROR)")
+        : !needsSigner() && !name().startsWith("TOTAL_");
+  }
+
+  /** Returns whether the fault stops or replaces the server of a cluster's database. */
+  public boolean strikesServer() {
+    return this == DATABASE_RESTART || this == DATABASE_KILL || losesCommits();
+  }
+
+  public boolean losesCommits() {
+    return this == DATABASE_ROLLBACK || this == DATABASE_RESTORE;
+  }
+
+  /** Returns the words that a parameter of this fault accepts. */
+  public List<String> choices(String parameter) {
+    return entry.parameters().stream()
+        .filter(one -> one.name().equals(parameter))
+        .flatMap(one -> one.choices().stream())
+        .toList();
+  }
+
+  /** Returns the fault of a rule, or empty for a behaviour or a network fault. */
+  public static Optional<HostFault> of(Rule rule) {
+    return Labeled.of(HostFault.class, rule.does()).filter(any -> rule.actor().isEmpty());
+  }
+
+  private static Parameter copy() {
+    return Parameter.optional(
+            "by",
+            Parameter.Type.WORD,
+            "Whether the copy is a dump, a snapshot of the disk, or a standby server. By default, the seed decides.")
+        .oneOf(List.of("dump", "snapshot", "promotion"));
   }
 
   /** Returns whether the fault is only for a validator with a remote signer. */
@@ -167,7 +254,7 @@ public enum HostFault implements Labeled {
 
   /** Returns whether the fault cuts the power of a node or a signer. */
   public boolean cutsPower() {
-    return name().contains("POWER_LOSS") && !needsCluster();
+    return name().contains("POWER_LOSS");
   }
 
   /** Returns whether the fault strikes once, and keeps nothing down for the rest of its rule. */

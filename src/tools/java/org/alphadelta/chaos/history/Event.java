@@ -9,6 +9,7 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.Position;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
@@ -173,6 +174,29 @@ public sealed interface Event {
    * @param conditions the codes of its conditions. A node without any reports good health.
    */
   record HealthReported(String node, List<String> conditions) implements Event {}
+
+  /**
+   * The runner has read the database of a simulated cluster. It does so twice a second.
+   *
+   * @param holder the machine that has the seat and its session, if any
+   * @param paused whether signing waits for a recovery
+   * @param recovery the epoch at which the last recovery has ended
+   * @param restores how often the runner has returned the database to a copy
+   * @param stored the watermarks of the signing states
+   */
+  record SeatRead(
+      String node,
+      Optional<String> holder,
+      boolean paused,
+      long recovery,
+      int restores,
+      List<Watermark> stored)
+      implements Event {
+    public record Watermark(ChainName chain, Position position) {}
+  }
+
+  /** A simulated machine of a cluster has answered {@code /livez} with an error. */
+  record LivenessFailed(String node, String detail) implements Event {}
 
   /**
    * An operator has looked at something that no block or message shows, such as an exit code or a

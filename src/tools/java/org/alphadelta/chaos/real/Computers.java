@@ -55,7 +55,7 @@ final class Computers implements Terminal.Host {
               fault ->
                   fault == HostFault.TOTAL_POWER_LOSS
                       ? Homes.names(scenario).stream()
-                      : rule.node().stream())
+                      : scenario.targets(rule).stream())
           .flatMap(node -> Stream.of(new Place(node, false), new Place(node, true)))
           .forEach(place -> computers.computeIfAbsent(place, this::create));
     }

@@ -22,6 +22,7 @@ import org.alphadelta.chaos.check.NoFalseAlarm;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.OperationOutcome;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.ExitCode;
@@ -73,6 +74,7 @@ final class Crew {
   private String lastRefusal = "";
   private long nextTryMillis;
   private int refusals;
+  private volatile int operation;
   private long stallMillis = Long.MAX_VALUE;
   private Optional<String> awaited = Optional.empty();
 
@@ -81,6 +83,12 @@ final class Crew {
     this.nodes = nodes;
     this.services = services;
     this.chains = new ChainWatch(run);
+    run.subscribe(
+        event -> {
+          if (event instanceof Event.OperationStarted(int number)) {
+            operation = number;
+          }
+        });
   }
 
   ChainWatch chains() {
@@ -219,12 +227,16 @@ final class Crew {
     ChainName alpha = ChainName.of(place(node), ChainKind.ALPHA);
     long height = Math.max(chains.lastChange(alpha), chains.height(alpha) - MAX_LAG_BLOCKS);
     boolean isCurrent =
-        holder(node).member().status().stream()
-            .flatMap(status -> status.chains().stream())
-            .anyMatch(
-                chain ->
-                    chain.genesisHash().equals(run.homes().id(alpha).genesis())
-                        && chain.height() >= height);
+        Stream.of(holder(node), desk(node))
+            .distinct()
+            .allMatch(
+                machine ->
+                    machine.member().status().stream()
+                        .flatMap(status -> status.chains().stream())
+                        .anyMatch(
+                            chain ->
+                                chain.genesisHash().equals(run.homes().id(alpha).genesis())
+                                    && chain.height() >= height));
     Terminal.Outcome outcome = command.get();
     if (isCurrent
         && (outcome.exitCode() == ExitCode.NO || outcome.exitCode() == ExitCode.USAGE)
@@ -291,12 +303,17 @@ final class Crew {
   }
 
   /**
-   * Types a command on a node's signing machine. Its signer's operator approves each request that
-   * the command names.
+   * Types a command on any machine of a node. Its signer's operator approves each request that the
+   * command names.
    */
   Terminal.Outcome type(String node, String line, Object... values) {
+    return type(desk(node), line, values);
+  }
+
+  Terminal.Outcome type(NodeHome machine, String line, Object... values) {
+    String node = run.scenario().nodeOf(machine.name());
     awaited = Optional.of(node);
-    Object[] all = ObjectArrays.concat(values, (Object) holder(node).path());
+    Object[] all = ObjectArrays.concat(values, (Object) machine.path());
     Set<String> approved = new HashSet<>();
     while (true) {
       Terminal.Outcome outcome = run.terminal().type(line + " --home %s", all);
@@ -315,24 +332,56 @@ final class Crew {
         .toList();
   }
 
-  /** Returns the machine that has a cluster's seat, or else the node's first machine. */
+  /** Returns the machine that has a cluster's seat, or else the first that responds. */
   NodeHome holder(String node) {
-    return machines(node).stream()
-        .skip(1)
-        .filter(Cluster::holdsSeat)
-        .findFirst()
-        .orElse(run.homes().node(node));
+    List<NodeHome> some = responsive(node);
+    return some.stream().skip(1).filter(Cluster::holdsSeat).findFirst().orElse(some.getFirst());
+  }
+
+  /** Returns the machines of a node that would not keep an operator waiting, or else the first. */
+  List<NodeHome> responsive(String node) {
+    List<NodeHome> all = machines(node);
+    List<NodeHome> some =
+        all.size() == 1
+            ? all
+            : run.loop().ask(() -> all.stream().filter(one -> nodes.responds(one.name())).toList());
+    return some.isEmpty() ? all.subList(0, 1) : some;
+  }
+
+  /**
+   * Returns the machine at which a node's operator sits during this operation. A refusal is no
+   * reason to try another, because all must take every command.
+   */
+  NodeHome desk(String node) {
+    return new Draws(run.scenario().seed()).of(node).of(operation).among(responsive(node));
+  }
+
+  /**
+   * Waits out the timed faults of clusters whose last operation this is, because the runbooks of
+   * the next one need the database and the other machines.
+   */
+  void awaitClusters() {
+    if (!run.scenario().network().clustered().isEmpty()) {
+      await(
+          "the end of a cluster's fault",
+          () -> run.loop().ask(() -> !nodes.strikesCluster(operation)));
+    }
   }
 
   /** Passes the seat to a machine, if it belongs to a cluster. */
   void seat(NodeHome machine) {
-    if (stage().isClustered(run.scenario().nodeOf(machine.name()))) {
+    String node = run.scenario().nodeOf(machine.name());
+    if (stage().isClustered(node)) {
       bringAbout(
           "the seat on " + machine.name(),
           () -> Cluster.holdsSeat(machine),
           () ->
               run.terminal()
-                  .type("cluster seat move %s --home %s", machine.name(), machine.path()));
+                  .type(
+                      "cluster seat move %s --home %s %s",
+                      machine.name(),
+                      desk(node).path(),
+                      canDecide(place(node), "") ? List.of() : List.of("--force")));
     }
   }
 

@@ -73,22 +73,31 @@ final class Drill {
     }
     String last = kept.getLast();
     List<String> witnesses = kept.subList(0, quorum - 1);
-    Optional<SignerHost> signer =
-        crew.services().signer(last).filter(any -> !stage.isClustered(last));
+    Optional<SignerHost> signer = crew.services().signer(last);
     if (signer.isPresent()) {
       signer.get().holdDown(Crew.OPERATOR);
       demand(last, status -> raised(status, "signer-away", ""));
     }
     stop(last::equals);
     witnesses.forEach(node -> demand(node, status -> stalled(node, status)));
+    // The standbys of a stalled validator must raise the alarm too.
+    witnesses.stream()
+        .filter(stage::isClustered)
+        .flatMap(node -> crew.machines(node).stream())
+        .forEach(
+            one ->
+                crew.await(
+                    "the alarm of " + one.name(),
+                    () -> Crew.conditions(one).anyMatch("chain-stalled"::equals)));
     // No operator can stop an outsider, which stays a peer.
-    if (quorum > 1
-        && !hasOutsiders()
-        && !stage.isClustered(kept.getFirst())
-        && draws.of("alone").below(running.size()) == 0) {
+    if (quorum > 1 && !hasOutsiders() && draws.of("alone").below(running.size()) == 0) {
+
       String alone = kept.getFirst();
       stop(node -> !node.equals(alone));
+      NodeHome holder = crew.holder(alone);
+      crew.machines(alone).stream().filter(one -> !one.equals(holder)).forEach(crew::stop);
       demand(alone, Drill::isolated);
+      crew.machines(alone).forEach(crew::start);
     }
     signer.ifPresent(host -> host.release(Crew.OPERATOR));
     stopped.forEach(node -> crew.machines(node).forEach(crew::start));

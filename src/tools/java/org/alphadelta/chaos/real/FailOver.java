@@ -16,15 +16,16 @@ import org.alphadelta.chaos.scenario.ClusterFault;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.ClusterDatabase;
 import org.alphadelta.harness.PgBouncer;
 import org.alphadelta.harness.Ports;
-import org.alphadelta.harness.Postgres;
 import org.alphadelta.harness.Processes;
 import org.alphadelta.harness.Relay;
 import org.alphadelta.harness.SettableClock;
 import org.alphadelta.harness.SmallDisk;
 import org.alphadelta.harness.SystemCommand;
 import org.alphadelta.harness.Waiting;
+import org.alphadelta.harness.simulator.Simulation;
 
 /**
  * Strikes a clustered validator with one {@link ClusterFault}, waits until it signs again, and
@@ -136,46 +137,41 @@ final class FailOver {
   /** Akka's split-brain resolver removes one side from the cluster. Signing goes on. */
   private void cutMachines() {
     long before = dropOuts();
-    followers.forEach(
-        one -> cluster.fromMachines(one).cutFrom(cluster.fromMachines(holder).host()));
-    cluster.fromMachines(holder).cut();
-    survive(() -> crew.await("a machine of " + node + " to drop out", () -> dropOuts() > before));
-    crew.machines(node).forEach(one -> cluster.fromMachines(one).heal());
+    long endMillis = run.loop().nowMillis() + SILENCE_MILLIS;
+    cluster.cutMachines(holder, true);
+    // Simulated machines have no membership.
+    survive(
+        () ->
+            crew.await(
+                "a machine of " + node + " to drop out",
+                () ->
+                    Simulation.isActive()
+                        ? run.loop().nowMillis() > endMillis
+                        : dropOuts() > before));
+    cluster.cutMachines(holder, false);
   }
 
   private long dropOuts() {
-    long count = 0;
-    for (NodeHome machine : crew.machines(node)) {
-      try {
-        count +=
-            Files.readString(run.log(machine.name()))
-                .lines()
-                .filter(line -> line.contains("has dropped out of its cluster"))
-                .count();
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
-    return count;
+    return crew.machines(node).stream()
+        .flatMap(one -> run.logged(one.name()).lines())
+        .filter(line -> line.contains("has dropped out of its cluster"))
+        .count();
   }
 
   private void restore(Runnable save) {
     save.run();
     awaitSignatures();
-    survive(cluster.database()::restore);
+    survive(() -> cluster.restore(Cluster.Copy.SNAPSHOT));
   }
 
   /** Promotes a standby that lacks the latest signatures. */
-  private void promote(boolean losesHolder) throws IOException {
-    try (Relay replication = Relay.to(cluster.database().port())) {
-      Postgres standby = cluster.database().standby(replication.port());
-      replication.cut();
-      awaitSignatures();
-      if (losesHolder) {
-        crew.kill(holder);
-      }
-      cluster.promote(standby);
+  private void promote(boolean losesHolder) {
+    cluster.save(Cluster.Copy.PROMOTION);
+    awaitSignatures();
+    if (losesHolder) {
+      crew.kill(holder);
     }
+    cluster.restore(Cluster.Copy.PROMOTION);
     if (losesHolder) {
       // A signer has every signature, so nothing needs to be recovered.
       Maintenance survivor = new Maintenance(run, crew, followers.getFirst());
@@ -194,7 +190,7 @@ final class FailOver {
 
   private void promoteBeside() throws IOException {
     Relay misled = cluster.toDatabase(followers.getFirst());
-    try (Postgres second = cluster.database().standby(cluster.database().port())) {
+    try (ClusterDatabase second = cluster.database().standby(cluster.database().port())) {
       second.promote();
       misled.redirect(second.port());
       for (NodeHome machine : crew.machines(node)) {
@@ -204,7 +200,7 @@ final class FailOver {
       }
       awaitSilence();
     }
-    survive(() -> misled.redirect(cluster.database().port()));
+    survive(() -> misled.redirect(cluster.port(followers.getFirst())));
   }
 
   private void pool() throws IOException {

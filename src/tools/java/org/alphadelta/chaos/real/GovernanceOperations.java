@@ -449,18 +449,20 @@ final class GovernanceOperations {
   }
 
   /**
-   * Generates a cluster's next key on the holder, as its refusal has asked, and gives it to the
-   * other machines.
+   * Generates a cluster's next key where a refusal has asked for it, copies it, and restarts the
+   * standbys.
    */
   private void distribute(String node, Path key, String passphrase) {
-    run.terminal().adn("keys generate %s --passphrase-file %s", key, passphrase);
+    if (Files.notExists(key)) {
+      run.terminal().adn("keys generate %s --passphrase-file %s", key, passphrase);
+    }
     for (NodeHome machine : crew.machines(node)) {
       if (!key.startsWith(machine.path())) {
         run.terminal().shell("cp -p %s %s", key, machine.path().resolve("keys"));
-        crew.stop(machine);
-        crew.start(machine);
       }
     }
+    NodeHome holder = crew.holder(node);
+    crew.machines(node).stream().filter(one -> !one.equals(holder)).forEach(crew::restart);
   }
 
   /**
@@ -493,7 +495,7 @@ final class GovernanceOperations {
                     run.terminal()
                         .type(
                             "genesis create --from %s --yes --out %s %s",
-                            crew.holder(proposer).path(), folder, differences(before, upgrade))));
+                            crew.desk(proposer).path(), folder, differences(before, upgrade))));
     GenesisPair genesis = run.homes().drafted(folder);
     PairName target = crew.nextPair();
     if (before.proposed().isEmpty()) {
@@ -601,7 +603,7 @@ final class GovernanceOperations {
         () -> {
           Terminal.Outcome yes =
               run.terminal()
-                  .type("proposal vote %s yes --yes --home %s", proposal, crew.holder(node).path());
+                  .type("proposal vote %s yes --yes --home %s", proposal, crew.desk(node).path());
           SignerSetup.request(yes.out() + yes.err()).ifPresent(signer::dismiss);
         };
     dismissYes.run();

@@ -271,7 +271,9 @@ final class Homes {
    * outsiders, and nobody dials a joiner.
    */
   private boolean dials(String from, String to) {
-    if (Stream.of(from, to).anyMatch(scenario.deployment().sentries()::containsKey)) {
+    if (Stream.of(from, to)
+        .map(scenario::nodeOf)
+        .anyMatch(scenario.deployment().sentries()::containsKey)) {
       return false;
     }
     if (scenario.deployment().sentries().keySet().containsAll(scenario.network().members())
@@ -286,8 +288,7 @@ final class Homes {
       return false; // It must find the others through those peers.
     }
     return switch (part(to)) {
-      case GOVERNOR, VALIDATOR, NEWCOMER ->
-          !scenario.nodeOf(original(from)).equals(scenario.nodeOf(original(to)));
+      case GOVERNOR, VALIDATOR, NEWCOMER -> !original(from).equals(original(to));
       case OUTSIDER -> part(from) == Roster.Part.JOINER;
       case JOINER ->
           scenario.deployment().allSentries().contains(to) && dialingSentries.contains(from);
@@ -347,7 +348,9 @@ final class Homes {
   boolean mayBeginWithSnapshot(String name) {
     return part(name) == Roster.Part.JOINER
         || (!scenario.deployment().pruned().isEmpty()
-            && (part(name) == Roster.Part.NEWCOMER || rebuilt.contains(name)));
+            && (part(name) == Roster.Part.NEWCOMER
+                || rebuilt.contains(name)
+                || !scenario.nodeOf(name).equals(name)));
   }
 
   private static void replaceValidatorKey(HomeLayout home, KeyPair keys) {

@@ -196,6 +196,7 @@ final class Life {
 
   /** An upgrade may activate or fail during any operation. */
   private void attend(Operation operation) {
+    crew.awaitClusters();
     governance.catchUp();
     Stage before = attended;
     attended = crew.stage();
@@ -227,7 +228,8 @@ final class Life {
                           || operation.newcomers().contains(node))
               .toList());
     }
-    new Sentries(run).inspect().forEach(crew::record);
+    new Sentries(run).inspect(crew).forEach(crew::record);
+    crew.awaitClusters(); // a late step of an upgrade may have started one
     narrator.after(operation, scene);
   }
 

@@ -75,9 +75,12 @@ final class LogAudit {
         !scenario.byzantine().isEmpty()
             || scenario.faults().stream()
                 .anyMatch(
-                    rule -> rule.does().matches("corrupt|flipped-bit|restored-disk|.*clock.*"));
+                    rule -> rule.does().matches("corrupt|flipped-bit|restored-disk|clock-jump"));
     return nodes.stream()
-        .filter(node -> scenario.faults().stream().noneMatch(rule -> breaksDisk(rule, node)))
+        .filter(
+            node ->
+                scenario.faults().stream()
+                    .noneMatch(rule -> breaksDisk(rule) && scenario.targets(rule).contains(node)))
         .map(
             node -> {
               Optional<String> error =
@@ -113,9 +116,8 @@ final class LogAudit {
         && scenario.deployment().pruned().contains(scenario.nodeOf(line.source()));
   }
 
-  private static boolean breaksDisk(Rule rule, String node) {
-    return rule.node().equals(Optional.of(node))
-        && rule.does().matches("full-disk|io-error|failed-fsync|fail-at-sync|torn-write");
+  private static boolean breaksDisk(Rule rule) {
+    return rule.does().matches("full-disk|io-error|failed-fsync|fail-at-sync|torn-write");
   }
 
   private static boolean accuses(MergedLog.Line line) {

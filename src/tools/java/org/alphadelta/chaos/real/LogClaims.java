@@ -31,7 +31,8 @@ record LogClaims(Scenario scenario, String node, Collection<ObservedChain> chain
   /** Throws {@link MissionFailed} at the first line that is untrue or overdue. */
   void check(MergedLog log) {
     boolean keepsTime =
-        scenario.faults().stream().noneMatch(rule -> rule.does().matches(".*(clock|pause|slow).*"));
+        scenario.faults().stream()
+            .noneMatch(rule -> rule.does().matches("clock-jump|pause|slow-fsync|hung-disk"));
     Map<String, Long> lastMillis = new HashMap<>();
     for (MergedLog.Line line : Iterables.filter(log.lines(), one -> one.source().equals(node))) {
       String text = line.text();

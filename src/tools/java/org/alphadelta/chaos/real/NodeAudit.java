@@ -15,6 +15,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.EventApi.ConditionEventJson;
@@ -25,6 +26,7 @@ import org.alphadelta.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.api.json.GovernanceApi.ProposalsJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.api.json.NodeApi.ClusterJson;
 import org.alphadelta.api.json.NodeApi.ConditionJson;
 import org.alphadelta.api.json.NodeApi.ConditionsJson;
 import org.alphadelta.api.json.NodeApi.EvidenceJson;
@@ -32,6 +34,7 @@ import org.alphadelta.api.json.NodeApi.MissingJson;
 import org.alphadelta.api.json.NodeApi.PeerJson;
 import org.alphadelta.api.json.NodeApi.PeersJson;
 import org.alphadelta.api.json.NodeApi.ReadyJson;
+import org.alphadelta.api.json.NodeApi.SeatJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.api.json.NodeApi.UpgradeJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
@@ -116,7 +119,7 @@ final class NodeAudit {
     for (String node : crew.stage().running()) {
       if (crew.place(node) == crew.stage().pair()
           && run.loop().ask(() -> facts.hasNoExcuse(node))) {
-        audits.add(new NodeAudit(run, crew, facts, node));
+        crew.machines(node).forEach(one -> audits.add(new NodeAudit(run, crew, facts, one.name())));
       }
     }
     audits.forEach(audit -> flaw(audit::metrics)); // The first scrapes share one wait for blocks.
@@ -125,6 +128,9 @@ final class NodeAudit {
 
   private void perform() {
     inspect("status.true", this::status);
+    if (crew.stage().isClustered(validator())) {
+      inspect("cluster.true", this::cluster);
+    }
     inspect("governance.true", this::governance);
     inspect("journal.complete", this::journal);
     inspect("metrics.true", this::metrics);
@@ -137,6 +143,38 @@ final class NodeAudit {
     }
     inspect("events.true", this::events);
     inspect("accounts.proven", this::proofs);
+  }
+
+  private String validator() {
+    return run.scenario().nodeOf(node.name());
+  }
+
+  /** Returns the holder according to the database, so that no machine chooses how it is judged. */
+  private Optional<String> holder() {
+    return crew.services().cluster(validator()).read().flatMap(Event.SeatRead::holder);
+  }
+
+  private boolean isStandby() {
+    return crew.stage().isClustered(validator()) && !holder().equals(Optional.of(node.name()));
+  }
+
+  private void cluster() {
+    ClusterJson shown = get("/v1/cluster", ClusterJson.class);
+    expect("the holder", shown.seat().flatMap(SeatJson::holder), holder());
+    expect(
+        "the last takeover",
+        shown.takeovers().stream().findFirst().map(one -> one.machine()),
+        holder());
+    expect(
+        "the ready machines",
+        shown.seat().stream()
+            .flatMap(seat -> seat.members().stream())
+            .map(one -> one.ready() ? one.name() : one.toString())
+            .toList(),
+        crew.machines(validator()).stream().map(NodeHome::name).toList());
+    if (crew.isMember(validator())) {
+      run.terminal().on(node.build()).type("cluster status --home %s", node.path()).orThrow();
+    }
   }
 
   private void inspect(String name, Runnable check) {
@@ -216,9 +254,9 @@ final class NodeAudit {
         expect("the highest recent round of " + kind, observed(kind, NodeAudit::recentRound), 0);
       }
     }
-    if (crew.isMember(node.name())) {
+    if (crew.isMember(validator()) && !isStandby()) {
       Set<String> linked = names(peers().stream().flatMap(peer -> peer.validator().stream()));
-      linked.add(node.name());
+      linked.add(validator());
       expect("the working validators without a link", Sets.difference(working(), linked), Set.of());
     }
   }
@@ -245,9 +283,12 @@ final class NodeAudit {
     expect("its role" + of, chain.role(), role.map(Role::label).orElse("observer"));
     expect("the number of validators" + of, chain.committeeSize(), committee.size());
     expect("a stall or an end" + of, chain.concluded() || chain.liveness().stalled(), false);
-    expect("its activity" + of, chain.activity(), role.isPresent() ? "validating" : "following");
+    expect(
+        "its activity" + of,
+        chain.activity(),
+        role.isPresent() && !isStandby() ? "validating" : "following");
     expect("its newest block" + of, chain.headHash(), block(chain.chain(), chain.height()).hash());
-    if (role.isPresent()) {
+    if (role.isPresent() && !isStandby()) {
       expect(
           "the watched validators" + of,
           chain.liveness().online() + chain.liveness().missing().size(),
@@ -330,7 +371,7 @@ final class NodeAudit {
         "whether it counts the rounds" + of,
         growth.applyAsLong("adn_block_rounds_count") > 0,
         true);
-    if (crew.isMember(node.name())) {
+    if (crew.isMember(validator()) && !isStandby()) {
       grows.accept("adn_block_interval_seconds_sum", millis);
       for (String name : List.of("adn_signatures_made_total", "adn_round_duration_seconds_count")) {
         expect("whether " + name + of + " grows", growth.applyAsLong(name) > 0, true);
@@ -570,7 +611,10 @@ final class NodeAudit {
   private long startHeight() {
     String chain = observed(ChainKind.ALPHA, alpha -> alpha.id().genesis().brief());
     return Pattern.compile(chain + ".* from a snapshot of alpha (\\d+)")
-        .matcher(run.logged(node.name()))
+        .matcher(
+            crew.machines(validator()).stream()
+                .map(one -> run.logged(one.name()))
+                .collect(Collectors.joining()))
         .results()
         .mapToLong(line -> Long.parseLong(line.group(1)))
         .max()

@@ -59,7 +59,7 @@ final class NodeLauncher implements AutoCloseable {
 
   private static boolean suffers(Scenario scenario, String node, Set<HostFault> faults) {
     return scenario.faults().stream()
-        .filter(rule -> rule.node().equals(Optional.of(node)))
+        .filter(rule -> scenario.targets(rule).contains(node))
         .flatMap(rule -> Labeled.of(HostFault.class, rule.does()).stream())
         .anyMatch(faults::contains);
   }

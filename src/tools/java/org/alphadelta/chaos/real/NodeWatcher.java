@@ -22,7 +22,9 @@ import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.cli.client.EventReader;
+import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.harness.simulator.Simulation;
@@ -34,6 +36,7 @@ import org.alphadelta.ledger.CommittedBlock;
  */
 final class NodeWatcher implements AutoCloseable {
   private static final long POLL_MILLIS = 300;
+  private static final long PROBE_MILLIS = 2_000;
 
   /** The time that a node usually needs to store a block after its precommit. */
   private static final long STORE_MILLIS = 30;
@@ -69,6 +72,9 @@ final class NodeWatcher implements AutoCloseable {
     onDisk.forEach(stored -> fetched.put(stored.chain(), stored.height()));
     threads.add(run.loop().inBackground("blocks of " + node.name(), this::followBlocks));
     threads.add(run.loop().inBackground("journal of " + node.name(), this::followJournal));
+    if (Simulation.isActive() && run.scenario().isInCluster(node.name())) {
+      threads.add(run.loop().inBackground("liveness of " + node.name(), this::probeLiveness));
+    }
   }
 
   /** Reports that the node has this block, or will have it in a moment. */
@@ -170,6 +176,20 @@ final class NodeWatcher implements AutoCloseable {
   private boolean mayLackFirstBlocks(ChainName chain) {
     return run.homes().isPruned(node.name())
         || (run.homes().mayBeginWithSnapshot(node.name()) && fetched.getOrDefault(chain, 0L) == 0);
+  }
+
+  /** A closed port is no answer, so it is not recorded. */
+  private void probeLiveness() {
+    while (!closed) {
+      try {
+        node.member().node().get("/livez");
+      } catch (OperatorError e) {
+        if (e.exitCode() != ExitCode.UNREACHABLE || NodeHttpClient.isNotReady(e)) {
+          post(() -> run.record(new Event.LivenessFailed(node.name(), e.lines().getFirst())));
+        }
+      }
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PROBE_MILLIS));
+    }
   }
 
   private void followJournal() {

@@ -20,6 +20,8 @@ import org.alphadelta.chaos.real.node.NodeAgent;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Span;
+import org.alphadelta.chaos.scenario.Trigger;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.ChainKind;
@@ -58,6 +60,14 @@ final class Nodes implements Machines {
   private final NodeLauncher launcher;
   private final Services services;
   private final PowerCuts power;
+  private final ClusterFaults clusters;
+
+  /** Each fault that is on, and the same fault with the machine that it has chosen. */
+  private final Map<Rule, Rule> aimed = new LinkedHashMap<>();
+
+  /** The hung disks that have held a sync back. */
+  private final Set<Rule> hanging = new HashSet<>();
+
   private final Map<String, SupervisedNode> nodes = new LinkedHashMap<>();
   private final Map<Rule, HostFault> active = new LinkedHashMap<>();
   private final Map<Rule, CompletableFuture<Path>> images = new HashMap<>();
@@ -79,6 +89,7 @@ final class Nodes implements Machines {
     this.run = run;
     this.launcher = launcher;
     this.power = new PowerCuts(run, this::get, services);
+    this.clusters = new ClusterFaults(run, this::get, services);
     for (NodeHome home : run.homes().nodes()) {
       SupervisedNode node = new SupervisedNode(run, home, launcher, this::explain);
       node.holdDown(UNBORN);
@@ -93,6 +104,29 @@ final class Nodes implements Machines {
 
   PowerCuts power() {
     return power;
+  }
+
+  ClusterFaults clusters() {
+    return clusters;
+  }
+
+  boolean responds(String machine) {
+    SupervisedNode node = get(machine);
+    return node.isUp() && !node.isFrozen() && faultsOf(node).stream().noneMatch(hanging::contains);
+  }
+
+  /**
+   * Returns whether a cluster still suffers from a timed fault of the operations up to this one.
+   */
+  boolean strikesCluster(int operation) {
+    return clusters.isBusy()
+        || aimed.keySet().stream()
+            .anyMatch(
+                rule ->
+                    rule.duration().isPresent()
+                        && rule.at().filter(Trigger::repeats).isEmpty()
+                        && rule.during().orElse(Span.ALL).last() <= operation
+                        && rule.node().filter(run.scenario()::isInCluster).isPresent());
   }
 
   List<SupervisedNode> all() {
@@ -115,6 +149,7 @@ final class Nodes implements Machines {
     over = true;
     syncsLeft.clear();
     power.end();
+    clusters.end();
     all().forEach(node -> node.holdDown(GONE));
   }
 
@@ -122,7 +157,11 @@ final class Nodes implements Machines {
     if (event instanceof Event.NodeStarted(String name)) {
       get(name)
           .simulated()
-          .ifPresent(process -> process.onSync(file -> syncing(get(name), process, file)));
+          .ifPresent(
+              process -> {
+                process.onSync(file -> syncing(get(name), process, file));
+                process.hangDisk(file -> hangs(get(name), file));
+              });
     }
     if (event instanceof Event.RuleFired fired
         && run.scenario().faults().stream()
@@ -137,9 +176,18 @@ final class Nodes implements Machines {
 
   @Override
   public void inject(HostFault fault, Rule rule, Draws draws) {
-    if (over) {
-      return;
+    if (!over) {
+      clusters
+          .aim(fault, rule, draws)
+          .ifPresent(
+              own -> {
+                aimed.put(rule, own);
+                strike(fault, own, draws);
+              });
     }
+  }
+
+  private void strike(HostFault fault, Rule rule, Draws draws) {
     if (fault.cutsPower()) {
       power.inject(fault, rule, draws);
       return;
@@ -152,9 +200,6 @@ final class Nodes implements Machines {
           SIGNER_POWER_LOSS_AT_SYNC,
           COMMAND_POWER_LOSS,
           TOTAL_POWER_LOSS,
-          DATABASE_ROLLBACK,
-          DATABASE_WRITE_ERROR,
-          DATABASE_RESTORE,
           STANDBY_POWER_LOSS,
           LOST_DISK,
           SIGNER_POWER_LOSS ->
@@ -177,10 +222,19 @@ final class Nodes implements Machines {
         services.inBackground(services.signer(node.home().name()).orElseThrow()::cut);
         fired(rule, "cuts the link to the signer");
       }
-      case DATABASE_RESTART -> {
-        services.inBackground(services.cluster(node.home().name())::restartDatabase);
-        fired(rule, "restarts the database");
-      }
+      case DATABASE_RESTART,
+          DATABASE_KILL,
+          DATABASE_ROLLBACK,
+          DATABASE_RESTORE,
+          DATABASE_WRITE_ERROR,
+          DATABASE_CLOCK_JUMP,
+          DATABASE_CUT,
+          MACHINES_CUT,
+          PEERS_CUT,
+          SEAT_MOVE ->
+          clusters.inject(fault, rule, draws);
+      case HUNG_DISK -> {} // each sync asks for the active faults
+
       case KILL_AT_SYNC, FAIL_AT_SYNC ->
           syncsLeft.put(rule, rule.arguments().number("sync").orElse(1));
       case RESTART_STORM -> storm(rule, node);
@@ -192,8 +246,9 @@ final class Nodes implements Machines {
   }
 
   @Override
-  public void lift(HostFault fault, Rule rule) {
-    if (over) {
+  public void lift(HostFault fault, Rule given) {
+    Rule rule = aimed.remove(given);
+    if (over || rule == null) {
       return;
     }
     if (fault.cutsPower()) {
@@ -203,7 +258,10 @@ final class Nodes implements Machines {
     SupervisedNode node = get(rule.node().orElseThrow());
     active.remove(rule);
     syncsLeft.remove(rule);
-    if (NodeAgent.FAULTS.contains(fault)) {
+    hanging.remove(rule);
+    if (fault.needsCluster()) {
+      clusters.lift(fault, rule);
+    } else if (NodeAgent.FAULTS.contains(fault)) {
       launcher.agent(node.home().name()).orElseThrow().lift(fault, rule);
     } else if (fault == HostFault.RESTORED_DISK) {
       restoreDisk(rule, node);
@@ -249,6 +307,27 @@ final class Nodes implements Machines {
         process.pause(true);
       }
     }
+  }
+
+  /** Runs on a thread of the node, like {@link #syncing}. */
+  private boolean hangs(SupervisedNode node, Path file) {
+    for (Rule rule : faultsOf(node)) {
+      if (!over
+          && active.get(rule) == HostFault.HUNG_DISK
+          && file.normalize()
+              .startsWith(
+                  node.home()
+                      .path()
+                      .resolve(rule.arguments().text("directory").orElse(""))
+                      .normalize())) {
+        if (hanging.add(rule)) {
+          run.loop()
+              .execute(() -> fired(rule, "holds back a sync of " + run.computers().name(file)));
+        }
+        return true;
+      }
+    }
+    return false;
   }
 
   private void storm(Rule rule, SupervisedNode node) {
@@ -319,7 +398,7 @@ final class Nodes implements Machines {
     String name = node.home().name();
     List<Rule> faults =
         faultsOf(node).stream()
-            .filter(Nodes::stops)
+            .filter(rule -> stops(rule) || hanging.contains(rule))
             .filter(rule -> !syncsLeft.containsKey(rule))
             .toList();
     if (!faults.isEmpty() || troubledStart.getOrDefault(name, 0) == node.starts()) {

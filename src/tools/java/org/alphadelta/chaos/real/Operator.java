@@ -66,7 +66,7 @@ public final class Operator {
    * next value.
    */
   public Terminal.Outcome type(String node, String line, Object... values) {
-    return crew.type(known(node), line, values);
+    return crew.type(crew.holder(known(node)), line, values);
   }
 
   /**

@@ -170,6 +170,9 @@ final class PowerCuts implements Machines, Computers.Listener {
     if (place.isSigner()) {
       services.inBackground(() -> services.signer(place.node()).orElseThrow().holdDown(id));
     } else {
+      if (run.scenario().isInCluster(place.node())) {
+        services.cluster(run.scenario().nodeOf(place.node())).losePower(place.node());
+      }
       nodes.apply(place.node()).holdDown(id);
       nodes.apply(place.node()).losePower();
       services.archiveLostPower(place.node());

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.check.RunFacts;
@@ -75,19 +74,21 @@ public final class RealRun {
   public static List<String> refusals(Scenario scenario) {
     List<String> refusals = new ArrayList<>();
     refusals.addAll(ofDeployment(scenario));
-    Sentries.refusal(scenario).ifPresent(refusals::add);
+
     ScenarioGenesisFiles.refusal(scenario).ifPresent(refusals::add);
 
     for (Rule rule : scenario.faults()) {
       Labeled.of(HostFault.class, rule.does())
-          .flatMap(fault -> ofFault(fault, rule.node().orElse(""), scenario.firstStage()))
+          .flatMap(fault -> ofFault(fault, rule, scenario))
           .ifPresent(why -> refusals.add("'" + rule.id() + "' " + why));
     }
 
     return List.copyOf(refusals);
   }
 
-  private static Optional<String> ofFault(HostFault fault, String node, Stage first) {
+  private static Optional<String> ofFault(HostFault fault, Rule rule, Scenario scenario) {
+    String node = rule.node().orElse("");
+    Stage first = scenario.firstStage();
     if (!fault.entry().runsOn().contains(Mode.SIM)) {
       return Optional.of("runs only in the engine simulator. Remove it, or use --on engine.");
     }
@@ -95,18 +96,19 @@ public final class RealRun {
       return Optional.of("needs a signer. Add " + node + " to 'network.remote-signers'.");
     }
     return Optional.of("needs a cluster. Add " + node + " to 'network.clustered'.")
-        .filter(any -> fault.needsCluster() && !first.isClustered(node));
+        .filter(any -> rule.arguments().text("machine").isPresent() && !scenario.isInCluster(node));
   }
 
   private static List<String> ofDeployment(Scenario scenario) {
     List<String> refusals = new ArrayList<>();
     Stage first = scenario.firstStage();
-    Predicate<String> deployed = node -> first.hasSigner(node) || first.isClustered(node);
+
     if (!scenario.isLife()
-        && (scenario.validators().stream().anyMatch(deployed)
+        && scenario.network().clustered().isEmpty()
+        && (scenario.validators().stream().anyMatch(first::hasSigner)
             || !scenario.deployment().equals(Deployment.DEFAULT))) {
       refusals.add(
-          "A cluster, a signer or another deployment needs operators. Add 'life = [{ does = wait }]'.");
+          "A signer or another deployment needs operators. Add 'life = [{ does = wait }]'.");
     }
     scenario.byzantine().stream()
         .filter(first::isClustered)
@@ -120,6 +122,7 @@ public final class RealRun {
             rule ->
                 !scenario.deployment().relays()
                     && (Labeled.of(NetworkFault.class, rule.does()).isPresent()
+                        || rule.does().equals(HostFault.PEERS_CUT.label())
                         || rule.at()
                             .filter(at -> at.signs().isPresent() || at.round().isPresent())
                             .isPresent()))
@@ -217,9 +220,10 @@ public final class RealRun {
               options.facts());
       history.subscribe(logbook::follow);
       run.subscribe(homes::follow);
-      new Sentries(run).configure();
+
       try (Services services = new Services(run)) {
         services.deploy();
+        new Sentries(run).configure();
         try (NodeLauncher launcher = new NodeLauncher(run);
             Supervisor supervisor = new Supervisor(run, launcher, services, options)) {
           relays.serve(

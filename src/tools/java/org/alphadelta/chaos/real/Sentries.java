@@ -5,10 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.scenario.Deployment;
-import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.ConfigLoader;
@@ -21,14 +20,6 @@ import org.alphadelta.core.chain.NetworkId;
  * Puts validators behind their sentries (docs/tasks/sentries.md), and checks that they stay there.
  */
 record Sentries(RunContext run) {
-  /** Returns why a scenario's sentries cannot run, if they cannot. */
-  static Optional<String> refusal(Scenario scenario) {
-    Deployment given = scenario.deployment();
-    if (scenario.network().clustered().stream().anyMatch(given.sentries()::containsKey)) {
-      return Optional.of("A run cannot put a cluster behind sentries. Choose another validator.");
-    }
-    return Optional.empty();
-  }
 
   /** Gives each private validator and its sentries each other's node keys. */
   void configure() {
@@ -40,14 +31,16 @@ record Sentries(RunContext run) {
   boolean configure(String node, Stage stage) {
     for (String validator : validators()) {
       if (validator.equals(node)) {
-        set(
-            node,
-            "adn.p2p.sentries",
-            of(node).stream().map(one -> nodeKey(one) + "@" + address(one)).toList());
+        for (String machine : stage.deployment().machinesOf(node, stage.committee())) {
+          set(
+              machine,
+              "adn.p2p.sentries",
+              of(node).stream().map(one -> nodeKey(one) + "@" + address(one)).toList());
+        }
         return true;
       }
       if (of(validator).contains(node)) {
-        set(node, "adn.p2p.guarded-peers", List.of(nodeKey(validator)));
+        set(node, "adn.p2p.guarded-peers", machines(validator).map(this::nodeKey).toList());
         if (stays(validator, stage)) {
           NodeHome sentry = run.homes().node(node);
           run.homes().pin(sentry, run.homes().pins(stage.place(validator)));
@@ -162,9 +155,12 @@ record Sentries(RunContext run) {
   }
 
   /** Checks that each private validator that responds has direct links only to its sentries. */
-  List<Event> inspect() {
+  List<Event> inspect(Crew crew) {
     return run.scenario().deployment().sentries().entrySet().stream()
-        .flatMap(one -> inspect(one.getKey(), one.getValue()).stream())
+        .flatMap(
+            one ->
+                crew.responsive(one.getKey()).stream()
+                    .flatMap(machine -> inspect(machine.name(), one.getValue()).stream()))
         .toList();
   }
 
@@ -189,5 +185,9 @@ record Sentries(RunContext run) {
 
   private String address(String node) {
     return run.homes().address(node).toString();
+  }
+
+  private Stream<String> machines(String node) {
+    return run.scenario().deployment().machinesOf(node, run.scenario().network()).stream();
   }
 }

@@ -121,7 +121,12 @@ final class Services implements AutoCloseable {
     // All archives share one host, so late nodes cannot find them at the usual port.
     String peers =
         run.homes().nodes().stream()
-            .filter(other -> !run.scenario().deployment().sentries().containsKey(other.name()))
+            .filter(
+                other ->
+                    !run.scenario()
+                        .deployment()
+                        .sentries()
+                        .containsKey(run.scenario().nodeOf(other.name())))
             .map(other -> "127.0.0.1:" + other.member().p2pPort())
             .collect(Collectors.joining(","));
     Process process =

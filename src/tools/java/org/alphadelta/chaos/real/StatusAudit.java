@@ -51,6 +51,7 @@ final class StatusAudit {
     wrong.clear();
     if (run.facts().isHonest(node) && !run.facts().isDamaged(node)) {
       conditions(status);
+      status.seat().ifPresent(seat -> expect("its machine", seat.machine(), node));
       for (ChainStatusJson shown : status.chains()) {
         run.homes()
             .chain(shown.genesisHash())
@@ -85,6 +86,10 @@ final class StatusAudit {
     if (!("|" + expected + "|").contains("|" + found + "|")) {
       wrong.put(subject, "found " + found + ", expected " + expected);
     }
+  }
+
+  private static boolean isStandby(StatusJson status) {
+    return status.seat().filter(seat -> !seat.held()).isPresent() && status.validator().isEmpty();
   }
 
   private static boolean has(StatusJson status, String code, String subject) {
@@ -150,7 +155,9 @@ final class StatusAudit {
       }
       if (run.facts().alphaOf(chain.name()).split().isEmpty()) {
         String usual =
-            shown.role().equals("observer") ? "following" : "validating|below-watermark|barred";
+            shown.role().equals("observer") || isStandby(status)
+                ? "following"
+                : "validating|below-watermark|barred";
         expect(
             "its activity" + of,
             shown.activity(),

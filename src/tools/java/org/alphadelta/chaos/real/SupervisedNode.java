@@ -62,7 +62,7 @@ final class SupervisedNode {
   private Optional<NodeWatcher> watcher = Optional.empty();
   private List<StoppedChain> onDisk = List.of();
   private OptionalInt expectedExit = OptionalInt.empty();
-  private boolean cutOff;
+  private int cuts;
   private int starts;
   private long sinceMillis;
 
@@ -190,11 +190,11 @@ final class SupervisedNode {
 
   /** Makes the relays lose all messages from and to this node, or ends that. */
   void cutOff(boolean cut) {
-    cutOff = cut;
+    cuts += cut ? 1 : -1;
   }
 
   boolean isCutOff() {
-    return cutOff;
+    return cuts > 0;
   }
 
   void freeze(String reason) {

@@ -156,6 +156,7 @@ final class Supervisor implements AutoCloseable {
       traffic.begin();
       overload.measure();
       clients.begin();
+      nodes.clusters().begin();
       tick();
       Thread operators = loop.inBackground(Logbook.OPERATORS, this::operate);
       try {

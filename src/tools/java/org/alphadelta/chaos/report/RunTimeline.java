@@ -137,6 +137,8 @@ final class RunTimeline implements Consumer<Entry> {
           notes.add(new Note(now, e.node(), "has its disk damaged or rolled back"));
       case Event.GenesisCreated e -> {}
       case Event.NodePlaced e -> {}
+      case Event.SeatRead e -> {}
+      case Event.LivenessFailed e -> {}
       case Event.MessageSent e -> {}
       case Event.MessageDelivered e -> {}
       case Event.MessageLost e -> {}

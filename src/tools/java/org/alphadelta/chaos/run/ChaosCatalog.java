@@ -18,6 +18,7 @@ import org.alphadelta.chaos.real.CustomOperation;
 import org.alphadelta.chaos.real.RealRun;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.ClusterFault;
 import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Extensions;
 import org.alphadelta.chaos.scenario.Mode;
@@ -203,11 +204,14 @@ public record ChaosCatalog(
       case SIM ->
           Stream.concat(
                   RealRun.refusals(scenario).stream(),
-                  Stream.of("PostgreSQL and tokens need real processes. Use --on real.")
-                      .filter(
-                          any ->
-                              !scenario.network().clustered().isEmpty()
-                                  || !scenario.deployment().tokens().isEmpty()))
+                  Stream.concat(
+                          scenario.deployment().tokens().stream().map(any -> "A token"),
+                          scenario.life().stream()
+                              .flatMap(one -> one.fault().stream())
+                              .filter(ClusterFault::needsRealProcesses)
+                              .map(fault -> "The fault " + fault))
+                      .distinct()
+                      .map(part -> part + " needs real processes. Use --on real."))
               .toList();
       case ENGINE ->
           scenario.isLife() || !scenario.deployment().equals(Deployment.DEFAULT)

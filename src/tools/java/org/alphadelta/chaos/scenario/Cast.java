@@ -82,6 +82,14 @@ record Cast(
           Optional.of("needs a joiner. Add { does = join, node = j1 } to 'life'.")
               .filter(text -> !joins);
       case LIFE -> Optional.of("needs operations. Add a 'life'.").filter(text -> life.isEmpty());
+      case CLUSTER ->
+          life.isEmpty()
+              ? outside(node, "validator", network.members())
+              : node.filter(
+                      name ->
+                          network.clustered().stream()
+                              .noneMatch(one -> deployment.machinesOf(one, network).contains(name)))
+                  .map(name -> "needs a cluster. Add " + name + " to 'network.clustered'.");
       case SENTRIES ->
           Optional.of("needs tunnels. Add 'network.sentries.v1 = [s1, s2]'.")
               .filter(text -> deployment.sentries().isEmpty());

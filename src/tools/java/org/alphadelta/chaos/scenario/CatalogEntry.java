@@ -56,6 +56,8 @@ public record CatalogEntry(
     YES_VOTE,
     JOINER,
     LIFE,
+    /** The node runs on several machines. Without a life, the rule implies that. */
+    CLUSTER,
     /** A validator stands behind sentries, so the run has tunnels. */
     SENTRIES,
 

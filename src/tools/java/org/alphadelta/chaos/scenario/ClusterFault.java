@@ -1,6 +1,7 @@
 package org.alphadelta.chaos.scenario;
 
 import java.util.Optional;
+import java.util.Set;
 import org.alphadelta.core.Labeled;
 
 /**
@@ -31,6 +32,11 @@ public enum ClusterFault implements Labeled {
   public boolean strikes(Scenario scenario, String node) {
     return scenario.life().stream()
         .anyMatch(one -> one.fault().equals(Optional.of(this)) && one.node().equals(node));
+  }
+
+  /** Returns whether the fault needs a mount or another program. */
+  public boolean needsRealProcesses() {
+    return Set.of(POOLER, CLOCK, FULL_DISK).contains(this);
   }
 
   @Override

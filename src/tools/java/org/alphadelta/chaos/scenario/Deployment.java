@@ -89,4 +89,9 @@ public record Deployment(
         parameters,
         new TreeMap<>());
   }
+
+  public Deployment withMachines(int count) {
+    return new Deployment(
+        startsAs, relays, tokens, pruned, count, archives, settings, parameters, sentries);
+  }
 }

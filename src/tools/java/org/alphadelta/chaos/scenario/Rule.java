@@ -90,4 +90,17 @@ public record Rule(
         ? Optional.of(span)
         : Optional.empty();
   }
+
+  /** Returns the same fault for another node. */
+  public Rule on(String node) {
+    return new Rule(
+        id,
+        does,
+        actor,
+        window,
+        at,
+        duration,
+        chance,
+        arguments.with("node", new Arguments.Text(node)));
+  }
 }

@@ -198,6 +198,41 @@ public record Scenario(
         .orElse(machine);
   }
 
+  /** Returns whether a machine has begun as a part of a cluster. */
+  public boolean isInCluster(String machine) {
+    return network.clustered().contains(nodeOf(machine));
+  }
+
+  /**
+   * Returns "holder" or "standby" if a fault chooses its machine by that role. Without a life, the
+   * machines have no names, and the holder is the default.
+   */
+  public Optional<String> aim(Rule fault) {
+    return fault
+        .node()
+        .filter(this::isInCluster)
+        .flatMap(
+            any ->
+                fault.does().matches("standby-power-loss|seat-move")
+                    ? Optional.of("standby")
+                    : fault
+                        .arguments()
+                        .text("machine")
+                        .or(() -> Optional.of("holder").filter(role -> !isLife())));
+  }
+
+  /** Returns the machines that a fault may strike. */
+  public List<String> targets(Rule fault) {
+    return fault
+        .node()
+        .map(
+            node ->
+                aim(fault).isPresent()
+                    ? deployment.machinesOf(nodeOf(node), network)
+                    : List.of(node))
+        .orElse(List.of());
+  }
+
   /** Returns the founders, followed by the nodes that a change may bring into the committee. */
   public List<String> validators() {
     return network.withNewcomersOf(life).members();
@@ -231,6 +266,6 @@ public record Scenario(
 
   /** Returns whether no fault changes a machine's clock. */
   public boolean hasTrueClocks() {
-    return faults().stream().noneMatch(rule -> rule.does().contains("clock"));
+    return faults().stream().noneMatch(rule -> rule.does().equals("clock-jump"));
   }
 }

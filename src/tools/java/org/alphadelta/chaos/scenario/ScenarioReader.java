@@ -10,6 +10,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.CatalogEntry.Category;
 import org.alphadelta.core.OperatorError;
 
@@ -178,7 +179,7 @@ public final class ScenarioReader {
         name,
         root.get("about").text().orElse(""),
         root.get("seed").number(Long.MIN_VALUE, Long.MAX_VALUE).orElse(Defaults.SEED),
-        network,
+        life.isEmpty() ? withImpliedClusters(network) : network,
         load(root.get("load")),
         root.get("load")
             .get("workload")
@@ -191,6 +192,22 @@ public final class ScenarioReader {
         expectations(root.get("expect"), cast),
         deployment,
         life);
+  }
+
+  private Scenario.Network withImpliedClusters(Scenario.Network network) {
+    Stream<String> implied =
+        rules.keySet().stream()
+            .filter(
+                rule ->
+                    catalog
+                        .find(rule.does())
+                        .orElseThrow()
+                        .needs()
+                        .contains(CatalogEntry.Need.CLUSTER))
+            .flatMap(rule -> rule.node().stream());
+    return network.with(
+        Stream.concat(network.clustered().stream(), implied).distinct().toList(),
+        network.signers());
   }
 
   private void checkTopLevel() {

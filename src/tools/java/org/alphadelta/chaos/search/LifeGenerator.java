@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Arguments.Text;
 import org.alphadelta.chaos.scenario.Catalog;
+import org.alphadelta.chaos.scenario.ClusterFault;
 import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Operation;
@@ -91,23 +92,34 @@ public final class LifeGenerator {
   private final List<String> founders;
   private final List<String> liars;
   private final boolean hasFaults;
+  private final boolean hasCluster;
   private final List<Operation> life = new ArrayList<>();
 
-  private LifeGenerator(Catalog catalog, Dice dice) {
+  private LifeGenerator(Catalog catalog, Dice dice, boolean hasCluster) {
+    this.hasCluster = hasCluster;
     this.catalog = catalog;
     this.dice = dice;
-    founders = Defaults.names(0, dice.among(List.of(1, 2, 3, 4, 4, 4, 4, 4, 5, 5, 6, 7)));
+    founders =
+        Defaults.names(
+            0,
+            dice.among(
+                hasCluster
+                    ? List.of(1, 2, 2, 3, 3, 4, 4, 4, 4, 5)
+                    : List.of(1, 2, 3, 4, 4, 4, 4, 4, 5, 5, 6, 7)));
     liars =
         dice.oneIn(12)
             ? List.of(OUTSIDER)
             : dice.some(dice.between(0, Tolerance.of(founders.size())), founders);
-    hasFaults = !dice.oneIn(3);
+    hasFaults = hasCluster || !dice.oneIn(3);
   }
 
-  /** Returns the same life for the same seed. */
-  public static Scenario draw(Catalog catalog, long seed) {
+  /**
+   * Returns the same life for the same seed. One with a cluster is smaller, because each machine
+   * costs as much as a node.
+   */
+  public static Scenario draw(Catalog catalog, long seed, boolean hasCluster) {
     Dice dice = new Dice(seed);
-    return Stream.generate(() -> new LifeGenerator(catalog, dice).draw(seed))
+    return Stream.generate(() -> new LifeGenerator(catalog, dice, hasCluster).draw(seed))
         .flatMap(Optional::stream)
         .findFirst()
         .orElseThrow();
@@ -117,7 +129,7 @@ public final class LifeGenerator {
     LifeModel first = deployment();
     LifeTolerance now = new LifeTolerance(first, Set.copyOf(liars));
     List<Rule> rules = new ArrayList<>();
-    int length = dice.between(4, 9);
+    int length = dice.between(4, hasCluster ? 6 : 9);
     while (life.size() < length || isUnfinished(now.model())) {
       LifeModel model = now.model();
       Optional<Operation> next = next(now, life.size() >= length);
@@ -128,11 +140,15 @@ public final class LifeGenerator {
       rules.addAll(new LifeTrouble(catalog, dice, liars, life, model).draw(hasFaults));
       now = now.after(next.get());
     }
-    if (4 * now.model().past.size() < 3 * life.size()) {
+    if (4 * now.model().past.size() < 3 * life.size()
+        || (hasCluster
+            && rules.stream()
+                .flatMap(rule -> rule.node().stream())
+                .noneMatch(first::isClustered))) {
       return Optional.empty();
     }
     Operation drill = new Operation(Kind.DRILL, Arguments.NONE);
-    if (dice.oneIn(2) && now.survives(drill)) {
+    if (dice.oneIn(hasCluster ? 5 : 2) && now.survives(drill)) {
       life.add(drill);
     }
     List<String> pruned =
@@ -185,6 +201,9 @@ public final class LifeGenerator {
     if (model.hasSnapshot() && model.deployment.pruned().containsAll(newNames(1))) {
       return operations(List.of(Kind.JOIN), model, false).limit(2).toList();
     }
+    if (hasCluster && model.proposals == 0 && dice.oneIn(4)) {
+      return operations(List.of(Kind.FAIL_OVER), model, false).limit(2).toList();
+    }
     if (last.kind() == Kind.LAG) {
       return List.of(Operation.of(dice.among(List.of(Kind.PAY, Kind.EXCHANGE)), last.node()));
     }
@@ -204,11 +223,11 @@ public final class LifeGenerator {
     return Stream.generate(() -> operation(dice.among(kinds), model, fails)).limit(MAX_DRAWS);
   }
 
-  /** Clusters and tokens are rare, because they need real processes. */
+  /** Tokens are rare, because they need real processes. */
   private LifeModel deployment() {
     List<String> special = dice.some(2, honest(founders));
     boolean real = dice.oneIn(10);
-    List<String> clustered = real ? each(2, special) : List.of();
+    List<String> clustered = hasCluster ? dice.some(dice.oneIn(6) ? 2 : 1, special) : List.of();
     int governors = dice.oneIn(2) ? founders.size() : dice.between(1, founders.size());
     Scenario.Network network =
         BLANK
@@ -225,7 +244,7 @@ public final class LifeGenerator {
                         .toList(),
                     Scenario.Signers.NONE.distance()));
     SortedMap<String, List<String>> sentries = new TreeMap<>();
-    if (clustered.isEmpty() && dice.oneIn(4)) {
+    if (dice.oneIn(4)) {
       sentries.put(dice.among(special), List.of("s1", "s2").subList(0, dice.between(1, 2)));
     }
     List<String> pruned =
@@ -239,7 +258,7 @@ public final class LifeGenerator {
             hasFaults && dice.oneIn(2),
             real ? each(2, special) : List.of(),
             pruned,
-            Deployment.DEFAULT.machines(),
+            hasCluster && dice.oneIn(4) ? 3 : Deployment.DEFAULT.machines(),
             archives,
             List.of(),
             new TreeMap<>(Map.of("voting-period", votingPeriod())),
@@ -275,7 +294,17 @@ public final class LifeGenerator {
           case FAIL_OVER ->
               subject(kind, model, fails)
                   .with(
-                      "fault", word("kill", "database-cut", "database-restart", "move", "restart"));
+                      "fault",
+                      new Text(
+                          dice.among(
+                                  Stream.of(ClusterFault.values())
+                                      .filter(
+                                          fault ->
+                                              !fault.needsRealProcesses()
+                                                  && (fault != ClusterFault.PEERS_CUT
+                                                      || model.deployment.relays()))
+                                      .toList())
+                              .label()));
           case STOP -> sometimes(2, "kill", subject(kind, model, fails));
           case WAIT ->
               model.proposed.isPresent()
@@ -351,7 +380,8 @@ public final class LifeGenerator {
         Stream.concat(
                 model.places.keySet().stream(),
                 Stream.concat(
-                        model.places.keySet().stream().filter(model::isStayer),
+                        model.places.keySet().stream()
+                            .filter(node -> model.isStayer(node) || model.isClustered(node)),
                         life.stream().map(Operation::node))
                     .flatMap(node -> Stream.of(node, node)))
             .filter(node -> new LifeTolerance(model, Set.of()).applies(Operation.of(kind, node)))

@@ -13,10 +13,12 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,12 +26,21 @@ import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.core.Labeled;
 
 /**
  * Leads a search through whole lives, and prefers those in which {@link Features} meet for the
  * first time.
  */
 public final class LifeGuide implements Explorer.Guide {
+  /** Which lives have a clustered validator. */
+  public enum Clusters implements Labeled {
+    ALL,
+    /** Every third life. */
+    SOME,
+    NONE
+  }
+
   /** How many lives are drawn for each one that runs. */
   private static final int CANDIDATES = 100;
 
@@ -99,11 +110,22 @@ public final class LifeGuide implements Explorer.Guide {
   private final Map<String, List<String>> themesOfPair = new HashMap<>();
   private final Multiset<String> tried = TreeMultiset.create();
   private long begun;
+  private final Clusters clusters;
+  private Optional<Consumer<Scenario>> skipping = Optional.empty();
 
-  public LifeGuide(Catalog catalog, Predicate<Scenario> canRun, long seed) {
+  public LifeGuide(Catalog catalog, Predicate<Scenario> canRun, long seed, Clusters clusters) {
+    this.clusters = clusters;
     this.catalog = catalog;
     this.canRun = canRun;
     this.dice = new Dice(seed);
+  }
+
+  /**
+   * Gives the clustered lives to {@code skipped} instead of running them. The other lives stay the
+   * same.
+   */
+  public void skipClusters(Consumer<Scenario> skipped) {
+    skipping = Optional.of(skipped);
   }
 
   @Override
@@ -113,11 +135,23 @@ public final class LifeGuide implements Explorer.Guide {
 
   @Override
   public List<Explorer.Trial> plan() {
+    boolean hasCluster = clusters == Clusters.ALL || (clusters == Clusters.SOME && begun % 3 == 2);
+    List<Explorer.Trial> next = plan(hasCluster);
+    if (hasCluster && skipping.isPresent()) {
+      next.forEach(trial -> skipping.get().accept(trial.scenario()));
+      return plan(false);
+    }
+    return next;
+  }
+
+  private List<Explorer.Trial> plan(boolean hasCluster) {
     while (recent.size() > lookahead()) {
       known.addAll(recent.remove().met());
     }
     List<Scenario> lives =
-        Stream.generate(() -> LifeGenerator.draw(catalog, dice.seed())).limit(CANDIDATES).toList();
+        Stream.generate(() -> LifeGenerator.draw(catalog, dice.seed(), hasCluster))
+            .limit(CANDIDATES)
+            .toList();
     Map<Scenario, Set<String>> pairs = Maps.toMap(lives, Features::planned);
     pairs.values().forEach(drawn::addAll);
     Set<String> done = new TreeSet<>();
@@ -173,7 +207,11 @@ public final class LifeGuide implements Explorer.Guide {
   private Explorer.Trial trial(Scenario life) {
     Features features = new Features(life);
     begun++;
-    recent.add(features);
+    if (life.network()
+        .clustered()
+        .isEmpty()) { // a life that may be skipped must not steer the next
+      recent.add(features);
+    }
     Set<String> planned = Features.planned(life);
     tried.addAll(planned);
     lastThemes.add(themes(planned));

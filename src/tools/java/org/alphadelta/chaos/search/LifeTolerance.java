@@ -81,7 +81,7 @@ record LifeTolerance(LifeModel model, Set<String> faulty) {
           case HIJACK -> runs && model.committee.hasSigner(node);
           case LOSE_SIGNER ->
               runs && (model.committee.hasSigner(node) || model.deployment.tokens().contains(node));
-          case FAIL_OVER -> runs && model.isClustered(node);
+          case FAIL_OVER -> runs && calm && model.isClustered(node);
           default -> true;
         };
   }
@@ -147,9 +147,26 @@ record LifeTolerance(LifeModel model, Set<String> faulty) {
           honest && decides(model, model.place(node), "") && hasSource(node, model.pair);
       case ROTATE -> canSend(node);
       case STOP -> honest || model.isStayer(node);
-      case LEAVE, TRANSFER, BACKUP, FAIL_OVER, LAG, PAY, EXCHANGE -> honest;
+      case LEAVE, TRANSFER, BACKUP, LAG, PAY, EXCHANGE -> honest;
+      case FAIL_OVER -> failsOver(operation);
       default -> true;
     };
+  }
+
+  /**
+   * A holder without peers is replaced only if it owes them votes. A recovery needs chains that go
+   * on without it.
+   */
+  private boolean failsOver(Operation operation) {
+    String node = operation.node();
+    List<String> members = model.members(model.place(node));
+    return decides(model, model.place(node), "")
+        && switch (operation.fault().orElseThrow()) {
+          case PEERS_CUT -> members.contains(node) && members.size() > 1;
+          case HOLDER_AND_PRIMARY ->
+              members.contains(node) && decides(model, model.place(node), node);
+          default -> true;
+        };
   }
 
   /** Returns whether other nodes serve all blocks up to the newest ones of these chains. */

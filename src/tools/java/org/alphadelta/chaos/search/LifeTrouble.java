@@ -1,11 +1,14 @@
 package org.alphadelta.chaos.search;
 
+import com.google.common.collect.Streams;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.chaos.fault.HostFault;
@@ -16,12 +19,17 @@ import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Category;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
+import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Operation.Kind;
+import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Trigger;
+import org.alphadelta.chaos.scenario.Window;
+import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
@@ -64,8 +72,40 @@ record LifeTrouble(
       Set.of(
           HostFault.FLIPPED_BIT,
           HostFault.RESTORED_DISK,
+          HostFault.HUNG_DISK,
           HostFault.COMMAND_POWER_LOSS,
           HostFault.TOTAL_POWER_LOSS);
+
+  private static final List<HostFault> LASTING =
+      List.of(
+          HostFault.KILL,
+          HostFault.PAUSE,
+          HostFault.POWER_LOSS,
+          HostFault.HUNG_DISK,
+          HostFault.DATABASE_CUT,
+          HostFault.PEERS_CUT);
+
+  /** A fault that is listed twice is drawn twice as often. */
+  private static final List<HostFault> OF_CLUSTERS =
+      Streams.concat(
+              LASTING.stream(),
+              Stream.of(HostFault.values()).filter(HostFault::needsCluster),
+              Stream.of(
+                  HostFault.KILL,
+                  HostFault.HUNG_DISK,
+                  HostFault.DATABASE_WRITE_ERROR,
+                  HostFault.DATABASE_ROLLBACK,
+                  HostFault.KILL_AT_SYNC,
+                  HostFault.POWER_LOSS_AT_SYNC))
+          .toList();
+
+  /** This is longer than the checker waits for a takeover. */
+  private static final Duration OUTAGE = Duration.ofSeconds(23);
+
+  /** These operations take a machine of their cluster away themselves. */
+  private static final Set<Kind> MAINTENANCE =
+      Set.of(
+          Kind.RESTORE, Kind.LOSE_DISK, Kind.MOVE, Kind.HIJACK, Kind.DROP_CHAINS, Kind.FAIL_OVER);
 
   List<Rule> draw(boolean hasFaults) {
     Operation operation = life.getLast();
@@ -90,6 +130,9 @@ record LifeTrouble(
       }
       if (hasFaults) {
         faults(operation).forEach(fault -> rules.add(fault.lasting(dice.millis(1000, 4000))));
+        for (String node : model.running().stream().filter(model::isClustered).toList()) {
+          rules.addAll(ofCluster(node, operation));
+        }
       }
     }
     return rules.stream()
@@ -137,6 +180,7 @@ record LifeTrouble(
       case YES_VOTE -> model.after(operation).place(liar) != model.place(liar);
       case JOINER -> operation.kind() == Kind.JOIN;
       case LIFE -> true;
+      case CLUSTER -> false;
       case SENTRIES -> !model.deployment.sentries().isEmpty();
       case OLD_KEY, ROTATION ->
           model.after(operation).past.contains(Operation.of(Kind.ROTATE, liar));
@@ -164,13 +208,114 @@ record LifeTrouble(
                     ? networkFault(node)
                     : hostFault(node, after));
     if (upgrades && after.signing().contains(node)) {
-      List<UpgradeStep> steps = after.network == NetworkId.MAINNET ? HANDOVER : SWAP;
-      // The preflight comes with the vote.
-      UpgradeStep step =
-          dice.among(steps.subList(operation.kind().proposes() ? 0 : 1, steps.size()));
+      UpgradeStep step = step(operation, after);
       faults.forEach(fault -> fault.at(Trigger.atStep(step).by(Optional.of(node))));
     }
     return faults;
+  }
+
+  private UpgradeStep step(Operation operation, LifeModel after) {
+    List<UpgradeStep> steps = after.network == NetworkId.MAINNET ? HANDOVER : SWAP;
+    // The preflight comes with the vote.
+    return dice.among(steps.subList(operation.kind().proposes() ? 0 : 1, steps.size()));
+  }
+
+  private RuleDraft aimed(HostFault fault, String node) {
+    RuleDraft rule = new RuleDraft(fault).on(node);
+    return model.isClustered(node) && fault.strikesOneMachine()
+        ? rule.with(
+            "machine",
+            new Text(
+                fault != HostFault.DATABASE_WRITE_ERROR && dice.oneIn(4) ? "standby" : "holder"))
+        : rule;
+  }
+
+  /**
+   * Draws up to two faults of a cluster. A new database server may need the report of every
+   * machine, so none comes while operators stop machines for good or replace homes. A rollback
+   * comes alone, because the guide promises its detection only if a machine has seen the lost
+   * writes.
+   */
+  private List<RuleDraft> ofCluster(String node, Operation operation) {
+    LifeModel after = model.after(operation);
+    boolean moves = after.older.size() > model.older.size() && after.signing().contains(node);
+    if (operation.kind() == Kind.RESTART
+        || (operation.node().equals(node) && MAINTENANCE.contains(operation.kind()))
+        || (!moves && dice.oneIn(3))) {
+      return List.of();
+    }
+    boolean mayEnd =
+        !after.isClustered(node)
+            || operation
+                .target()
+                .or(() -> model.proposed.map(LifeModel.Proposal::target))
+                .equals(Optional.of(NetworkId.MAINNET));
+    List<HostFault> kinds =
+        OF_CLUSTERS.stream()
+            .filter(
+                kind ->
+                    canStrike(kind)
+                        && (kind != HostFault.PEERS_CUT || model.deployment.relays())
+                        && !(mayEnd && kind.strikesServer()))
+            .toList();
+    HostFault first = dice.among(kinds);
+    List<RuleDraft> faults = new ArrayList<>(List.of(ofCluster(first, node, after)));
+    if (first == HostFault.DATABASE_CLOCK_JUMP) {
+      faults.add(aimed(HostFault.PAUSE, node));
+      faults.forEach(one -> one.lasting(OUTAGE));
+    } else if (!first.losesCommits() && dice.oneIn(4)) {
+      faults.add(
+          ofCluster(
+              dice.among(kinds.stream().filter(kind -> !kind.losesCommits()).toList()),
+              node,
+              after));
+    }
+    if (moves) {
+      Trigger at = Trigger.atStep(step(operation, after));
+      faults.forEach(fault -> fault.at(at));
+    } else if (model.deployment.relays() && dice.oneIn(2)) {
+      Trigger at =
+          Trigger.atHeight(1)
+              .signing(
+                  Optional.of(
+                      dice.among(
+                          List.of(
+                              SigningStep.PROPOSAL, SigningStep.PREVOTE, SigningStep.PRECOMMIT))));
+      Window alpha =
+          new Window(
+              Optional.of(ChainName.of(model.place(node), ChainKind.ALPHA)), Span.ALL, Span.ALL);
+      faults.stream()
+          .filter(any -> model.founding() == PairName.SOURCE)
+          .forEach(fault -> fault.in(alpha).at(at));
+    }
+    return faults;
+  }
+
+  /**
+   * Some faults last until a takeover is overdue, unless an open upgrade would activate meanwhile.
+   */
+  private RuleDraft ofCluster(HostFault kind, String node, LifeModel after) {
+    RuleDraft fault = aimed(kind, node).lasting(dice.millis(1000, 9000));
+    if (LASTING.contains(kind) && after.proposals == 0 && dice.oneIn(3)) {
+      fault.lasting(
+          kind == HostFault.HUNG_DISK ? Duration.ofSeconds(dice.oneIn(4) ? 75 : 35) : OUTAGE);
+    }
+    Function<String, RuleDraft> choosing =
+        name -> fault.with(name, new Text(dice.among(kind.choices(name))));
+    return switch (kind) {
+      case HUNG_DISK ->
+          dice.oneIn(4)
+              ? fault
+              : dice.oneIn(3)
+                  ? fault.with("directory", new Text("chains"))
+                  : choosing.apply("directory");
+      case DATABASE_ROLLBACK, DATABASE_RESTORE -> choosing.apply("by");
+      case DATABASE_WRITE_ERROR -> choosing.apply("outcome");
+      case DATABASE_CLOCK_JUMP -> fault.with("by", Duration.ofHours(dice.oneIn(2) ? 1 : -1));
+      case KILL_AT_SYNC, POWER_LOSS_AT_SYNC ->
+          fault.with("sync", new Arguments.Amount(dice.between(1, 60)));
+      default -> fault;
+    };
   }
 
   /** Takes a third of the committee or more away, so that the chains lose their quorum. */
@@ -190,7 +335,7 @@ record LifeTrouble(
                 .toList());
     return kind == HostFault.TOTAL_POWER_LOSS
         ? List.of(new RuleDraft(kind))
-        : lost.stream().map(node -> new RuleDraft(kind).on(node)).toList();
+        : lost.stream().map(node -> aimed(kind, node)).toList();
   }
 
   private RuleDraft networkFault(String node) {
@@ -213,17 +358,17 @@ record LifeTrouble(
                     kind ->
                         canStrike(kind) && !APART.contains(kind) && kind.cutsPower() == cutsPower)
                 .filter(kind -> !kind.needsSigner() || after.committee.hasSigner(node))
-                .filter(kind -> !kind.needsCluster() || after.isClustered(node))
+                .filter(kind -> !kind.needsCluster())
                 .toList());
-    RuleDraft fault = new RuleDraft(drawn).on(node);
+    RuleDraft fault = aimed(drawn, node);
     return drawn.countsSyncs()
         ? fault.with("sync", new Arguments.Amount(dice.between(1, 30)))
         : fault;
   }
 
-  /** Clusters and tokens need real processes. */
+  /** Tokens need real processes. */
   private boolean canStrike(HostFault fault) {
-    boolean isReal = !model.committee.clustered().isEmpty() || !model.deployment.tokens().isEmpty();
+    boolean isReal = !model.deployment.tokens().isEmpty();
     return fault.entry().runsOn().contains(isReal ? Mode.REAL : Mode.SIM);
   }
 }

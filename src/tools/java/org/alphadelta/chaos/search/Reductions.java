@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.RuleSchedule;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.Arguments;
@@ -112,7 +113,7 @@ final class Reductions {
     for (Scenario.Joiner joiner : scenario.joiners()) {
       changes.add(d -> d.joiners = d.joiners.stream().filter(j -> !j.equals(joiner)).toList());
     }
-    changes.add(d -> d.network = n.with(List.of(), n.signers()));
+    n.clustered().forEach(node -> changes.add(d -> uncluster(d, node)));
     changes.add(d -> d.network = n.with(n.clustered(), Scenario.Signers.NONE));
     if (scenario.isLife()) {
       Deployment p = scenario.deployment();
@@ -120,6 +121,7 @@ final class Reductions {
       changes.add(d -> d.deployment = p.with(p.startsAs(), p.relays(), p.tokens(), List.of()));
       changes.add(d -> d.deployment = p.with(p.startsAs(), false, p.tokens(), p.pruned()));
       changes.add(d -> d.deployment = p.withoutSentries());
+      changes.add(d -> d.deployment = p.withMachines(Deployment.DEFAULT.machines()));
     } else {
       // The operators of a life need transfers and both chains.
       changes.add(d -> d.transfersPerSecond = 0);
@@ -143,6 +145,25 @@ final class Reductions {
         .filter(node -> !scenario.expect().evidenceAgainst().contains(node))
         .map(node -> ScenarioDraft.of(scenario, d -> remove(d, node)))
         .toList();
+  }
+
+  /** Puts a validator on one machine, which suffers the faults of its holder and standbys. */
+  private static void uncluster(ScenarioDraft d, String node) {
+    List<String> machines = d.deployment.machinesOf(node, d.network);
+    Predicate<Rule> isOwn = rule -> rule.node().filter(machines::contains).isPresent();
+    d.network = d.network.with(except(d.network.clustered(), node), d.network.signers());
+    d.rules =
+        d.rules.stream()
+            .filter(
+                rule ->
+                    !isOwn.test(rule)
+                        || HostFault.of(rule).filter(HostFault::needsCluster).isEmpty())
+            .map(
+                rule ->
+                    isOwn.test(rule)
+                        ? new RuleDraft(rule).on(node).without("machine").build()
+                        : rule)
+            .toList();
   }
 
   private static void remove(ScenarioDraft d, String node) {

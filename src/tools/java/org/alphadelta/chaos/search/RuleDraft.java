@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.search;
 
+import com.google.common.collect.Maps;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -117,6 +118,11 @@ final class RuleDraft {
 
   RuleDraft with(String name, Duration time) {
     return with(name, new Arguments.Time(time));
+  }
+
+  RuleDraft without(String name) {
+    arguments = new Arguments(Maps.filterKeys(arguments.values(), key -> !key.equals(name)));
+    return this;
   }
 
   RuleDraft flag(String name) {

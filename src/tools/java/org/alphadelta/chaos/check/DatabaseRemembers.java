@@ -1,0 +1,77 @@
+package org.alphadelta.chaos.check;
+
+import com.google.common.collect.Comparators;
+import com.google.common.collect.Table;
+import com.google.common.collect.TreeBasedTable;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.consensus.message.Position;
+
+/**
+ * Compares a cluster's database with the signatures that have left its machines. It needs no
+ * conflict, which a forgetful validator seldom has the bad luck to sign.
+ */
+final class DatabaseRemembers extends NamedProperty {
+  private final Table<String, ChainName, Position> released = TreeBasedTable.create();
+  private final Map<String, Integer> restores = new HashMap<>();
+
+  /** The first reading of each database that a restore has left without a released signature. */
+  private final Map<String, Event.SeatRead> rolledBack = new HashMap<>();
+
+  DatabaseRemembers() {
+    super(
+        "database-remembers",
+        "The database of a simulated cluster without a remote signer has every released signature. After a rollback, nothing is signed until a recovery has brought them back.");
+  }
+
+  @Override
+  public void onSignature(Sighting sighting, RunFacts run, PropertyFindings findings) {
+    if (sighting.valid() && !run.scenario().network().clustered().isEmpty()) {
+      released
+          .row(run.nameOf(sighting.message().author()))
+          .merge(sighting.chain(), sighting.message().position(), Comparators::max);
+    }
+  }
+
+  @Override
+  public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
+    if (!(event instanceof Event.SeatRead read) || run.life().stage().hasSigner(read.node())) {
+      return;
+    }
+    findings.checked();
+    String node = read.node();
+    Optional<String> missing = missing(read);
+    if (restores.getOrDefault(node, 0) != read.restores()) {
+      restores.put(node, read.restores());
+      rolledBack.remove(node);
+      missing.ifPresent(any -> rolledBack.put(node, read));
+    }
+    Event.SeatRead first = rolledBack.get(node);
+    if (first == null || first.recovery() != read.recovery()) {
+      rolledBack.remove(node);
+      missing.ifPresent(
+          what ->
+              findings.violation(
+                  node + " has released " + what + ", which its database lacks.", node));
+    } else if (!read.paused() && !read.stored().equals(first.stored())) {
+      findings.violation(
+          node + " signed on a database that had lost signatures, without a recovery.", node);
+    }
+  }
+
+  private Optional<String> missing(Event.SeatRead read) {
+    return released.row(read.node()).entrySet().stream()
+        .filter(
+            sent ->
+                read.stored().stream()
+                    .noneMatch(
+                        one ->
+                            one.chain() == sent.getKey()
+                                && one.position().compareTo(sent.getValue()) >= 0))
+        .findFirst()
+        .map(sent -> sent.getValue() + " on " + FindingPhrases.of(sent.getKey()));
+  }
+}
