@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.MergedLog;
 import org.alphadelta.chaos.scenario.Operation;
@@ -88,7 +89,8 @@ final class LogAudit {
                       .filter(
                           line ->
                               line.source().equals(node) && !hasTrueCause(line.text(), scenario))
-                      .filter(line -> !outranSnapshot(line, scenario))
+                      .filter(
+                          line -> !outranSnapshot(line, scenario) && !waitedForDisk(line, scenario))
                       .filter(line -> has(line, OWN_ERRORS) || (!hasLies && accuses(line)))
                       .map(line -> "it logged " + line.text())
                       .findFirst();
@@ -114,6 +116,17 @@ final class LogAudit {
   private static boolean outranSnapshot(MergedLog.Line line, Scenario scenario) {
     return line.text().contains("its blocks were pruned before it was written")
         && scenario.deployment().pruned().contains(scenario.nodeOf(line.source()));
+  }
+
+  /** A node cannot stop in time while its disk hangs. */
+  private static boolean waitedForDisk(MergedLog.Line line, Scenario scenario) {
+    return line.text()
+            .matches(".*(Coordinated shutdown phase .* timed out.*|cleanly: .*TimeoutException)")
+        && scenario.faults().stream()
+            .anyMatch(
+                rule ->
+                    rule.does().equals(HostFault.HUNG_DISK.label())
+                        && scenario.targets(rule).contains(line.source()));
   }
 
   private static boolean breaksDisk(Rule rule) {
