@@ -57,6 +57,9 @@ public final class Database {
   private final ClusterSettings settings;
   private final Sessions sessions;
 
+  /** The claim of the last seat that this process has lost. */
+  private volatile String abandoned = "";
+
   public Database(ClusterSettings settings) {
     this.settings = settings;
     this.sessions = new Sessions(settings);
@@ -203,7 +206,19 @@ public final class Database {
       }
       endSessions(connection, epoch);
       Seat taken = raise(connection, epoch, validator.hex(), settings.machine(), claim);
-      return new HeldSeat(sessions.open(Optional.of(taken)), taken);
+      HeldSeat held = new HeldSeat(sessions.open(Optional.of(taken)), taken);
+      held.lost().thenRun(() -> abandoned = taken.claim());
+      return held;
+    }
+  }
+
+  /**
+   * Ends the session of a seat that this process has lost. After a timeout, the server may keep it
+   * open, and all machines would take this one for a live holder.
+   */
+  void endAbandoned(Connection connection, SeatPoll poll) throws SQLException {
+    if (poll.connected() && poll.seat().claim().equals(abandoned)) {
+      endSessions(connection, poll.seat().epoch());
     }
   }
 

@@ -228,7 +228,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   public Optional<String> obstacle() {
     return identity
         .keys()
-        .obstacle(heights.committees())
+        .obstacle(heights.isReplaced() ? List.of() : heights.committees())
         .map(why -> name + " cannot sign: " + why.message().replaceFirst("[.]$", ""));
   }
 
@@ -370,6 +370,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
               session, database.failsOverSynchronously(), poll -> heartbeats.vacancy(poll, name));
       database.requireOwn(seen.look().seat(), identity.validator().hex());
       ClusterKey.require(seen.look().seat(), home, identity.cluster());
+      database.endAbandoned(session.open(), seen.look());
       server = Optional.of(seen.look().server());
       boolean contradicted = secondPrimary().isPresent();
       agreed = contradicted ? agreed : asked;

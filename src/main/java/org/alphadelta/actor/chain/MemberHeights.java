@@ -130,6 +130,7 @@ public final class MemberHeights {
   private final Map<ChainId, Owed> owed = new HashMap<>();
   private long alphaIntervalMillis;
   private boolean hasNewVote;
+  private boolean isReplaced;
 
   /** The genesis hashes of the chains that the machine with this cluster's seat runs. */
   private Set<Hash> holderChains = Set.of();
@@ -166,6 +167,7 @@ public final class MemberHeights {
    */
   public synchronized MemberHeights next() {
     MemberHeights next = new MemberHeights(clock);
+    next.isReplaced = isReplaced;
     chains.forEach(
         (id, chain) -> next.inherited.put(id, new Announced(chain.stored, chain.storedMillis)));
     return next;
@@ -388,6 +390,15 @@ public final class MemberHeights {
       }
     }
     return Optional.empty();
+  }
+
+  /** Records that the governors have given this validator's place to a key that it lacks. */
+  public synchronized void setReplaced() {
+    isReplaced = true;
+  }
+
+  public synchronized boolean isReplaced() {
+    return isReplaced;
   }
 
   /** Returns the committees of the next heights of the newest chains. */

@@ -25,9 +25,11 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.MissingKey;
 import org.alphadelta.governance.Approval;
+import org.alphadelta.governance.ChangeProposal;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.Tally;
+import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.signer.SignerChannels;
 
@@ -178,11 +180,29 @@ final class NodeFacts {
         .environment()
         .validator()
         .map(Signer::publicKey)
-        .or(
-            () ->
-                setup
-                    .currentNames()
-                    .ownKey(alpha.map(ChainHead::committee).orElse(Committee.EMPTY)));
+        .or(() -> ownKey(alpha.map(ChainHead::committee).orElse(Committee.EMPTY)));
+  }
+
+  /** A successor inherits the identity, but its key is not this validator's. */
+  Optional<PublicKey> ownKey(Committee committee) {
+    return setup
+        .currentNames()
+        .ownKey(setup.chains().heights().isReplaced() ? Committee.EMPTY : committee);
+  }
+
+  /**
+   * Notes whether a replacement has ended the home's newest key, or a key that it has rotated to.
+   */
+  void follow(ChainHead alpha) {
+    var changes = alpha.state().governance().changes();
+    Optional<ChangeProposal> end =
+        setup.currentNames().ownKey(Committee.EMPTY).flatMap(changes::ended);
+    while (end.isPresent() && end.get().change() instanceof ValidatorChange.Rotate rotation) {
+      end = changes.ended(rotation.application().key());
+    }
+    if (end.isPresent() && end.get().change() instanceof ValidatorChange.Replace) {
+      setup.chains().heights().setReplaced();
+    }
   }
 
   private Facts.CatchUp catchUp(ChainHead head) {

@@ -128,6 +128,9 @@ final class StatusBoard {
   void advanced(ChainPair.Advanced advanced) {
     ChainPair.Advanced before = chains.put(advanced.pair() + " " + advanced.kind(), advanced);
     ChainHead head = advanced.view().head();
+    if (advanced.kind() == ChainKind.ALPHA) {
+      facts.follow(head);
+    }
     if (advanced.kind() == ChainKind.ALPHA
         && (before == null || !before.view().head().committee().equals(head.committee()))) {
       long known = before == null ? 0 : before.view().height();
@@ -382,7 +385,7 @@ final class StatusBoard {
         chain.view().head().chain().genesis(),
         facts
             .keyIn(next)
-            .or(() -> facts.seat().flatMap(standby -> names().ownKey(next)))
+            .or(() -> facts.seat().flatMap(standby -> facts.ownKey(next)))
             .flatMap(next::role),
         chain
             .activity()

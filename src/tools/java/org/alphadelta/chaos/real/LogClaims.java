@@ -14,6 +14,7 @@ import java.util.stream.LongStream;
 import org.alphadelta.chaos.check.ObservedChain;
 import org.alphadelta.chaos.history.MergedLog;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.cluster.SeatHandoff;
 
 /** Compares the lines of a simulated honest node's log with each other, and with the blocks. */
 record LogClaims(Scenario scenario, String node, Collection<ObservedChain> chains) {
@@ -45,7 +46,11 @@ record LogClaims(Scenario scenario, String node, Collection<ObservedChain> chain
       Matcher ended = ENDED.matcher(text);
       String subject = "whether '" + text + "' ";
       if (text.startsWith("node.stopped ")) {
-        expect(subject + "came late", since.applyAsLong("node.stopping") > STOP_MILLIS, false);
+        expect(
+            subject + "came late",
+            since.applyAsLong("node.stopping")
+                > STOP_MILLIS + (scenario.isInCluster(node) ? SeatHandoff.TIMEOUT.toMillis() : 0),
+            false);
       } else if (summary.matches()) {
         expect(
             subject + "fits the blocks",

@@ -143,6 +143,7 @@ public final class LifeGenerator {
     if (4 * now.model().past.size() < 3 * life.size()
         || (hasCluster
             && rules.stream()
+                .filter(rule -> rule.duration().isPresent())
                 .flatMap(rule -> rule.node().stream())
                 .noneMatch(first::isClustered))) {
       return Optional.empty();

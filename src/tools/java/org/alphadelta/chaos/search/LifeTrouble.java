@@ -306,9 +306,11 @@ record LifeTrouble(
       case HUNG_DISK ->
           dice.oneIn(4)
               ? fault
-              : dice.oneIn(3)
-                  ? fault.with("directory", new Text("chains"))
-                  : choosing.apply("directory");
+              : dice.oneIn(2)
+                  ? fault.with(
+                      "directory",
+                      new Text(dice.among(List.of("chains", "chains", "signing", "follower"))))
+                  : choosing.apply("directory").lasting(dice.millis(1000, 14_000));
       case DATABASE_ROLLBACK, DATABASE_RESTORE -> choosing.apply("by");
       case DATABASE_WRITE_ERROR -> choosing.apply("outcome");
       case DATABASE_CLOCK_JUMP -> fault.with("by", Duration.ofHours(dice.oneIn(2) ? 1 : -1));
