@@ -85,7 +85,7 @@ final class Adn {
     return run(command, arguments);
   }
 
-  private static Outcome run(List<String> command, String... arguments) {
+  static Outcome run(List<String> command, String... arguments) {
     try {
       Path out = Files.createTempFile("adn", ".out");
       Path err = Files.createTempFile("adn", ".err");
@@ -153,7 +153,7 @@ final class Adn {
       return start(ofTests(Optional.empty(), main, properties, arguments), log);
     }
 
-    private static RunningNode start(List<String> command, Path log) {
+    static RunningNode start(List<String> command, Path log) {
       try {
         Files.writeString(log, "");
         RunningNode node = new RunningNode(Launch.start(command, environment(), log), log);
