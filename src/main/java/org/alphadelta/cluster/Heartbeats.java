@@ -118,7 +118,7 @@ public final class Heartbeats {
     if (awaitsChecks(poll)) {
       return Optional.empty();
     } else if (holder.isEmpty() && poll.offered().isEmpty()) {
-      return Optional.of("no machine had it");
+      return Optional.of("the seat was free");
     } else if (holder.isEmpty() && poll.offered().equals(name)) {
       return Optional.of("it was moved here");
     } else if (watchedMillis - claimAt < SILENCE_MILLIS) {
