@@ -129,11 +129,13 @@ record NodeQueries(
 
   private void broadcast(Broadcast broadcast) {
     ChainId chain = broadcast.transaction().transaction().chain();
-    String ours =
-        pairs
-            .current()
-            .map(id -> id.chain(chain.kind()).toString())
-            .orElse("a chain this node runs");
+    if (pairs.current().isEmpty()) {
+      broadcast
+          .replyTo()
+          .tell(CommandResult.notReady("The node has not opened its chains yet. Try again later."));
+      return;
+    }
+    String ours = pairs.current().orElseThrow().chain(chain.kind()).toString();
     pairs
         .workingOn(chain)
         .ifPresentOrElse(

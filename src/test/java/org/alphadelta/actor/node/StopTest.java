@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import akka.actor.ActorRef;
 import akka.actor.PoisonPill;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.javadsl.Behaviors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,12 +17,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.alphadelta.actor.ActorSystemRun;
+import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.Actors;
 import org.alphadelta.harness.InterceptedDisk;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
@@ -116,6 +123,41 @@ class StopTest {
                   stop -> runs.completeExceptionally(new AssertionError(stop.reason())))));
 
       assertThat(runs).succeedsWithin(ActorSystemRun.PATIENCE);
+    } finally {
+      kit.shutdownTestKit();
+    }
+  }
+
+  @Test
+  void aStartingNodeDoesNotCallItsOwnChainWrong() {
+    GenesisPair pair = Pairs.testnet(1);
+    var transfer =
+        new Transaction(
+            pair.id().chain(ChainKind.ALPHA),
+            SteeredNode.SELF.publicKey(),
+            0,
+            new Payload.TransferPublic(Actors.v(2), 1));
+    ActorTestKit kit = ActorSystemRun.inRealTime(directory);
+    try {
+      TestProbe<CommandResult> client = kit.createTestProbe();
+      NodeSetup setup =
+          SteeredNode.setup(
+              directory,
+              pair,
+              new FileDisk(),
+              (node, environment) -> Optional.empty(),
+              runs -> {},
+              stop -> {});
+      kit.spawn(Node.create(setup))
+          .tell(
+              new Node.Asked(
+                  new NodeQueries.Broadcast(
+                      SignedTransaction.sign(transfer, SteeredNode.SELF), true, client.getRef())));
+      assertThat(
+              client
+                  .expectMessageClass(CommandResult.Refused.class, ActorSystemRun.PATIENCE)
+                  .code())
+          .isEqualTo("not-ready");
     } finally {
       kit.shutdownTestKit();
     }
