@@ -232,6 +232,7 @@ final class NodeAudit {
     expect(
         "its conditions without a cause",
         status.conditions().stream()
+            .filter(one -> !isKeptDetour(one))
             .map(ConditionJson::code)
             .filter(code -> !code.matches(LASTING) && (isWhole || !code.matches(OF_ABSENT_NODES)))
             .toList(),
@@ -259,6 +260,14 @@ final class NodeAudit {
       linked.add(validator());
       expect("the working validators without a link", Sets.difference(working(), linked), Set.of());
     }
+  }
+
+  /** After an outage, a third party may relay sooner than a sentry, and a working tunnel stays. */
+  private boolean isKeptDetour(ConditionJson condition) {
+    return condition.code().equals("links-missing")
+        && !condition.sentence().contains("does not reach")
+        && !run.scenario().deployment().sentries().isEmpty()
+        && !run.scenario().faults().isEmpty();
   }
 
   /** Returns the highest round among the last blocks, of which each validator has proposed one. */
