@@ -228,7 +228,8 @@ public final class LifeGenerator {
   private LifeModel deployment() {
     List<String> special = dice.some(2, honest(founders));
     boolean real = dice.oneIn(10);
-    List<String> clustered = hasCluster ? dice.some(dice.oneIn(6) ? 2 : 1, special) : List.of();
+    List<String> clustered =
+        hasCluster ? dice.some(founders.size() < 4 && dice.oneIn(6) ? 2 : 1, special) : List.of();
     int governors = dice.oneIn(2) ? founders.size() : dice.between(1, founders.size());
     Scenario.Network network =
         BLANK
@@ -256,7 +257,7 @@ public final class LifeGenerator {
         network,
         new Deployment(
             dice.among(List.of(NetworkId.DEVNET, NetworkId.TESTNET, NetworkId.TESTNET)),
-            hasFaults && dice.oneIn(2),
+            hasFaults && dice.oneIn(hasCluster ? 3 : 2),
             real ? each(2, special) : List.of(),
             pruned,
             hasCluster && dice.oneIn(4) ? 3 : Deployment.DEFAULT.machines(),

@@ -56,7 +56,10 @@ public final class LifeGuide implements Explorer.Guide {
   /** Circumstances are essential only in so many first lives, because they make a life dear. */
   private static final int DENSE_LIVES = 10;
 
-  /** These themes reach the most code, and go before all others. Each matches pairs. */
+  /**
+   * These themes reach the most code, and go before all others, except in the dearer lives with a
+   * cluster. Each matches pairs.
+   */
   private static final List<Pattern> ESSENTIAL =
       Stream.of(
               "inheriting . upgrade",
@@ -177,7 +180,7 @@ public final class LifeGuide implements Explorer.Guide {
         life,
         ESSENTIAL.stream()
             .map(Pattern::pattern)
-            .filter(added::contains)
+            .filter(theme -> added.contains(theme) && life.network().clustered().isEmpty())
             .mapToLong(
                 theme -> theme.startsWith(".* ") ? OPERATION_WEIGHT : begun < DENSE_LIVES ? 1 : 0)
             .sum(),
@@ -243,8 +246,11 @@ public final class LifeGuide implements Explorer.Guide {
     rows.forEach((operation, features) -> lines.add("  " + operation + ": " + features));
   }
 
-  /** The cost of a life grows with its nodes. */
+  /** The cost of a life grows with its machines and databases. */
   private static int nodes(Scenario life) {
-    return Math.max(Defaults.GOVERNORS, LifeModel.of(life, life.life().size()).places.size());
+    return Math.max(
+        Defaults.GOVERNORS,
+        LifeModel.of(life, life.life().size()).places.size()
+            + life.network().clustered().size() * life.deployment().machines());
   }
 }

@@ -296,7 +296,7 @@ record LifeTrouble(
    */
   private RuleDraft ofCluster(HostFault kind, String node, LifeModel after) {
     RuleDraft fault = aimed(kind, node).lasting(dice.millis(1000, 9000));
-    if (LASTING.contains(kind) && after.proposals == 0 && dice.oneIn(3)) {
+    if (LASTING.contains(kind) && after.proposals == 0 && dice.oneIn(4)) {
       fault.lasting(
           kind == HostFault.HUNG_DISK ? Duration.ofSeconds(dice.oneIn(4) ? 75 : 35) : OUTAGE);
     }
