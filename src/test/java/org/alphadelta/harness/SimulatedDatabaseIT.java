@@ -43,7 +43,9 @@ class SimulatedDatabaseIT {
     login.setProperty(
         "options", "-c adn.seat=1: -c lock_timeout=2s -c idle_in_transaction_session_timeout=3s");
     return DriverManager.getConnection(
-        "jdbc:postgresql://127.0.0.1:" + server.port(machine) + "/adn?user=adn&sslmode=disable&socketTimeout=5",
+        "jdbc:postgresql://127.0.0.1:"
+            + server.port(machine)
+            + "/adn?user=adn&sslmode=disable&socketTimeout=5",
         login);
   }
 
@@ -55,7 +57,8 @@ class SimulatedDatabaseIT {
 
   private static void assertFails(Connection session, String sql, String state) {
     assertThatThrownBy(() -> run(session, sql))
-        .isInstanceOfSatisfying(SQLException.class, e -> assertThat(e.getSQLState()).matches(state));
+        .isInstanceOfSatisfying(
+            SQLException.class, e -> assertThat(e.getSQLState()).matches(state));
   }
 
   private String blocks() {
@@ -74,7 +77,8 @@ class SimulatedDatabaseIT {
   void aWriteMayOutliveItsClient(Mishap mishap, String meanwhile, String first, String last)
       throws Exception {
     Fate fate = new Fate(mishap, Duration.ofSeconds(8));
-    server.disturb(one -> Optional.of(fate).filter(any -> one.machine().equals("m1") && one.commits()));
+    server.disturb(
+        one -> Optional.of(fate).filter(any -> one.machine().equals("m1") && one.commits()));
     assertFails(holder, WRITE, "08006");
     assertThat(blocks()).isEqualTo(first);
     run(standby, meanwhile);
@@ -124,7 +128,9 @@ class SimulatedDatabaseIT {
     run(holder, WRITE);
     String traces =
         "SELECT (SELECT count(*) FROM adn.decided), server = adn.server_id(), adn.server_timeline(),"
-            + " sign(adn.server_wal() - " + server.query("SELECT adn.server_wal()") + ") FROM adn.seat";
+            + " sign(adn.server_wal() - "
+            + server.query("SELECT adn.server_wal()")
+            + ") FROM adn.seat";
     assertThat(server.query(traces)).isEqualTo("1|t|00000001|0");
     server.restoreDump();
     assertThat(server.query(traces)).isEqualTo("0|f|00000001|1");
@@ -139,7 +145,18 @@ class SimulatedDatabaseIT {
   @Test
   void theWallClockIsVirtualAndCanBeSet() {
     server.setClock(Duration.ofHours(-1));
-    assertThat(server.query("SELECT (1000 * extract(epoch FROM adn.wall_clock()))::bigint + 3600000"))
+    assertThat(
+            server.query("SELECT (1000 * extract(epoch FROM adn.wall_clock()))::bigint + 3600000"))
         .isEqualTo(Long.toString(System.currentTimeMillis()));
+  }
+
+  @Test
+  void aLongRunVacuumsBesideAnOpenWrite() throws SQLException {
+    run(holder, "BEGIN; " + WRITE);
+    for (int i = 0; i < 10_000; i++) {
+      server.countWrite();
+    }
+    assertThat(server.query("SELECT reltuples FROM pg_class WHERE relname = 'seat'"))
+        .isEqualTo("1");
   }
 }

@@ -17,6 +17,7 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.Launch;
+import org.alphadelta.harness.Postgres;
 import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.simulator.Sandbox;
@@ -33,9 +34,25 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Tag("simulated")
 @ResourceLock(Simulated.SANDBOX)
 class DeterminismIT {
+  private static final ScenarioSource CLUSTER =
+      new ScenarioSource(
+          "cluster",
+          """
+          network { governors = 2, clustered = [v1], parameters.voting-period = 20 }
+          life = [{ does = upgrade }, { does = fail-over, node = v1, fault = move }]
+          faults = [
+            { does = database-write-error, node = v1, during = 1, for = 2s }
+            { does = power-loss, node = v1, machine = holder, during = 1, at.step = activated, for = 2s }
+            { does = database-rollback, node = v1, during = 2, for = 2s }
+          ]
+          """);
+
+  /** Each of the two clustered runs is the first to use the database in one of the JVMs. */
   private static final List<String> SCENARIOS =
       List.of(
           "liar-during-an-upgrade",
+          CLUSTER.name(),
+          CLUSTER.name(),
           "one-equivocator",
           "runbooks",
           "sentries",
@@ -51,8 +68,9 @@ class DeterminismIT {
   @Timeout(value = 2, unit = TimeUnit.HOURS)
   void twoJvmsAgreeOnRunsInOppositeOrders(@TempDir Path directory) throws Exception {
     List<String> runs =
-        IntStream.range(0, Integer.getInteger("adn.seeds", 2))
+        IntStream.range(0, Integer.getInteger("adn.seeds", 3))
             .mapToObj(i -> SCENARIOS.get(i % SCENARIOS.size()) + ":" + (i + 1))
+            .filter(run -> Postgres.programs().isPresent() || !run.startsWith(CLUSTER.name()))
             .toList();
     Path output = directory.resolve("other.txt");
     List<String> command =
@@ -70,9 +88,9 @@ class DeterminismIT {
       for (String run : runs) {
         here.add(digest(run, directory.resolve("here")));
       }
-      assertThat(here.getFirst()).contains(" " + Verdict.VALID + " ");
       other.waitFor();
       assertThat(Files.readAllLines(output)).containsAll(here);
+      assertThat(here.stream().limit(3)).allMatch(run -> run.contains(" " + Verdict.VALID + " "));
     } finally {
       other.destroyForcibly();
     }
@@ -92,7 +110,9 @@ class DeterminismIT {
     ChaosCatalog catalog = ChaosCatalog.builtIn();
     Scenario scenario =
         catalog
-            .read(ScenarioSource.find(parts[0]), Set.of(Mode.SIM))
+            .read(
+                parts[0].equals(CLUSTER.name()) ? CLUSTER : ScenarioSource.find(parts[0]),
+                Set.of(Mode.SIM))
             .withSeed(Long.parseLong(parts[1]));
     RunDirectory directory = RunDirectory.create(scratch);
     Result result = ScenarioRunner.of(catalog).record(scenario, Mode.SIM, directory).result();
