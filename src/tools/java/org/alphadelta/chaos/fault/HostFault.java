@@ -116,7 +116,7 @@ public enum HostFault implements Labeled {
       Parameter.optional(
               "outcome",
               Parameter.Type.WORD,
-              "Whether the connection breaks before or after the commit, or the write takes 12s. By default, the seed decides.")
+              "Whether the connection breaks before or after the commit, or the write takes 20s. By default, the seed decides.")
           .oneOf(List.of("lost", "unanswered", "late"))),
   DATABASE_CLOCK_JUMP(
       "Sets the clock of a cluster's database forwards or backwards.",

@@ -47,7 +47,7 @@ final class Cluster implements AutoCloseable {
           ClusterFault.POOLER);
 
   /** How long a late write takes. Another machine may have the seat by then. */
-  private static final Duration LATE = Duration.ofSeconds(12);
+  private static final Duration LATE = Duration.ofSeconds(20);
 
   private static final String SEAT =
       "SELECT holder, adn.seat_connected(epoch)::int, (doubt <> '')::int, trusted, (SELECT coalesce(string_agg(name || '=' || position, ' ' ORDER BY name), '') FROM adn.file) FROM adn.seat WHERE halted = ''";

@@ -552,7 +552,8 @@ final class NodeAudit {
         Sets.difference(
             proven,
             Set.copyOf(
-                new CertificateStore(new FileDisk(), node.layout())
+                new CertificateStore(
+                        new FileDisk(), isStandby() ? node.layout().follower() : node.layout())
                     .all().stream().map(UpgradeCertificate::proposal).toList())),
         Set.of());
     expect(

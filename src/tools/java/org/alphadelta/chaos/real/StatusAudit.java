@@ -36,11 +36,15 @@ final class StatusAudit {
 
   private static final long SLACK_SECONDS = 3;
 
+  /** A machine whose disk hangs as it takes the seat keeps it for 8 s. */
+  private static final int TAKEOVER_REPORTS = 13;
+
   private final RunContext run;
   private final String node;
   private final Instant started = Instant.now();
   private final Map<String, String> wrong = new LinkedHashMap<>();
   private final Map<String, Integer> wrongReports = new HashMap<>();
+  private int idleHolds;
 
   StatusAudit(RunContext run, String node) {
     this.run = run;
@@ -51,6 +55,10 @@ final class StatusAudit {
     wrong.clear();
     if (run.facts().isHonest(node) && !run.facts().isDamaged(node)) {
       conditions(status);
+      idleHolds = isStandby(status) && status.seat().orElseThrow().held() ? idleHolds + 1 : 0;
+      if (idleHolds == TAKEOVER_REPORTS) {
+        report("it claims the seat, but only follows");
+      }
       status.seat().ifPresent(seat -> expect("its machine", seat.machine(), node));
       for (ChainStatusJson shown : status.chains()) {
         run.homes()
@@ -89,7 +97,7 @@ final class StatusAudit {
   }
 
   private static boolean isStandby(StatusJson status) {
-    return status.seat().filter(seat -> !seat.held()).isPresent() && status.validator().isEmpty();
+    return status.seat().isPresent() && status.validator().isEmpty();
   }
 
   private static boolean has(StatusJson status, String code, String subject) {
