@@ -13,16 +13,13 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
-import org.alphadelta.api.EventClient;
-import org.alphadelta.api.json.Json;
+import org.alphadelta.api.JournalClient;
 import org.alphadelta.backup.SignStates;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.SharedRecords;
@@ -35,7 +32,6 @@ import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.SystemCommand;
-import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.metrics.Scrape;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -191,7 +187,7 @@ class ClusteredValidatorIT extends OnPostgres {
         Adn.RunningNode second = Adn.RunningNode.start(home, directory.resolve("m1.log"))) {
       until(() -> client.readsTakeovers(ports.get(0), 1));
       for (String holder : List.of("m1", "m0")) {
-        long takeovers = client.takeovers + 1;
+        long takeovers = client.takeovers() + 1;
         until(() -> OnClusterHome.at(home, "cluster seat move --force " + holder).exitCode() == 0);
         until(() -> client.readsTakeovers(ports.get(0), takeovers));
       }
@@ -219,38 +215,13 @@ class ClusteredValidatorIT extends OnPostgres {
       }
 
       first.kill();
-      long takeovers = client.takeovers + 1;
+      long takeovers = client.takeovers() + 1;
       until(() -> client.readsTakeovers(ports.get(1), takeovers));
     }
-    assertThat(client.ends).containsKeys("node", "genesis", "node@m0", "node@m1", "genesis@m1");
+    assertThat(client.streams()).contains("node", "genesis", "node@m0", "node@m1", "genesis@m1");
     String stored =
         "SELECT count(*) FROM adn.event_journal WHERE position('node.seat-taken' IN event_payload) > 0";
-    assertThat(Long.parseLong(sql(stored))).isEqualTo(client.takeovers);
-  }
-
-  /** Follows the journal across connections, and demands that each event links to the last one. */
-  private static final class JournalClient {
-    private final Map<String, String> ends = new TreeMap<>();
-    private String lastId = "0";
-    private long takeovers;
-
-    boolean readsTakeovers(int port, long count) throws IOException {
-      try (EventClient events = new EventClient(port, lastId)) {
-        while (takeovers < count) {
-          assertThat(events.next("event: ")).isEqualTo("journal");
-          String id = events.next("id: ");
-          JsonNode event = Json.parse(events.next("data: "));
-          String stream = event.path("stream").asText();
-          assertThat(event.path("previous").asText())
-              .as(id)
-              .isEqualTo(ends.getOrDefault(stream, JournalRecord.NOTHING_BEFORE.hex()));
-          ends.put(stream, event.path("link").asText());
-          lastId = id;
-          takeovers += event.path("manifest").asText().startsWith("node.seat-taken") ? 1 : 0;
-        }
-      }
-      return true;
-    }
+    assertThat(Long.parseLong(sql(stored))).isEqualTo(client.takeovers());
   }
 
   /** The second machine gets the blocks of both generations only from the database. */
@@ -393,43 +364,6 @@ class ClusteredValidatorIT extends OnPostgres {
     }
   }
 
-  /** strace holds back each sync of a file in the holder's chains/, as a hung disk would. */
-  @Test
-  @Tag("full")
-  void aHolderWhoseDiskHangsLosesTheSeatAndReturnsWithItsDisk() throws IOException {
-    SoleValidator sole = SoleValidator.found(directory);
-    join(sole.home(), 0);
-    Path home = another(sole);
-    join(home, 1);
-    leavesTheSeatWithoutAGenesis(home);
-    SoleValidator.command("genesis", "import", sole.pair().toString(), "--home", home.toString());
-    try (sole;
-        Adn.RunningNode first = holding(sole);
-        Adn.RunningNode second = Adn.RunningNode.start(home, directory.resolve("m1.log"))) {
-      until(() -> server().joined() == 2);
-      until(
-          () ->
-              sole.get(second, "/v1/node/status")
-                  .body()
-                  .findValuesAsText("role")
-                  .contains("governor"));
-      long height = height(sole, first);
-      Process hang = hangChains(sole, first);
-      try {
-        until(() -> sql("SELECT holder FROM adn.seat").equals("m1"));
-        until(() -> height(sole, second) > height + 40);
-        until(() -> first.log().contains("the disk of chains/ does not respond"));
-        assertThat(sole.get(second, "/livez").status()).isEqualTo(200);
-      } finally {
-        hang.destroy();
-      }
-      until(() -> first.log().contains("has lost the seat"));
-      long later = height(sole, second);
-      second.kill();
-      until(() -> height(sole, first) > later + 20);
-    }
-  }
-
   @Test
   @Tag("full")
   void aHolderThatStaysHungFailsLivezAndExitsOnceItHasLostTheSeat() throws IOException {
@@ -453,6 +387,7 @@ class ClusteredValidatorIT extends OnPostgres {
     }
   }
 
+  /** strace holds back each sync of a file in the holder's chains/, as a hung disk would. */
   private static Process hangChains(SoleValidator sole, Adn.RunningNode node) throws IOException {
     List<String> command =
         new ArrayList<>(

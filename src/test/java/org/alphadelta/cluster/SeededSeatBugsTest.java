@@ -1,203 +1,247 @@
 package org.alphadelta.cluster;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.reflect.AccessibleObject;
-import java.lang.reflect.Method;
-import java.nio.file.Files;
+import com.google.common.base.Throwables;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.consensus.SourceEdit;
 import org.alphadelta.consensus.engine.EditedProduct;
-import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.harness.Simulated;
+import org.alphadelta.harness.simulator.Sandbox;
+import org.assertj.core.api.ThrowingConsumer;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Injects known bugs into the schema or the sources, one at a time, and checks that an existing
- * test catches each of them.
+ * Seeds bugs in a cluster's schema and sources, and expects whole simulated nodes to break a
+ * certain promise with each. {@code -Dseat-bugs.only=REGEX} selects bugs by name.
+ *
+ * <p>All source bugs are compiled in together, each behind a switch, so they share one warm
+ * sandbox. {@link SeededDatabaseBugsTest} has the bugs that cannot show here.
  */
 @Tag("full")
-class SeededSeatBugsTest extends OnPostgres {
-  private static final String WAITS = "aTakeOverWaitsForAWriteThatHasBegun";
-  private static final String AROUND = "theRoleOfTheNodesCannotGetAroundTheSeat";
-  private static final String SEAT = "cluster.SeatIT#";
+@NotInMainnetBuild
+@ResourceLock(Simulated.SANDBOX)
+class SeededSeatBugsTest {
+  private static final String SWITCH = "seat-bugs.active";
+  private static final Map<Story, String> WITHOUT_BUGS = new EnumMap<>(Story.class);
 
-  private static final String SIMULATION =
-      "chaos.search.CampaignTest#noLostWriteOfADatabaseMakesAValidatorForgetASignature";
-  private static final String HISTORY =
-      """
-      CREATE TABLE history AS SELECT epoch FROM seat;
-      CREATE FUNCTION append() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS
-        'BEGIN INSERT INTO history VALUES (new.epoch); RETURN NULL; END';
-      CREATE TRIGGER append AFTER UPDATE ON seat FOR EACH ROW EXECUTE FUNCTION append();
-      CREATE TABLE machine (\
-      """;
-
+  @TempDir private static Path classes;
   @TempDir private Path directory;
 
-  static List<Arguments> inTheSchema() {
-    return List.of(
-        arguments("KEY SHARE", WAITS, Map.of("FOR SHARE", "FOR KEY SHARE")),
-        arguments("unlocked SELECT", WAITS, Map.of(" FOR SHARE", "")),
-        arguments(
-            "append-only seat",
-            WAITS,
-            Map.of(
-                "CREATE TABLE machine (",
-                HISTORY,
-                "FROM seat FOR SHARE",
-                "FROM seat WHERE epoch = (SELECT epoch FROM history ORDER BY 1 DESC LIMIT 1 FOR"
-                    + " SHARE)")),
-        arguments(
-            "AFTER trigger",
-            "aWriteThatBeginsDuringATakeOverWaitsForItAndIsRefused",
-            Map.of("seat BEFORE", "seat AFTER")),
-        arguments(
-            "no token",
-            AROUND,
-            Map.of(
-                "IS DISTINCT FROM held.epoch || ':' || held.token",
-                "IS NULL OR current_setting('adn.seat') NOT LIKE held.epoch || ':%'")),
-        arguments(
-            "timeline from pg_control",
-            "aHolderThatMerelyReconnectsToAPromotedStandbyWritesNothing",
-            Map.of(
-                "pg_walfile_name(pg_current_wal_insert_lsn())",
-                "(pg_control_checkpoint()).redo_wal_file")),
-        arguments(
-            "no compare-and-set",
-            "aWholeFileThatMissedAWriteIsRefused",
-            Map.of(" AND version = seen", "")),
-        arguments(
-            "early deletion",
-            "aBlockStaysUntilEveryMachineStoresIt",
-            Map.of("min(coalesce", "max(coalesce")),
-        arguments(
-            "settings check skipped",
-            "aSessionThatDoesNotWaitForTheDiskWritesNothing",
-            Map.of("'remote_apply')", "'remote_apply', 'off')")),
-        arguments("journal unfenced", AROUND, Map.of(", 'event_journal', 'event_tag'", "")),
-        arguments("a temporary table for a seat", AROUND, Map.of("adn, pg_temp", "adn")),
-        arguments(
-            "positions may fall",
-            "aSignatureIsNeverForgotten",
-            Map.of("(new.position > old.position) IS NOT TRUE", "false")));
+  @SuppressWarnings("ImmutableEnumChecker") // A script has no state.
+  enum Story {
+    LATE_SIGNATURE(SeatSafetyIT::new, SeatSafetyIT::aSignatureThatArrivesAfterATakeoverIsRefused),
+    LATE_DECISION(SeatSafetyIT::new, SeatSafetyIT::aDecisionThatArrivesAfterATakeoverIsRefused),
+    REPEATED_EPOCH(SeatSafetyIT::new, SeatSafetyIT::anEpochThatARestoreRepeatsHasOneHolder),
+    RESTORED_ROWS(SeatSafetyIT::new, SeatSafetyIT::aLogThatHasLostAWriteIsNotContinued),
+    LATE_LEAVE(SeatSafetyIT::new, SeatSafetyIT::aMachineCannotLeaveOnceAnotherHasSigned),
+    STALE(SeatSafetyIT::new, SeatSafetyIT::aMachineThatWasDownDoesNotSignOnARestoredDatabase),
+    PROMOTION(SeatSafetyIT::new, SeatSafetyIT::aWitnessDoesNotSignOnAPromotedStandby),
+    GRACE(SeatSafetyIT::new, SeatSafetyIT::aWitnessWaitsForAMachineThatKnowsMore),
+    FREEZE(
+        SeatFailoverIT::new,
+        SeatFailoverIT::aFrozenOrKilledHolderIsReplacedWhateverTheDatabasesClockSays),
+    FAILED_WRITE(SeatFailoverIT::new, SeatFailoverIT::aFailedWriteCostsOnlyTheEpoch),
+    ABSENCE(SeatFailoverIT::new, SeatFailoverIT::aMachineThatWasDownGetsItsBlocksFromTheDatabase),
+    SLOW_DISK(SeatFailoverIT::new, SeatFailoverIT::aHolderThatFallsBehindIsReplaced),
+    HALT(SeatFailoverIT::new, SeatFailoverIT::aHungHolderIsReplacedAfterAllTriesAreSpent),
+    SLOWEST_VOTER(AnyMachineIT::new, AnyMachineIT::aStandbyShowsThatItsValidatorVotes);
+
+    private final BiConsumer<Path, String> script;
+
+    <T extends OnSimulatedCluster> Story(Supplier<T> create, ThrowingConsumer<T> test) {
+      script =
+          (homes, schemaChange) -> {
+            T cluster = create.get();
+            cluster.directory = homes;
+            cluster.schemaChange = schemaChange;
+            test.accept(cluster);
+          };
+    }
   }
 
-  @ParameterizedTest(name = "{0}")
-  @MethodSource
-  void inTheSchema(String mistake, String test, Map<String, String> edits) throws Exception {
-    Path from = Path.of("src", "main", "resources", Schema.MIGRATIONS);
-    for (String name : new FileDisk().list(from)) {
-      String sql = Files.readString(from.resolve(name));
-      for (Map.Entry<String, String> edit : edits.entrySet()) {
-        sql = sql.replace(edit.getKey(), edit.getValue());
+  @SuppressWarnings("ImmutableEnumChecker") // An edit is a record of constants.
+  enum Bug {
+    FILES_UNFENCED(Story.LATE_SIGNATURE, SeatSafetyIT.REFUSED, "DROP TRIGGER seat ON adn.file"),
+    JOURNAL_UNFENCED(
+        Story.LATE_DECISION,
+        SeatSafetyIT.REFUSED,
+        "DROP TRIGGER seat ON adn.event_journal; DROP TRIGGER seat ON adn.event_tag"),
+    NO_TOKEN(
+        Story.REPEATED_EPOCH,
+        SeatSafetyIT.REFUSED,
+        inFunction(
+            "require_seat",
+            "IS DISTINCT FROM held.epoch || ':' || held.token",
+            "NOT LIKE held.epoch || ':%'")),
+    NO_COMPARE_AND_SET(
+        Story.RESTORED_ROWS,
+        SeatSafetyIT.REFUSED,
+        inFunction("write_file", " AND version = seen", "")),
+    EARLY_DELETION(
+        Story.ABSENCE,
+        OnSimulatedCluster.SIGNS_AGAIN,
+        inFunction("forget_stored_blocks", "min(coalesce", "max(coalesce")),
+    REFUSED_WRITE_PASSED_OVER(
+        Story.LATE_SIGNATURE,
+        SeatSafetyIT.UNSIGNED,
+        "cluster.SharedDisk",
+        "catch (SeatLost lost) {",
+        "@ if (BUG) return;"),
+    RETRY_IN_THE_SAME_EPOCH(
+        Story.FAILED_WRITE,
+        SeatFailoverIT.OUTLIVES,
+        "cluster.HeldSeat",
+        "close(); lost.complete(reason);",
+        "if (!BUG) { @ }"),
+    HALT_IN_ANY_EPOCH(
+        Story.LATE_LEAVE,
+        SeatSafetyIT.ONE_OWNER,
+        "cluster.HeldSeat",
+        "execute(update",
+        "@ + (BUG ? \" OR true\" : \"\")"),
+    STALE_MACHINE_VOUCHES(
+        Story.STALE, SeatSafetyIT.SIGNS_ONCE, "cluster.SeatWatch", "!vouched", "!BUG && @"),
+    UNCHECKED_POLL_VOUCHES(
+        Story.STALE, SeatSafetyIT.SIGNS_ONCE, "cluster.Witness", "poll.isChecked()", "BUG || @"),
+    FORGETFUL_DATABASE_BELIEVED(
+        Story.PROMOTION,
+        SeatSafetyIT.SIGNS_ONCE,
+        "cluster.SeatWatch",
+        "forgotten.isPresent()",
+        "!BUG && @"),
+    NO_GRACE(
+        Story.GRACE,
+        SeatSafetyIT.SIGNS_ONCE,
+        "cluster.Heartbeats",
+        "awaitsChecks(poll)",
+        "!BUG && @"),
+    ENDED_SESSION_IGNORED(
+        Story.FAILED_WRITE,
+        OnSimulatedCluster.SIGNS_AGAIN,
+        "cluster.Heartbeats",
+        "!poll.connected()",
+        "!BUG && @"),
+    SILENCE_IGNORED(
+        Story.FREEZE,
+        OnSimulatedCluster.SIGNS_AGAIN,
+        "cluster.Heartbeats",
+        "!runs(holder)",
+        "!BUG && @"),
+    MISSED_VOTES_IGNORED(
+        Story.SLOW_DISK,
+        SeatFailoverIT.REPLACED,
+        "cluster.TakeoverRule",
+        "height < floor + MISSED_HEIGHTS",
+        "BUG || @"),
+    STALL_IGNORED(
+        Story.HALT, SeatFailoverIT.TRIES, "cluster.TakeoverRule", "!duty.owesVote()", "BUG || @"),
+    STUCK_HOLDER_IGNORED(
+        Story.HALT,
+        OnSimulatedCluster.SIGNS_AGAIN,
+        "cluster.TakeoverRule",
+        "!stuck.isEmpty()",
+        "!BUG && @"),
+    ENDLESS_TRIES(
+        Story.HALT,
+        SeatFailoverIT.AT_MOST_ONCE,
+        "cluster.TakeoverRule",
+        "height <= tried.getOrDefault(key, -1L)",
+        "!BUG && @"),
+    NO_WATCHDOG(
+        Story.HALT, OnSimulatedCluster.SIGNS_AGAIN, "actor.Watchdog", "sample();", "if (!BUG) @"),
+    VOTES_NOT_SHARED(
+        Story.SLOWEST_VOTER,
+        AnyMachineIT.SHOWS_VOTES,
+        "actor.machine.StatusExchange",
+        "own.holds()",
+        "!BUG && @");
+
+    private final Story story;
+    private final String promise;
+    private final String schemaChange;
+    private final Optional<SourceEdit> edit;
+
+    Bug(Story story, String promise, String schemaChange) {
+      this.story = story;
+      this.promise = promise;
+      this.schemaChange = schemaChange;
+      this.edit = Optional.empty();
+    }
+
+    /**
+     * In {@code instead}, an at sign stands for the text that was found, and BUG for the switch.
+     */
+    Bug(Story story, String promise, String type, String found, String instead) {
+      String isOn = "\"%s\".equals(System.getProperty(\"%s\"))".formatted(name(), SWITCH);
+      this.story = story;
+      this.promise = promise;
+      this.schemaChange = "";
+      this.edit =
+          Optional.of(
+              SourceEdit.edit(type, found, instead.replace("BUG", isOn).replace("@", found)));
+    }
+  }
+
+  private static String inFunction(String name, String found, String instead) {
+    return "DO $do$ BEGIN EXECUTE replace(pg_get_functiondef('adn.%s'::regproc), $$%s$$, $$%s$$); END $do$"
+        .formatted(name, found, instead);
+  }
+
+  @BeforeAll
+  static void compileAllBugs() throws IOException {
+    OnSimulatedCluster.requirePostgres();
+    EditedProduct.of(Stream.of(Bug.values()).flatMap(bug -> bug.edit.stream()).toList())
+        .writeTo(classes);
+  }
+
+  static Stream<Bug> chosen() {
+    return Stream.of(Bug.values())
+        .filter(bug -> bug.name().matches(System.getProperty("seat-bugs.only", ".*")));
+  }
+
+  @ParameterizedTest
+  @MethodSource("chosen")
+  void itsStoryPassesWithoutTheBugAndBreaksThePromiseWithIt(Bug bug) {
+    assertThat(WITHOUT_BUGS.computeIfAbsent(bug.story, story -> failure(story, "sound", "")))
+        .isEmpty();
+    assertThat(failure(bug.story, bug.name(), bug.schemaChange)).contains("[" + bug.promise + "]");
+  }
+
+  private String failure(Story story, String bug, String schemaChange) {
+    System.setProperty(SWITCH, bug);
+    return Sandbox.with(List.of(classes))
+        .run(
+            Long.getLong("adn.seed", 1),
+            Trial.class,
+            List.of(story.name(), directory.resolve(bug).toString(), schemaChange));
+  }
+
+  /** Returns the failed assertion of a story, or an empty text. */
+  static final class Trial implements Function<List<String>, String> {
+    @Override
+    public String apply(List<String> arguments) {
+      try {
+        Story.valueOf(arguments.get(0)).script.accept(Path.of(arguments.get(1)), arguments.get(2));
+        return "";
+      } catch (AssertionError broken) {
+        return Throwables.getStackTraceAsString(broken);
       }
-      Files.writeString(directory.resolve(name), sql);
     }
-    server().dropSchema();
-    migrate("filesystem:" + directory);
-    new Machine(directory, "m0", server().port()).fill();
-    SeatIT story = new SeatIT();
-    story.useMachinesIn(directory);
-    fails(story, test);
-  }
-
-  static List<Arguments> inTheSources() {
-    return List.of(
-        arguments(
-            "retry in the same epoch",
-            SEAT + "afterOneFailureNothingIsTriedInThatEpoch",
-            new SourceEdit(HeldSeat.class, "close(); lost.complete(reason); return", "return")),
-        arguments(
-            "read before the take-over's commit",
-            SEAT + "whoTakesTheSeatSeesAWriteThatItHadToWaitFor",
-            new SourceEdit(
-                Database.class,
-                "endSessions(connection, epoch);",
-                """
-                if (machine().equals("m2")) {
-                  Connection early = watch();
-                  early.createStatement().execute("SET idle_in_transaction_session_timeout = 0");
-                  early.createStatement().execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT FROM file");
-                  return new HeldSeat(early, raise(connection, epoch, validator.hex(), machine(), claim));
-                }
-                """)),
-        arguments(
-            "a cancelled commit counts",
-            SEAT + "aCommitThatWasCancelledReleasesNoSignatureAndIsKnownAfterwards",
-            new SourceEdit(
-                SharedStore.class, "Replication.requireConfirmed(write.getWarnings());", "")),
-        arguments(
-            "a halt in any epoch",
-            SEAT + "aFormerHolderCannotHaltTheSeat",
-            new SourceEdit(
-                HeldSeat.class,
-                "halted = ? WHERE epoch = ? AND",
-                "halted = ? WHERE true OR epoch = ? AND")),
-        arguments(
-            "a stale machine vouches for a new server",
-            SIMULATION,
-            new SourceEdit(SeatWatch.class, "if (!vouched)", "if (false)")),
-        arguments(
-            "an unchecked poll vouches for itself",
-            "cluster.WitnessTest#aNewProcessVouchesForNothingUntilTheServerIsChecked",
-            new SourceEdit(Witness.class, "if (poll.isChecked())", "if (true)")),
-        arguments(
-            "no time to check a new server",
-            "cluster.HeartbeatsTest#everyMachineGetsThreeSecondsToCheckANewServer",
-            new SourceEdit(Heartbeats.class, "if (awaitsChecks(poll))", "if (false)")),
-        arguments(
-            "endless tries in a halt",
-            "cluster.TakeoverRuleTest#inAnHourOfAHaltEachMachineTakesTheSeatOnce",
-            new SourceEdit(TakeoverRule.class, "height <= tried.getOrDefault(key, -1L)", "false")),
-        arguments(
-            "a refused write is passed over",
-            SIMULATION,
-            new SourceEdit(
-                SharedDisk.class,
-                "throw new DiskFailure(\"write\", file, new IOException(lost.getMessage(), lost));",
-                "")),
-        arguments(
-            "a database that forgot is believed",
-            SEAT + "aWitnessNoticesASignatureThatWasLostBetweenTwoHeartbeats",
-            new SourceEdit(SeatWatch.class, "if (forgotten.isPresent())", "if (false)")));
-  }
-
-  @ParameterizedTest(name = "{0}")
-  @MethodSource
-  void inTheSources(String mistake, String test, SourceEdit edit) throws Exception {
-    String[] name = test.split("#", 2);
-    Class<?> type = EditedProduct.of(List.of(edit)).loadClass("org.alphadelta." + name[0]);
-    Object story = open(type.getDeclaredConstructor()).newInstance();
-    if (!test.startsWith(SEAT)) {
-      fails(story, name[1]);
-      return;
-    }
-    open(type.getDeclaredField("directory")).set(story, directory);
-    open(type.getSuperclass().getDeclaredMethod("startServer")).invoke(story);
-    try {
-      open(type.getDeclaredMethod("empty")).invoke(story);
-      fails(story, name[1]);
-    } finally {
-      open(type.getSuperclass().getDeclaredMethod("stopServer")).invoke(story);
-    }
-  }
-
-  /** Expects the test to fail on an assertion, not because the bug breaks everything. */
-  private static void fails(Object story, String test) throws NoSuchMethodException {
-    Method method = open(story.getClass().getDeclaredMethod(test));
-    assertThatThrownBy(() -> method.invoke(story)).cause().isInstanceOf(AssertionError.class);
-  }
-
-  private static <T extends AccessibleObject> T open(T member) {
-    member.setAccessible(true);
-    return member;
   }
 }

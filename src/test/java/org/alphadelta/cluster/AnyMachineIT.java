@@ -1,0 +1,80 @@
+package org.alphadelta.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.api.JournalClient;
+import org.alphadelta.api.json.HistoryApi.SignaturesJson;
+import org.alphadelta.api.json.HistoryApi.SignerJson;
+import org.alphadelta.harness.OperatorCommands;
+import org.alphadelta.harness.Simulated;
+import org.alphadelta.harness.SimulatedDatabase.Mishap;
+import org.alphadelta.harness.SimulatedDatabase.Request;
+import org.alphadelta.harness.Terminal;
+import org.junit.jupiter.api.Test;
+
+/** Operators and clients get the same from every machine of a cluster, wherever the seat is. */
+@Simulated
+@NotInMainnetBuild
+class AnyMachineIT extends OnSimulatedCluster {
+  static final String SHOWS_VOTES = "a standby shows the votes that no certificate has";
+
+  @Test
+  void aStandbyProposesAndVotes() throws IOException {
+    start(1);
+    assertThat(m2.node().get("/v1/node/status").path("first_key"))
+        .isEqualTo(m1.node().get("/v1/node/status").path("first_key"));
+    assertThat(adn(m2, "keys list").toString()).contains("\"committee\"");
+    String change =
+        adn(m2, "validator propose parameters --transfer-fee 2").at("/change/change_id").asText();
+
+    adn(m1, "cluster seat move m2");
+    awaitReadyStandby();
+    adn(m1, "proposal vote %s no", change);
+
+    await(
+        "both machines show the vote",
+        () -> m1.has("validators", "ballot-cast") && m2.has("validators", "ballot-cast"));
+    assertThat(m1.node().get("/v1/cluster").at("/takeovers/0/machine").asText()).isEqualTo("m2");
+  }
+
+  @Test
+  void aClientGetsEachEventOnceAndNoneMisleads() throws IOException {
+    start(1);
+    JournalClient client = new JournalClient();
+    assertThat(client.readsTakeovers(m1.restPort(), 1)).isTrue();
+    for (String next : List.of("m2", "m1")) {
+      adn(m1, "cluster seat move %s", next);
+      awaitReadyStandby();
+      assertThat(client.readsTakeovers(m1.restPort(), client.takeovers() + 1)).isTrue();
+    }
+    database.restart();
+    awaitSigning(PATIENCE_SECONDS);
+    awaitReadyStandby();
+    assertThat(client.readsTakeovers(m2.restPort(), 4)).isTrue();
+
+    assertThat(client.streams()).contains("node", "node@m1", "node@m2");
+    assertThat(OperatorCommands.run(Terminal.words("journal show --home %s", m2.home())))
+        .contains("took the seat", "its connection to the database ended")
+        .doesNotContain("changed:", "killed", "the seat is lost");
+  }
+
+  /** The console counts these marks. A distant database makes v1 the last of four to vote. */
+  @Test
+  void aStandbyShowsThatItsValidatorVotes() throws IOException {
+    start(4);
+    disturb(Mishap.LATE_ANSWER, 10, Request::commits);
+    pass(12_000);
+
+    assertThat(m2.node().get("/network/alpha/signatures", SignaturesJson.class).validators())
+        .filteredOn(row -> row.firstKey().equals(m1.key()))
+        .extracting(SignerJson::marks)
+        .singleElement()
+        .asString()
+        .as(SHOWS_VOTES)
+        .matches("[sv?]{8}[sv]{12}")
+        .contains("v");
+  }
+}

@@ -1,0 +1,179 @@
+package org.alphadelta.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.Simulated;
+import org.alphadelta.harness.SimulatedDatabase.Mishap;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.store.signing.SigningFolder;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The seat moves whenever its holder cannot work, and stays when moving cannot help. */
+@Simulated
+@NotInMainnetBuild
+class SeatFailoverIT extends OnSimulatedCluster {
+  static final String OUTLIVES = "both processes outlive a failed write";
+  static final String REPLACED = "a holder that falls behind is replaced";
+  static final String AT_MOST_ONCE = "each machine takes the seat at most once in a halt";
+  static final String TRIES = "the standby tries to end a halt";
+
+  private static final long HUNG_MILLIS = Duration.ofDays(1).toMillis();
+
+  @Test
+  void aHolderWhoseChainsDiskHangsIsReplacedAndBlamesItsDisk() throws IOException {
+    start(2);
+    delaySyncsOfChains(m1, HUNG_MILLIS);
+
+    awaitSigning(15);
+
+    assertThat(holder()).isEqualTo(m2);
+    assertThat(network.log(m1)).content().contains("the disk of chains/ does not respond");
+  }
+
+  @Test
+  @Tag("full")
+  void aFormerHolderReturnsWithItsDiskOrExits() throws IOException {
+    start(1);
+    delaySyncsOfChains(m1, 20_000);
+    awaitSigning(15);
+    delaySyncsOfChains(m1, 0);
+    await("m1 follows again", () -> m1.newestHeight() >= m2.newestHeight());
+    awaitReadyStandby();
+
+    delaySyncsOfChains(m2, HUNG_MILLIS);
+
+    awaitSigning(15);
+    await("a process that stays hung exits", 90, () -> !network.isAlive(m2));
+  }
+
+  @Test
+  void aFrozenOrKilledHolderIsReplacedWhateverTheDatabasesClockSays() throws IOException {
+    start(1);
+    database.setClock(Duration.ofHours(1));
+    pass(5_000);
+    assertThat(database.query("SELECT machine FROM adn.takeover")).isEqualTo("m1");
+    database.setClock(Duration.ZERO);
+    freeze(m1, true);
+    awaitSigning(6);
+
+    freeze(m1, false);
+    awaitReadyStandby();
+    database.setClock(Duration.ofHours(-1));
+    network.kill(m2);
+    awaitSigning(6);
+  }
+
+  @Test
+  @Tag("full")
+  void aFailedWriteCostsOnlyTheEpoch() throws IOException {
+    start(1);
+    for (Mishap mishap : List.of(Mishap.LOST_REQUEST, Mishap.LOST_ANSWER)) {
+      outlive(disturb(mishap, 0, request -> request.hasSeat() && request.commits()));
+    }
+    database.query("ALTER TABLE adn.file ADD CONSTRAINT no_space CHECK (false) NOT VALID");
+    outlive(() -> database.query("ALTER TABLE adn.file DROP CONSTRAINT no_space"));
+  }
+
+  private void outlive(Runnable endOfFault) {
+    pass(700);
+    endOfFault.run();
+    assertThat(List.of(m1, m2)).as(OUTLIVES).allMatch(network::isAlive);
+    awaitSigning(PATIENCE_SECONDS);
+    awaitReadyStandby();
+  }
+
+  @Test
+  @Tag("full")
+  void aMachineThatWasDownGetsItsBlocksFromTheDatabase() throws IOException {
+    start(1);
+    network.kill(m2);
+    pass(5_000);
+    network.kill(m1);
+    network.start(m2);
+
+    awaitSigning(PATIENCE_SECONDS);
+  }
+
+  /** No sync lasts long enough for the watchdog, and the chains go on. */
+  @Test
+  @Tag("full")
+  void aHolderThatFallsBehindIsReplaced() throws IOException {
+    start(4);
+    delaySyncsOfChains(m1, 1_500);
+
+    await(REPLACED, 30, () -> holder().equals(m2));
+
+    awaitSigning(PATIENCE_SECONDS);
+  }
+
+  @Test
+  @Tag("full")
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
+  void inAnHourOfAHaltEachMachineTakesTheSeatOnceAndStaysLive() throws IOException {
+    start(2);
+    halt(Duration.ofMinutes(Boolean.getBoolean("adn.test.short") ? 2 : 60));
+
+    awaitSigning(PATIENCE_SECONDS);
+  }
+
+  @Test
+  @Tag("full")
+  void aHungHolderIsReplacedAfterAllTriesAreSpent() throws IOException {
+    start(2);
+    halt(Duration.ofMinutes(1));
+    delaySyncsOfChains(holder(), HUNG_MILLIS);
+
+    awaitSigning(PATIENCE_SECONDS);
+  }
+
+  /**
+   * Keeps v2 connected but without votes, so that the standby is ready and must suspect the holder.
+   */
+  private void halt(Duration length) throws IOException {
+    LiveMember v2 = network.members().getLast();
+    network.kill(v2);
+    List<SignRecord> states =
+        new SigningFolder(new HomeLayout(v2.home()))
+            .states().stream().map(state -> state.record()).toList();
+    Position far = new Position(1_000_000, 0, SigningStep.PRECOMMIT);
+    startWith(v2, states.stream().map(state -> state.raisedTo(far)).toList());
+    String takers = "SELECT machine FROM adn.takeover ORDER BY epoch OFFSET 1";
+    for (long second = 0; second < length.toSeconds(); second += 5) {
+      pass(5_000);
+      assertThat(database.query(takers).lines()).as(AT_MOST_ONCE).doesNotHaveDuplicates();
+      for (LiveMember machine : List.of(m1, m2)) {
+        // A takeover may close the port for a moment.
+        await("/livez is 200", 1, () -> machine.ask("/livez").isPresent());
+      }
+    }
+    assertThat(database.query(takers)).as(TRIES).contains("m2");
+    awaitReadyStandby();
+    network.kill(v2);
+    startWith(v2, states);
+  }
+
+  private void startWith(LiveMember node, List<SignRecord> states) {
+    states.forEach(
+        state -> FileSignState.overwrite(new FileDisk(), new HomeLayout(node.home()), state));
+    network.start(node);
+  }
+
+  private void delaySyncsOfChains(LiveMember machine, long millis) {
+    Path chains = new HomeLayout(machine.home()).chains();
+    network.simulated(machine).onSync(file -> pass(file.startsWith(chains) ? millis : 0));
+  }
+}
