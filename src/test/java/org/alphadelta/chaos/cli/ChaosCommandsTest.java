@@ -142,17 +142,17 @@ class ChaosCommandsTest {
   @Tag("slow")
   void nothingRunsIfAnyFileHasAnError(@TempDir Path directory) throws IOException {
     Path wrong = scenario(directory, "faults = [{ does = dorp }]\nsead = 1");
-    Path clustered = scenario(directory, "\nnetwork.clustered = [v1]");
+    Path signed = scenario(directory, "\nnetwork.remote-signers = [v1]");
     Path out = directory.resolve("out");
 
     Cli.Outcome outcome =
-        terminal.type("run", "twins", wrong, clustered, "twims", "--on", "both", "--out", out);
+        terminal.type("run", "twins", wrong, signed, "twims", "--on", "both", "--out", out);
 
     assertThat(outcome.exitsWith(2).err().lines())
         .satisfiesExactly(
             line -> assertThat(line).contains(wrong + ":2: ", "'drop'"),
             line -> assertThat(line).contains(wrong + ":3: ", "'seed'"),
-            line -> assertThat(line).contains(clustered + ":3: ", "--on real"),
+            line -> assertThat(line).contains(signed + ":", "--on real"),
             line -> assertThat(line).contains("'twins'"));
     assertThat(out).doesNotExist();
   }

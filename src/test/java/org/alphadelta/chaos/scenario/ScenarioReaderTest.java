@@ -186,7 +186,7 @@ class ScenarioReaderTest {
           faults = [{ does = kill }]                                    | node
           faults = [{ does = kill, node = v1, for = 5 }]                | unit
           faults = [{ does = power-loss, node = v1 }]                   | --on sim
-          faults = [{ does = standby-power-loss, node = v1 }]           | --on engine
+          faults = [{ does = lost-disk, node = v1 }]           | --on engine
           faults = [{ does = partition, sides = [v1, v2] }]             | sides
           faults = [{ does = drop, kind = prevotes }]                   | prevote
           faults = [{ does = drop, to = [] }]                           | to
