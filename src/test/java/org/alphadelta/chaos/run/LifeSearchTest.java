@@ -206,14 +206,14 @@ class LifeSearchTest {
                 Verdict.VALID));
     explorer.explore(() -> false, () -> explorer.begun() < 20);
     for (int seed = 0; seed < 20; seed++) {
-      uniform.addAll(Features.planned(LifeGenerator.draw(CATALOG.names(), seed, false)));
+      uniform.addAll(Features.planned(LifeGenerator.draw(CATALOG.names(), seed, seed % 3 == 2)));
     }
     assertThat(guided).hasSizeGreaterThan(uniform.size() * 5 / 4);
   }
 
   private static Explorer explorer(Runner runner) {
     return new Explorer(
-        runner, new LifeGuide(CATALOG.names(), runner::accepts, 1, LifeGuide.Clusters.NONE));
+        runner, new LifeGuide(CATALOG.names(), runner::accepts, 1, LifeGuide.Clusters.SOME));
   }
 
   private static boolean isReadable(Scenario life) {
