@@ -57,7 +57,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
 
   /**
    * How long to wait for this machine's name to become free in the database. After a kill and
-   * restart, the old process's last heartbeat still claims the name for a while.
+   * restart, the old process's last heartbeat still claims the name for a while. Only watched time counts, so a freeze does not.
    */
   private static final Duration NAME_TIMEOUT = Duration.ofSeconds(10);
 
@@ -167,7 +167,6 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             name, new FileDisk(), home, clock, line -> log.accept(LogCode.CLUSTER_DATABASE, line));
     this.log = log;
 
-    this.named = clock.millis();
     this.status =
         new SeatStatus(
             name,
@@ -439,7 +438,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     SeatStatus last = status;
     roster = SeatStatus.Roster.UNKNOWN;
     server = Optional.empty();
-    named = clock.millis();
+    named = heartbeats.watchedMillis();
     show(
         new SeatStatus(
             name,
@@ -508,10 +507,10 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             identity.node(), self, heights.heights(), trouble, reportVotes(session), progress());
     if (session.beat(heartbeat, elapsed, silentAt)) {
       beatAt = Optional.of(now);
-      named = clock.millis();
+      named = heartbeats.watchedMillis();
       return true;
     }
-    if (clock.millis() - named > NAME_TIMEOUT.toMillis()) {
+    if (heartbeats.watchedMillis() - named > NAME_TIMEOUT.toMillis()) {
       throw OperatorError.usage(
           ClusterKeys.MACHINE.key()
               + ": another running machine is already named "

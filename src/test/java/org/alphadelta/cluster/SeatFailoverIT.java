@@ -108,6 +108,20 @@ class SeatFailoverIT extends OnSimulatedCluster {
     awaitSigning(PATIENCE_SECONDS);
   }
 
+  @Test
+  void aRestartedMachineThatFreezesIsNotTakenForANamesake() throws IOException {
+    start(1);
+    network.kill(m2);
+    network.start(m2);
+    pass(1_500);
+    freeze(m2, true);
+    pass(12_000);
+    freeze(m2, false);
+    pass(4_000);
+
+    assertThat(network.isAlive(m2)).isTrue();
+  }
+
   /** No sync lasts long enough for the watchdog, and the chains go on. */
   @Test
   @Tag("full")
