@@ -57,7 +57,8 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
 
   /**
    * How long to wait for this machine's name to become free in the database. After a kill and
-   * restart, the old process's last heartbeat still claims the name for a while. Only watched time counts, so a freeze does not.
+   * restart, the old process's last heartbeat still claims the name for a while. Only watched time
+   * counts, so a freeze does not.
    */
   private static final Duration NAME_TIMEOUT = Duration.ofSeconds(10);
 

@@ -6,7 +6,6 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.alphadelta.consensus.round.TimeoutKind;
 import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
@@ -112,11 +111,9 @@ final class PairMonitor {
     boolean votes = activity == Activity.VALIDATING || activity == Activity.CLOSING;
     if (votes && environment.selfIn(awaited).isPresent()) {
       Timeouts timeouts = environment.settings().timeouts(head.kind(), head.parameters());
-      long proposal =
-          timeouts.pauseMillis()
-              + timeouts.millis(TimeoutKind.PROPOSE, Math.max(0, round(head.kind())));
+      long silence = timeouts.betweenVotesMillis(Math.max(0, round(head.kind())));
       long interval = ChainSettings.emptyBlockInterval(head.kind(), head.parameters()).toMillis();
-      heights.owes(head.chain(), 0, Math.max(DUE_INTERVALS * interval, proposal));
+      heights.owes(head.chain(), 0, Math.max(DUE_INTERVALS * interval, silence));
     } else {
       // A holder that may have to vote later must keep up with the chain.
       boolean keepsUp =

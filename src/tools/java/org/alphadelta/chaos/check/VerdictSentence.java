@@ -51,8 +51,13 @@ final class VerdictSentence {
     String times = fired == 1 ? "once" : FindingPhrases.count(fired, "time");
     int operations = run.scenario().life().size();
     // Operations such as a fail-over or a lost disk bring faults of their own.
-    String withoutRules = operations == 0 ? "without any attack or fault" : "in a life of " + FindingPhrases.count(operations, "operation");
-    String attacks = rules == 0 ? withoutRules
+    String withoutRules =
+        operations == 0
+            ? "without any attack or fault"
+            : "in a life of " + FindingPhrases.count(operations, "operation");
+    String attacks =
+        rules == 0
+            ? withoutRules
             : "while " + FindingPhrases.count(rules, "rule") + " acted " + times;
     List<String> undone =
         run.life().results().stream()
