@@ -75,8 +75,9 @@ public final class SharedJournal implements RecordSource {
     values.put(pool + "driver", "org.postgresql.Driver");
     values.put(pool + "url", database.sessions().url());
     values.put(pool + "connectionTimeout", 5000);
-    values.put(pool + "numThreads", 2);
-    values.put(pool + "maxConnections", 2);
+    // With two threads, Slick can take a task for which it has no connection, and then drops it.
+    values.put(pool + "numThreads", 1);
+    values.put(pool + "maxConnections", 1);
     values.put(pool + "minConnections", 1);
     Properties properties = database.sessions().properties(seat);
     properties
