@@ -123,8 +123,13 @@ final class StatusAudit {
       expect("evidence-found without evidence", has(status, "evidence-found", ""), false);
     }
     if (status.pair().isPresent() && status.upgrade().isPresent()) {
-      boolean isIdle = status.upgrade().get().step().matches("announced|preflighted|completed");
-      expect("its phase", status.phase(), isIdle ? "running" : "switching|blocked");
+      String phase =
+          switch (status.upgrade().get().step()) {
+            case "announced", "preflighted", "completed" -> "running";
+            case "blocked" -> "running|blocked"; // a preflight may fail before the activation
+            default -> "switching";
+          };
+      expect("its phase", status.phase(), phase);
     }
   }
 
