@@ -395,8 +395,10 @@ final class ClusteredNode {
     ValidatorKeys validator = keys.validator().orElseThrow();
     while (true) {
       machines.requireFit();
-      if (machines.secondPrimary().isPresent()) {
+      Optional<String> second = machines.secondPrimary();
+      if (second.isPresent()) {
         seat.giveUp();
+        throw seat.lose(second.get());
       }
       boolean stop = stopping;
       boolean leaving = seat.check() || stop;

@@ -136,6 +136,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private volatile Optional<Listed> self = Optional.empty();
   private volatile List<Listed> listed = List.of();
   private volatile List<MachineView> others = List.of();
+  private volatile long polls;
   private volatile boolean warm;
   private volatile boolean leaving;
 
@@ -372,6 +373,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
       ClusterKey.require(seen.look().seat(), home, identity.cluster());
       database.endAbandoned(session.open(), seen.look());
       server = Optional.of(seen.look().server());
+      polls = count;
       boolean contradicted = secondPrimary().isPresent();
       agreed = contradicted ? agreed : asked;
       Optional<String> second =
@@ -592,7 +594,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   @Override
   public MachineView view() {
     SeatStatus now = status;
-    return new MachineView(name, server, now.epoch(), now.held());
+    return new MachineView(name, server, now.epoch(), now.held(), polls);
   }
 
   @Override

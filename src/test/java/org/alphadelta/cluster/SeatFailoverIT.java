@@ -122,6 +122,25 @@ class SeatFailoverIT extends OnSimulatedCluster {
     assertThat(network.isAlive(m2)).isTrue();
   }
 
+  @Test
+  @Tag("full")
+  void aHungOrDeadMachineIsNoSecondPrimaryAfterARestartOfTheDatabase() throws IOException {
+    start(1);
+    network.simulated(m2).hangDisk(true);
+    pass(2_000);
+    database.restart();
+    awaitSigning(7);
+    network.simulated(m2).hangDisk(false);
+    pass(2_000);
+    awaitReadyStandby();
+    network.kill(m1);
+    database.restart();
+    awaitSigning(7);
+    for (LiveMember machine : List.of(m1, m2)) {
+      assertThat(network.log(machine)).content().doesNotContain("two database servers");
+    }
+  }
+
   /** No sync lasts long enough for the watchdog, and the chains go on. */
   @Test
   @Tag("full")

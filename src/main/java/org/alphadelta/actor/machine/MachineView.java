@@ -10,12 +10,14 @@ import org.alphadelta.core.codec.Field;
  *     responds
  * @param epoch a counter on that server, which increases whenever the seat is taken or released
  * @param holds whether the machine holds the seat (the right to sign)
+ * @param polls rises with each answer of the server, and so shows that the server still runs
  */
 public record MachineView(
     @Field(1) String name,
     @Field(2) Optional<String> server,
     @Field(3) long epoch,
-    @Field(4) boolean holds)
+    @Field(4) boolean holds,
+    @Field(5) long polls)
     implements MachineMessage.Content {
   public MachineView {
     server = server.filter(id -> !id.isEmpty());

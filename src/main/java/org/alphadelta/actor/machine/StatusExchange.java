@@ -21,7 +21,26 @@ final class StatusExchange {
   /** How long a status counts as a sign of a second primary. It bridges a restart of the link. */
   static final Duration LIFETIME = Duration.ofSeconds(12);
 
-  private record Received(ListenAddress from, MachineView view, long atMillis) {}
+  /**
+   * How long it counts while it may only be the last word of a machine that has died or hangs, from
+   * before a restart of the server.
+   */
+  static final Duration UNCONFIRMED_LIFETIME = Duration.ofSeconds(2);
+
+  /** This many new answers from another server show that it runs beside this machine's server. */
+  static final int CONFIRMATIONS = 3;
+
+  private record Received(
+      ListenAddress from,
+      MachineView view,
+      long atMillis,
+      long changedMillis,
+      long contradictions) {
+    boolean isOutdated(long nowMillis) {
+      Duration lifetime = contradictions >= CONFIRMATIONS ? LIFETIME : UNCONFIRMED_LIFETIME;
+      return nowMillis - changedMillis > lifetime.toMillis();
+    }
+  }
 
   private final MachineLink link;
   private final MachinePort machine;
@@ -54,8 +73,18 @@ final class StatusExchange {
   }
 
   synchronized void receive(ListenAddress from, MachineView view) {
-    if (!view.name().equals(machine.view().name())) {
-      received.put(view.name(), new Received(from, view, clock.millis()));
+    MachineView own = machine.view();
+    if (!view.name().equals(own.name())) {
+      long now = clock.millis();
+      Received last = received.getOrDefault(view.name(), new Received(from, view, now, now, 0));
+      boolean isNew = !view.equals(last.view());
+      long contradictions =
+          view.server().equals(own.server())
+              ? 0
+              : last.contradictions() + (isNew && own.contradicts(view) ? 1 : 0);
+      received.put(
+          view.name(),
+          new Received(from, view, now, isNew ? now : last.changedMillis(), contradictions));
       refresh();
     }
   }
@@ -63,7 +92,13 @@ final class StatusExchange {
   /** Forgets old statuses, hands the rest to the machine, and returns their senders. */
   private synchronized List<ListenAddress> refresh() {
     received.values().removeIf(one -> clock.millis() - one.atMillis() > LIFETIME.toMillis());
-    machine.compare(received.values().stream().map(Received::view).toList());
+    MachineView own = machine.view();
+    machine.compare(
+        received.values().stream()
+            .filter(
+                one -> one.view().server().equals(own.server()) || !one.isOutdated(clock.millis()))
+            .map(Received::view)
+            .toList());
     return received.values().stream().map(Received::from).toList();
   }
 

@@ -10,6 +10,7 @@ final class FakeMachine implements MachinePort {
   volatile String server = "one";
   volatile long epoch = 1;
   volatile boolean holds;
+  volatile long polls;
   volatile List<MachineView> others = List.of();
 
   private final String name;
@@ -32,7 +33,7 @@ final class FakeMachine implements MachinePort {
 
   @Override
   public MachineView view() {
-    return new MachineView(name, Optional.of(server), epoch, holds);
+    return new MachineView(name, Optional.of(server), epoch, holds, polls);
   }
 
   @Override

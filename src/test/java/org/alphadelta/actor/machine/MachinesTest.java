@@ -210,6 +210,19 @@ class MachinesTest {
   }
 
   @Test
+  void aSecondPrimaryThatHasGoneOnAnsweringOutlastsASilence() {
+    await().until(() -> !standby.machine.knows().isEmpty());
+    holder.machine.server = "second primary";
+    for (int poll = 1; poll <= StatusExchange.CONFIRMATIONS; poll++) {
+      holder.machine.polls = poll;
+      await().until(() -> standby.machine.others.contains(holder.machine.view()));
+    }
+    pass(StatusExchange.UNCONFIRMED_LIFETIME.multipliedBy(2));
+    standby.machine.others = List.of();
+    await().until(() -> standby.machine.others.contains(holder.machine.view()));
+  }
+
+  @Test
   void answersAMachineThatItsDatabaseDoesNotList() {
     await().until(() -> !holder.machine.knows().isEmpty());
     database.remove("m2");
