@@ -118,7 +118,10 @@ public final class Heartbeats {
     if (awaitsChecks(poll)) {
       return Optional.empty();
     } else if (holder.isEmpty() && poll.offered().isEmpty()) {
-      return Optional.of("the seat was free");
+      return Optional.of(
+          poll.seat().epoch() == poll.seat().doubt().trusted()
+              ? "signing had been paused, because the database may have lost writes"
+              : "the seat was free");
     } else if (holder.isEmpty() && poll.offered().equals(name)) {
       return Optional.of("it was moved here");
     } else if (watchedMillis - claimAt < SILENCE_MILLIS) {

@@ -72,6 +72,9 @@ public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
 
   @Override
   protected void append(ILoggingEvent event) {
+    if (LogContent.repeatsLossOfSeat(event)) {
+      return;
+    }
     LogContent entry = LogContent.of(event);
     synchronized (throttle) {
       if (throttle.admits(entry)) {

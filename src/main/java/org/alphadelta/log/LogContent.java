@@ -26,6 +26,8 @@ record LogContent(
   static final int MAX_TEXT_CHARS = 2000;
   static final int MAX_TRACE_LINES = 100;
 
+  private static final String SEAT_LOST = "org.alphadelta.cluster.SeatLost";
+
   /**
    * Failures of a disk or a database are not bugs, so they get no stack trace. They are named as
    * text because their packages are in higher layers.
@@ -36,7 +38,7 @@ record LogContent(
           "org.postgresql.",
           "org.iq80.leveldb.DBException",
           "org.fusesource.leveldbjni.internal.NativeDB$DBException",
-          "org.alphadelta.cluster.SeatLost",
+          SEAT_LOST,
           "org.alphadelta.journal.JournalDamage",
           "org.alphadelta.store.disk.DiskFailure",
           "org.alphadelta.store.disk.StoreDamage");
@@ -53,10 +55,7 @@ record LogContent(
         fields.put(pair.key, isPlain(pair.value) ? pair.value : cut(String.valueOf(pair.value)));
       }
     }
-    List<IThrowableProxy> causes = new ArrayList<>();
-    for (IThrowableProxy at = event.getThrowableProxy(); at != null; at = at.getCause()) {
-      causes.add(at);
-    }
+    List<IThrowableProxy> causes = causes(event);
     IThrowableProxy expected =
         causes.stream().filter(LogContent::isExpected).findFirst().orElse(null);
     if (expected != null) {
@@ -66,6 +65,27 @@ record LogContent(
     List<String> trace = expected == null ? trace(causes) : List.of();
     return new LogContent(
         event.getInstant(), event.getLevel().toString(), code, cut(message), fields, trace);
+  }
+
+  private static List<IThrowableProxy> causes(ILoggingEvent event) {
+    List<IThrowableProxy> causes = new ArrayList<>();
+    for (IThrowableProxy at = event.getThrowableProxy(); at != null; at = at.getCause()) {
+      causes.add(at);
+    }
+    return causes;
+  }
+
+  /**
+   * Returns whether Akka reports an actor that has failed at a cluster's database. That only costs
+   * the seat, and {@link LogCode#SEAT_LOST} gives the reason.
+   */
+  static boolean repeatsLossOfSeat(ILoggingEvent event) {
+    List<String> causes = causes(event).stream().map(IThrowableProxy::getClassName).toList();
+    boolean isOfSharedJournal =
+        causes.stream().anyMatch(name -> name.startsWith("akka.persistence."))
+            && causes.stream().anyMatch(name -> name.matches("(java.sql|org.postgresql)[.].*"));
+    return (causes.contains(SEAT_LOST) || isOfSharedJournal)
+        && LogCode.ofLogger(event.getLoggerName()) == LogCode.LIBRARY_MESSAGE;
   }
 
   /** Returns the line that stands for {@code count} suppressed lines, of which this is the last. */

@@ -3,6 +3,7 @@ package org.alphadelta.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.SimulatedDatabase.Mishap;
 import org.alphadelta.store.disk.FileDisk;
@@ -86,6 +88,16 @@ class SeatFailoverIT extends OnSimulatedCluster {
     }
     database.query("ALTER TABLE adn.file ADD CONSTRAINT no_space CHECK (false) NOT VALID");
     outlive(() -> database.query("ALTER TABLE adn.file DROP CONSTRAINT no_space"));
+    Runnable journal =
+        disturb(Mishap.LOST_REQUEST, 0, request -> request.sql().contains("insert into"));
+    assertThat(
+            OperatorCommands.succeeds(
+                "validator propose parameters --transfer-fee 2 --home %s", m1.home()))
+        .isFalse();
+    outlive(journal);
+    assertThat(Files.readString(network.log(m1)) + Files.readString(network.log(m2)))
+        .contains("a write of the journal has failed")
+        .doesNotContain("library.message", "insert into");
   }
 
   private void outlive(Runnable endOfFault) {

@@ -187,6 +187,7 @@ class SeatSafetyIT extends OnSimulatedCluster {
         "the machines recover",
         () -> database.query("SELECT trusted > 0 FROM adn.seat").equals("t"));
     awaitSigning(PATIENCE_SECONDS);
+    assertThat(database.query("SELECT reason FROM adn.takeover")).contains("lost writes");
   }
 
   /** Waits for such a request under a machine's seat. All of them arrive when the result is run. */

@@ -118,9 +118,11 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
      */
     static Stop of(String who, Throwable failure) {
       for (Throwable at = failure; at != null; at = at.getCause()) {
-        if (at instanceof SQLException) {
+        if (at instanceof SQLException sql) {
+          // The message of a failed batch has the whole statement, with its values.
+          SQLException reason = sql.getNextException() == null ? sql : sql.getNextException();
           // An unreachable database is no sign of damaged data, so a restart is safe.
-          return new Stop(ExitCode.UNREACHABLE, who + ": " + at.getMessage());
+          return new Stop(ExitCode.UNREACHABLE, who + ": " + reason.getMessage());
         }
       }
       for (Throwable at = failure; at != null; at = at.getCause()) {

@@ -50,8 +50,6 @@ final class LogAudit {
   private static final Pattern COMPLAINT =
       Pattern.compile("peer\\..*(: |this node closed the connection \\()(malformed|misbehaved).*");
 
-  private static final Pattern FENCED = Pattern.compile("the seat is lost|Failed to persist event");
-
   private LogAudit() {}
 
   static void ofAll(RunContext run) {
@@ -93,7 +91,6 @@ final class LogAudit {
                               line.source().equals(node) && !hasTrueCause(line.text(), scenario))
                       .filter(
                           line -> !outranSnapshot(line, scenario) && !waitedForDisk(line, scenario))
-                      .filter(line -> !wasFenced(line, log))
                       .filter(line -> has(line, OWN_ERRORS) || (!hasLies && accuses(line)))
                       .map(line -> "it logged " + line.text())
                       .findFirst();
@@ -130,17 +127,6 @@ final class LogAudit {
                 rule ->
                     rule.does().equals(HostFault.HUNG_DISK.label())
                         && scenario.targets(rule).contains(line.source()));
-  }
-
-  /** An actor fails at the write with which its machine loses the seat. */
-  private static boolean wasFenced(MergedLog.Line line, MergedLog log) {
-    return has(line, OWN_ERRORS)
-        && FENCED.matcher(line.text()).find()
-        && log.lines().stream()
-            .anyMatch(
-                other ->
-                    other.source().equals(line.source())
-                        && other.text().startsWith(LogCode.SEAT_TAKEN.code()));
   }
 
   private static boolean breaksDisk(Rule rule) {
