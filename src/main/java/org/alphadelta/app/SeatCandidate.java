@@ -150,6 +150,9 @@ final class SeatCandidate {
       try (seat) {
         seat.check(); // losing the seat can surface as a disk failure
       }
+      if (e instanceof DiskFailure) {
+        machines.diskFailed();
+      }
       throw e;
     }
   }

@@ -120,6 +120,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private volatile String signed = "";
   private volatile Optional<Loss> loss = Optional.empty();
   private volatile Optional<Lack> lack = Optional.empty();
+  private volatile Optional<String> diskFailure = Optional.empty();
   private Optional<Long> beatAt = Optional.empty();
 
   /** The heights of the last votes of this process's stopped nodes. */
@@ -200,6 +201,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     heights = heights.next();
     firstVoteReported = false;
     lack = Optional.empty();
+    diskFailure = Optional.empty();
     return heights;
   }
 
@@ -211,6 +213,11 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   /** Records why this machine could not use the seat. It is not ready until its chains change. */
   public void lacks(String reason) {
     lack = Optional.of(new Lack(reason, heights.heights()));
+  }
+
+  /** Records that a disk has failed in a takeover. This machine is not ready until one succeeds. */
+  public void diskFailed() {
+    diskFailure = Optional.of("a disk failed in its last takeover; see its log, and restart it");
   }
 
   /** Records that this process has loaded the database libraries that it needs for signing. */
@@ -240,6 +247,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     }
     Optional<String> why =
         whyUnfit()
+            .or(() -> diskFailure)
             .or(() -> Optional.of("it is warming up").filter(any -> !warm))
             .or(
                 () ->
@@ -248,8 +256,12 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     return obstacle().or(() -> why.map(reason -> "not ready to take over: " + reason));
   }
 
-  private Optional<String> unreadable() {
-    return fitness.unreadable().get().map(why -> name + " cannot take the seat: " + why);
+  private Optional<String> defect() {
+    return fitness
+        .unreadable()
+        .get()
+        .or(() -> diskFailure)
+        .map(why -> name + " cannot take the seat: " + why);
   }
 
   private Optional<String> whyUnfit() {
@@ -476,9 +488,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             second.or(() -> Optional.of(seat.doubt().reason()).filter(why -> !why.isEmpty())),
             database.failsOverSynchronously() && !look.synchronous(),
             roster,
-            holder.filter(name::equals).isPresent()
-                ? obstacle()
-                : obstacle().or(this::unreadable)));
+            holder.filter(name::equals).isPresent() ? obstacle() : obstacle().or(this::defect)));
   }
 
   /** Publishes the status, and logs each reason once until the database has settled again. */

@@ -153,6 +153,28 @@ class SeatFailoverIT extends OnSimulatedCluster {
     }
   }
 
+  @Test
+  @Tag("full")
+  void aStandbyWhoseDiskHasFailedInATakeoverSaysSo() throws IOException {
+    start(1);
+    Path signing = new HomeLayout(m2.home()).signing();
+    network
+        .simulated(m2)
+        .onSync(
+            file -> {
+              if (file.startsWith(signing)) {
+                throw new IOException("Read-only file system");
+              }
+            });
+    adn(m1, "cluster seat move m2");
+    awaitSigning(7);
+    assertThat(OperatorCommands.succeeds("cluster seat move m2 --home %s", m1.home())).isFalse();
+    await(
+        "m2 raises an alarm",
+        60,
+        () -> m2.ask("/v1/node/status").toString().contains("cannot-take-over"));
+  }
+
   /** No sync lasts long enough for the watchdog, and the chains go on. */
   @Test
   @Tag("full")

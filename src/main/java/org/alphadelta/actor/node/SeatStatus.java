@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param asynchronous whether failovers are declared synchronous, but commits wait for no standby
  * @param roster the machines and the last signature, at most about a second old
  * @param obstacle why this machine's keys cannot sign, whether or not it holds the seat, or why
- *     this standby cannot replay the journal
+ *     this standby cannot replay the journal or use its disk
  */
 public record SeatStatus(
     String machine,
