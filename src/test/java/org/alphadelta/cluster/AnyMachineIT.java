@@ -1,6 +1,7 @@
 package org.alphadelta.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.util.List;
@@ -27,7 +28,8 @@ class AnyMachineIT extends OnSimulatedCluster {
     assertThat(m2.node().get("/v1/node/status").path("first_key"))
         .isEqualTo(m1.node().get("/v1/node/status").path("first_key"));
     assertThat(adn(m2, "keys list").toString()).contains("\"committee\"");
-    String change =
+    assertThatThrownBy(() -> adn(m2, "upgrade retry")).hasMessageNotContaining("body-too-large");
+String change =
         adn(m2, "validator propose parameters --transfer-fee 2").at("/change/change_id").asText();
 
     adn(m1, "cluster seat move m2");

@@ -69,7 +69,8 @@ public final class Forwarding {
       return RouteTable.notFound(call);
     }
     int maxBytes = route.operation().body().maxBytes();
-    return call.body().length() > maxBytes
+    // Like a port, this ignores a body where the route takes none.
+return maxBytes > 0 && call.body().length() > maxBytes
         ? Problem.bodyTooLarge(maxBytes).answer()
         : routes.answer(route.operation(), call.at(route.parameters()));
   }
