@@ -50,6 +50,7 @@ public final class Watchdog implements Vitals, AutoCloseable {
   private Optional<Thread> thread = Optional.empty();
   private Map<Underway, Integer> ages = new LinkedHashMap<>();
   private int recovering;
+  private long sinceSlowDisk = RECOVERY_SECONDS;
   private volatile Optional<Hang> hang = Optional.empty();
 
   /** Creates a watchdog that reports no hang until it is started. */
@@ -70,7 +71,7 @@ public final class Watchdog implements Vitals, AutoCloseable {
               @Override
               public Behavior<T> aroundReceive(
                   TypedActorContext<T> context, T message, ReceiveTarget<T> target) {
-                try (Underway handling = Underway.actor(name)) {
+                try (Underway handling = Underway.message(name)) {
                   return target.apply(context, message);
                 }
               }
@@ -147,9 +148,13 @@ public final class Watchdog implements Vitals, AutoCloseable {
         disk.filter(Hang::isStuck)
             .or(() -> actor.filter(Hang::isStuck))
             .or(() -> oldest(Kind.LONG_WORK, WORK_STUCK_SECONDS).filter(Hang::isStuck));
+    sinceSlowDisk = disk.isPresent() ? 0 : sinceSlowDisk + 1;
     recovering = worst.isPresent() ? RECOVERY_SECONDS : Math.max(0, recovering - 1);
     if (worst.isPresent() || recovering == 0) {
-      hang = worst.or(() -> disk).or(() -> actor);
+      // A slow disk still explains a stall between two of its calls.
+      Optional<Hang> recent =
+          hang.filter(last -> !last.isStuck() && sinceSlowDisk < RECOVERY_SECONDS);
+      hang = worst.or(() -> disk).or(() -> recent).or(() -> actor);
     }
   }
 

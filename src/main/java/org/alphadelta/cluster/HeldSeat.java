@@ -57,11 +57,17 @@ public final class HeldSeat implements AutoCloseable {
    *
    * @throws SeatLost if this call or an earlier call has failed
    */
-  synchronized <T> T run(Work<T> work) {
+  <T> T run(Work<T> work) {
+    try (Underway waiting = Underway.remote()) {
+      return runAlone(work);
+    }
+  }
+
+  private synchronized <T> T runAlone(Work<T> work) {
     if (closed) {
       throw new SeatLost(lost.getNow("this machine has released it"));
     }
-    try (Underway waiting = Underway.remote()) {
+    try {
       T result = work.on(connection);
       Replication.requireConfirmed(connection.getWarnings());
       connection.clearWarnings();

@@ -88,6 +88,27 @@ class WatchdogTest {
   }
 
   @Test
+  void anActorThatCallsASlowDatabaseAgainAndAgainDoesNotHang() {
+    try (Underway message = Underway.message("consensus-alpha")) {
+      open.add(message);
+      for (int second = 0; second < Watchdog.DEAD_SECONDS; second++) {
+        Underway.remote().close();
+        assertThat(after(1)).isEmpty();
+      }
+      assertThat(after(Watchdog.PATIENT_SECONDS)).hasValue(Hang.Level.STUCK);
+    }
+  }
+
+  @Test
+  void aSlowDiskIsNamedBetweenItsCalls() {
+    begin(Underway.disk(HOME.current()));
+    assertThat(after(3)).hasValue(Hang.Level.SLOW);
+    open.clear();
+    assertThat(after(2)).hasValue(Hang.Level.SLOW);
+    assertThat(after(1)).isEmpty();
+  }
+
+  @Test
   void longWorkExcusesNoDisk() {
     begin(Underway.longWork("the copy"));
     begin(Underway.disk(HOME.current()));

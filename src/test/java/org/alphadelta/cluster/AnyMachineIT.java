@@ -29,7 +29,7 @@ class AnyMachineIT extends OnSimulatedCluster {
         .isEqualTo(m1.node().get("/v1/node/status").path("first_key"));
     assertThat(adn(m2, "keys list").toString()).contains("\"committee\"");
     assertThatThrownBy(() -> adn(m2, "upgrade retry")).hasMessageNotContaining("body-too-large");
-String change =
+    String change =
         adn(m2, "validator propose parameters --transfer-fee 2").at("/change/change_id").asText();
 
     adn(m1, "cluster seat move m2");

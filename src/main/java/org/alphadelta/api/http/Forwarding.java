@@ -70,7 +70,7 @@ public final class Forwarding {
     }
     int maxBytes = route.operation().body().maxBytes();
     // Like a port, this ignores a body where the route takes none.
-return maxBytes > 0 && call.body().length() > maxBytes
+    return maxBytes > 0 && call.body().length() > maxBytes
         ? Problem.bodyTooLarge(maxBytes).answer()
         : routes.answer(route.operation(), call.at(route.parameters()));
   }

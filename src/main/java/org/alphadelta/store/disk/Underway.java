@@ -3,6 +3,7 @@ package org.alphadelta.store.disk;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -39,6 +40,9 @@ public final class Underway implements AutoCloseable {
   private final String subject;
   private volatile boolean progressed;
 
+  /** The thread that handles a {@link #message}. */
+  private volatile Optional<Thread> handler = Optional.empty();
+
   private Underway(Kind kind, String subject) {
     this.kind = kind;
     this.subject = subject;
@@ -59,6 +63,13 @@ public final class Underway implements AutoCloseable {
     return begin(Kind.ACTOR, name);
   }
 
+  /** Like {@link #actor}, for work on this thread. Each of its remote calls is progress. */
+  public static Underway message(String actor) {
+    Underway handling = actor(actor);
+    handling.handler = Optional.of(Thread.currentThread());
+    return handling;
+  }
+
   /** Begins long work on this thread. {@code what} is the subject of a public sentence. */
   public static Underway longWork(String what) {
     Underway work = begin(Kind.LONG_WORK, what);
@@ -74,7 +85,7 @@ public final class Underway implements AutoCloseable {
     }
   }
 
-  /** Returns whether this long work has advanced since the last call. */
+  /** Returns whether this operation has advanced since the last call. */
   public boolean pollProgress() {
     boolean was = progressed;
     if (was) {
@@ -84,6 +95,11 @@ public final class Underway implements AutoCloseable {
   }
 
   public static Underway remote() {
+    for (Underway one : TABLE.get().open().values()) {
+      if (one.handler.filter(Thread.currentThread()::equals).isPresent()) {
+        one.progressed = true;
+      }
+    }
     return begin(Kind.REMOTE, "");
   }
 
