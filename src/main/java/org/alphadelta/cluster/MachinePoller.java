@@ -199,6 +199,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   public MemberHeights nextHeights() {
     heights.votes().forEach((chain, voted) -> formerVotes.put(chain, voted.last()));
     heights = heights.next();
+    heights.setCluster(identity.keys());
     firstVoteReported = false;
     lack = Optional.empty();
     diskFailure = Optional.empty();
@@ -539,6 +540,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
         fitness.vitals().busy(),
         heights.isolation(identity.keys()).isPresent(),
         heights.hears(identity.keys()).orElse(0),
+        heights.isClockWrong(),
         MachineSession.byHash(heights.duties()));
   }
 

@@ -47,14 +47,16 @@ public record MachineRow(
    * @param busy whether it does long work that keeps it from voting, such as starting its node
    * @param isolated whether it is connected to too few validators for a quorum
    * @param hears the number of other validators that it is connected to
+   * @param clockWrong whether its clock is far from theirs
    */
   public record Progress(
       String stuck,
       boolean busy,
       boolean isolated,
       int hears,
+      boolean clockWrong,
       Map<String, MemberHeights.Duty> duties) {
-    static final Progress NONE = new Progress("", false, false, 0, Map.of());
+    static final Progress NONE = new Progress("", false, false, 0, false, Map.of());
   }
 
   ListenAddress address() {

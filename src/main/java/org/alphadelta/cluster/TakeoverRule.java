@@ -16,13 +16,14 @@ import org.alphadelta.core.chain.ChainId;
  *   <li>it is vacant ({@link Heartbeats}), or the holder reports that it is stuck. Ready machines
  *       go first.
  *   <li>the holder is connected to no quorum;
+ *   <li>the holder's clock is wrong, unlike this machine's;
  *   <li>a chain has advanced by three heights without the holder's vote; or
  *   <li>a block is overdue, and no vote has come either.
  * </ol>
  *
- * <p>Other validators can cause the last three. These therefore need a ready standby (for the
+ * <p>Other validators can cause all but the first. These therefore need a ready standby (for the
  * second, a much better connected one will do), and each is a <i>strike</i>, which doubles the
- * delay of the next. The last two give each machine one try at a height. Votes are taken from the
+ * delay of the next. The last three give each machine one try at a height. Votes are taken from the
  * holder's own report, because a proposer can leave them out of a certificate.
  */
 final class TakeoverRule {
@@ -79,6 +80,9 @@ final class TakeoverRule {
   private long calmSinceMillis;
   private boolean forgiven;
 
+  /** Whether the holder of this epoch has ever voted while it was connected to a quorum. */
+  private boolean wasConnected;
+
   TakeoverRule(String name) {
     this.name = name;
   }
@@ -119,6 +123,7 @@ final class TakeoverRule {
     claim = poll.seat().claim();
     if (newEpoch) {
       earlier.clear();
+      wasConnected = false;
       calmSinceMillis = nowMillis;
       forgiven &= poll.seat().holder().isEmpty();
     }
@@ -163,13 +168,17 @@ final class TakeoverRule {
                 row -> own.readiness() == Readiness.READY || isBetterConnected(own, row, holder))
             // A standby that has yet to follow an upgrade cannot judge the holder.
             .filter(row -> row.heights().keySet().containsAll(holder.progress().duties().keySet()))
-            .map(row -> complaints(holder.progress(), own, row.tried()))
+            .map(row -> complaints(holder.progress(), own, row))
             .orElse(List.of());
     if (complaints.stream().anyMatch(one -> isDue(one, 0))) {
       calmSinceMillis = nowMillis;
     }
+    wasConnected |=
+        !holder.progress().isolated()
+            && holder.progress().duties().values().stream().anyMatch(duty -> duty.votes() > 0);
+    int counted = hasLostItsNetwork(poll, holder.progress(), own) ? 0 : strikes;
     return complaints.stream()
-        .filter(one -> isDue(one, strikes))
+        .filter(one -> isDue(one, counted))
         .findFirst()
         .map(
             one ->
@@ -187,13 +196,26 @@ final class TakeoverRule {
         && row.progress().hears() > 2 * holder.progress().hears();
   }
 
+  /**
+   * Strikes must not delay this takeover, or a validator could collect them before a real fault.
+   * Neither one validator nor a third of them can cause it. A fault that moves with the seat cannot
+   * repeat it, because the next holder is never connected.
+   */
+  private boolean hasLostItsNetwork(SeatPoll poll, MachineRow.Progress holder, Standby own) {
+    int hears = poll.machine(name).map(row -> row.progress().hears()).orElse(0);
+    return wasConnected
+        && holder.isolated()
+        && own.readiness() == Readiness.READY
+        && hears > Math.max(1, 2 * holder.hears());
+  }
+
   private static boolean isDue(Complaint complaint, int strikes) {
     long delay = complaint.busy() ? BUSY_DELAY_MILLIS : DELAY_MILLIS;
     return complaint.forMillis() >= Math.min(delay << strikes, MAX_DELAY_MILLIS);
   }
 
-  private List<Complaint> complaints(
-      MachineRow.Progress holder, Standby own, Map<String, Long> tried) {
+  private List<Complaint> complaints(MachineRow.Progress holder, Standby own, MachineRow row) {
+    Map<String, Long> tried = row.tried();
     List<Complaint> all = new ArrayList<>();
     if (holder.isolated() && holder.duties().values().stream().anyMatch(Duty::owesVote)) {
       all.add(
@@ -216,6 +238,9 @@ final class TakeoverRule {
               if (duty != null) {
                 behind(chain, height, duty, holder.busy()).ifPresent(all::add);
                 stalled(chain, height, duty, holder.busy()).ifPresent(all::add);
+                if (duty.owesVote() && holder.clockWrong() && !row.progress().clockWrong()) {
+                  all.add(new Complaint("had a wrong clock", lasted("clock", ""), holder.busy()));
+                }
               } else if (holder.duties().isEmpty() || !tried.containsKey(key)) {
                 // A holder that runs other chains may have a reason, so there is one try for the
                 // whole chain.

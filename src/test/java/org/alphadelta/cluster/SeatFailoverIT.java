@@ -6,9 +6,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.app.Main;
+import org.alphadelta.app.NodeWiring;
+import org.alphadelta.cli.Shell;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.consensus.signing.SignRecord;
@@ -173,6 +178,37 @@ class SeatFailoverIT extends OnSimulatedCluster {
         "m2 raises an alarm",
         60,
         () -> m2.ask("/v1/node/status").toString().contains("cannot-take-over"));
+  }
+
+  /** Runs a node whose wall clock is an hour slow. */
+  public static final class SlowClockNode {
+    private SlowClockNode() {}
+
+    public static void main(String[] arguments) {
+      NodeWiring real = NodeWiring.standard();
+      InstantSource clock = () -> Instant.now().minus(Duration.ofHours(1));
+      NodeWiring slow =
+          new NodeWiring(real.disk(), real.verifier(), clock, real.peers(), real.http());
+      System.exit(Main.node(Main.context(Shell.ofProcess()), slow).execute(arguments));
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void aWrongClockMovesTheSeatOnlyIfItIsTheHolders() throws IOException {
+    start(2);
+    LiveMember v2 = network.members().getLast();
+    network.kill(v2);
+    network.start(v2, SlowClockNode.class, List.of());
+    pass(15_000);
+    assertThat(database.query("SELECT machine FROM adn.takeover")).isEqualTo("m1");
+    network.stop(List.of(v2, m2));
+    network.start(v2);
+    network.start(m2, SlowClockNode.class, List.of());
+    awaitReadyStandby();
+    adn(m1, "cluster seat move m2");
+    await("m1 takes the seat back", () -> holder().equals(m1));
+    assertThat(database.query("SELECT reason FROM adn.takeover")).contains("wrong clock");
   }
 
   /** No sync lasts long enough for the watchdog, and the chains go on. */

@@ -38,7 +38,7 @@ class TakeoverRuleTest {
     for (int second = 0; second < seconds; second++) {
       millis += 1_000;
       eachSecond.run();
-      tables.progress = new MachineRow.Progress(stuck, busy, isolated, 1, duties);
+      tables.progress = new MachineRow.Progress(stuck, busy, isolated, 1, false, duties);
       SeatPoll poll = tables.poll();
       for (String name : Tables.NAMES) {
         Optional<SeatWatch.Free> claim = claim(name, poll);
@@ -119,7 +119,7 @@ class TakeoverRuleTest {
   void aMuchBetterConnectedStandbyNeedsNoQuorum(Readiness own, int hears, boolean cut, int second) {
     isolated = cut;
     readiness = own;
-    tables.standbys = new MachineRow.Progress("", false, true, hears, Map.of());
+    tables.standbys = new MachineRow.Progress("", false, true, hears, false, Map.of());
     assertThat(halted(60).stream().findFirst().orElse(-1)).isEqualTo(second);
   }
 
@@ -141,6 +141,17 @@ class TakeoverRuleTest {
     assertThat(withoutVotes(60)).isEmpty();
     assertThat(voting(601, 0)).isEmpty();
     assertThat(withoutVotes(10)).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 1", "2, 0"})
+  void strikesDoNotProtectAHolderThatLosesMostOfItsPeers(int standbysHear, int takeovers) {
+    tables.strikes = 7;
+    tables.standbys = new MachineRow.Progress("", false, false, standbysHear, false, Map.of());
+    assertThat(voting(5, 0)).isEmpty();
+    isolated = true;
+    assertThat(halted(6)).hasSize(takeovers);
+    assertThat(halted(300)).as("the next holder is cut off too").isEmpty();
   }
 
   @Test

@@ -225,7 +225,10 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   }
 
   private void compareClock(PublicKey validator, PeerMessage.ChainStatus status) {
-    if (head.kind() == ChainKind.ALPHA && status.clockMillis() > 0 && !own.test(validator)) {
+    // A standby must judge its clock by the same validators as its holder does.
+    boolean isOwn =
+        own.test(validator) || (head.committee().size() > 1 && heights.isOwnCluster(validator));
+    if (head.kind() == ChainKind.ALPHA && status.clockMillis() > 0 && !isOwn) {
       memberClocks.announced(validator, status.clockMillis(), wallClock.millis(), clock.millis());
     }
   }

@@ -131,6 +131,8 @@ public final class MemberHeights {
   private long alphaIntervalMillis;
   private boolean hasNewVote;
   private boolean isReplaced;
+  private boolean isClockWrong;
+  private Optional<ValidatorKeys> cluster = Optional.empty();
 
   /** The genesis hashes of the chains that the machine with this cluster's seat runs. */
   private Set<Hash> holderChains = Set.of();
@@ -390,6 +392,24 @@ public final class MemberHeights {
       }
     }
     return Optional.empty();
+  }
+
+  /** Records the validator to whose cluster this machine belongs. */
+  public synchronized void setCluster(ValidatorKeys validator) {
+    cluster = Optional.of(validator);
+  }
+
+  synchronized boolean isOwnCluster(PublicKey member) {
+    return cluster.filter(keys -> keys.holds(member)).isPresent();
+  }
+
+  synchronized void setClockWrong(boolean isWrong) {
+    isClockWrong = isWrong;
+  }
+
+  /** Returns whether this machine's clock is too far from the other validators' for a block. */
+  public synchronized boolean isClockWrong() {
+    return isClockWrong;
   }
 
   /** Records that the governors have given this validator's place to a key that it lacks. */

@@ -12,6 +12,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.genesis.Trust;
 import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.ledger.ChainHead;
 
 /**
@@ -42,6 +43,10 @@ final class PairMonitor {
 
   void clockCompared(long aheadMillis) {
     clockAheadMillis = aheadMillis;
+    environment
+        .settings()
+        .heights()
+        .setClockWrong(Math.abs(aheadMillis) > BlockExecutor.MAX_DRIFT_MILLIS);
     comparedMillis = environment.monotonic().millis();
   }
 
