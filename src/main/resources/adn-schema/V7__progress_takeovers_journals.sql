@@ -12,7 +12,7 @@ ALTER TABLE machine
   ADD beat           bigint NOT NULL DEFAULT 0,
   -- Rises by the time between heartbeats, but only on a checked server. It shows where that server's data ends.
   ADD checked_millis bigint NOT NULL DEFAULT 0,
-  ADD progress       jsonb NOT NULL DEFAULT '{"stuck": "", "busy": false, "isolated": false, "hears": 0, "duties": {}}',
+  ADD progress       jsonb NOT NULL DEFAULT '{"stuck": "", "busy": false, "isolated": false, "hears": 0, "clock_wrong": false, "replaced_key": "", "duties": {}}',
   -- By genesis hash: the height of its last vote, and the chain's height when it last took the seat.
   ADD votes          jsonb NOT NULL DEFAULT '{}',
   ADD tried          jsonb NOT NULL DEFAULT '{}';

@@ -396,6 +396,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
         session.reportSignature();
       }
       signed = seen.look().now().signed() + " " + seen.look().highest(MachineRow::votes);
+      recallReplacement(seen.look());
       Optional<String> trouble = second.or(() -> whyNotReady(seen.look()));
       // Write the heartbeat only after the rollback check. On a new server, the other machines
       // wait for it before they take the seat.
@@ -534,6 +535,19 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     return false;
   }
 
+  /** The chains after an upgrade do not show a replacement, so the heartbeats remember it. */
+  private void recallReplacement(SeatPoll poll) {
+    if (poll.machines().stream()
+        .map(row -> row.progress().replacedKey())
+        .anyMatch(newestKey()::equals)) {
+      heights.setReplaced();
+    }
+  }
+
+  private String newestKey() {
+    return identity.keys().all().getLast().publicKey().hex();
+  }
+
   private MachineRow.Progress progress() {
     return new MachineRow.Progress(
         fitness.vitals().stuck().orElse(""),
@@ -541,6 +555,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
         heights.isolation(identity.keys()).isPresent(),
         heights.hears(identity.keys()).orElse(0),
         heights.isClockWrong(),
+        heights.isReplaced() ? newestKey() : "",
         MachineSession.byHash(heights.duties()));
   }
 

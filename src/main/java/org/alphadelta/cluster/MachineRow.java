@@ -48,6 +48,7 @@ public record MachineRow(
    * @param isolated whether it is connected to too few validators for a quorum
    * @param hears the number of other validators that it is connected to
    * @param clockWrong whether its clock is far from theirs
+   * @param replacedKey its newest validator key in hex, if the governors have replaced it, or empty
    */
   public record Progress(
       String stuck,
@@ -55,8 +56,9 @@ public record MachineRow(
       boolean isolated,
       int hears,
       boolean clockWrong,
+      String replacedKey,
       Map<String, MemberHeights.Duty> duties) {
-    static final Progress NONE = new Progress("", false, false, 0, false, Map.of());
+    static final Progress NONE = new Progress("", false, false, 0, false, "", Map.of());
   }
 
   ListenAddress address() {

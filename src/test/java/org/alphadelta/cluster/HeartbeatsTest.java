@@ -67,7 +67,7 @@ class HeartbeatsTest {
   @Test
   void aMachineThatHangsInARecoveryLosesTheSeat() {
     tables.doubt = "restored";
-    tables.progress = new MachineRow.Progress("a disk hangs", false, false, 0, false, Map.of());
+    tables.progress = new MachineRow.Progress("a disk hangs", false, false, 0, false, "", Map.of());
     assertThat(pollsUntilVacant(250, true)).isEqualTo(12);
   }
 }

@@ -38,7 +38,7 @@ class TakeoverRuleTest {
     for (int second = 0; second < seconds; second++) {
       millis += 1_000;
       eachSecond.run();
-      tables.progress = new MachineRow.Progress(stuck, busy, isolated, 1, false, duties);
+      tables.progress = new MachineRow.Progress(stuck, busy, isolated, 1, false, "", duties);
       SeatPoll poll = tables.poll();
       for (String name : Tables.NAMES) {
         Optional<SeatWatch.Free> claim = claim(name, poll);
@@ -119,7 +119,7 @@ class TakeoverRuleTest {
   void aMuchBetterConnectedStandbyNeedsNoQuorum(Readiness own, int hears, boolean cut, int second) {
     isolated = cut;
     readiness = own;
-    tables.standbys = new MachineRow.Progress("", false, true, hears, false, Map.of());
+    tables.standbys = new MachineRow.Progress("", false, true, hears, false, "", Map.of());
     assertThat(halted(60).stream().findFirst().orElse(-1)).isEqualTo(second);
   }
 
@@ -147,7 +147,7 @@ class TakeoverRuleTest {
   @CsvSource({"3, 1", "2, 0"})
   void strikesDoNotProtectAHolderThatLosesMostOfItsPeers(int standbysHear, int takeovers) {
     tables.strikes = 7;
-    tables.standbys = new MachineRow.Progress("", false, false, standbysHear, false, Map.of());
+    tables.standbys = new MachineRow.Progress("", false, false, standbysHear, false, "", Map.of());
     assertThat(voting(5, 0)).isEmpty();
     isolated = true;
     assertThat(halted(6)).hasSize(takeovers);

@@ -11,12 +11,14 @@ import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisState;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.genesis.CachedGenesis;
+import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.genesis.GenesisCache;
 
 /**
@@ -53,6 +55,8 @@ final class CachedGenesisCheck {
             "genesis.cache was damaged ({}); moved to {} and fetched again", reason, quarantined);
         yield new Damaged(reason);
       }
+      case GenesisCache.Valid(CachedGenesis cached) when isOnlyTheHolders(cached.pair().id()) ->
+          new Missing("this machine has followed an upgrade only while it held the seat");
       case GenesisCache.Valid(CachedGenesis cached) when succession.joins(cached.pair()) ->
           usable(cached, journal);
       case GenesisCache.Valid(CachedGenesis cached) when isRetired(cached.pair().id()) ->
@@ -67,7 +71,7 @@ final class CachedGenesisCheck {
   /** A genesis from before the pinned generation is not damaged. It is only never used again. */
   private Optional<Rejection> damage(CachedGenesis cached) {
     GenesisPairId id = cached.pair().id();
-    if (isRetired(id)) {
+    if (isRetired(id) || isOnlyTheHolders(id)) {
       return Optional.empty();
     }
     Pins pins = succession.pinsOf(id);
@@ -87,6 +91,19 @@ final class CachedGenesisCheck {
                 "too-few-attestations",
                 tally.counted().size() + " valid attestations from pinned governors",
                 pins.needed() + " for this pair, and no others"));
+  }
+
+  /**
+   * A standby reads the cache that its machine wrote as the holder, but has its own certificates.
+   */
+  private boolean isOnlyTheHolders(GenesisPairId pair) {
+    HomeLayout holder = new HomeLayout(environment.home().root());
+    return !holder.equals(environment.home())
+        && !isRetired(pair)
+        && !succession.pinsOf(pair).areOf(pair)
+        && new CertificateStore(environment.disk(), holder)
+            .all().stream()
+                .anyMatch(one -> UpgradeCertificates.successor(one.terms()).equals(pair));
   }
 
   private boolean isRetired(GenesisPairId pair) {

@@ -214,12 +214,7 @@ record LifeTolerance(LifeModel model, Set<String> faulty) {
     boolean isOpen =
         next.network != NetworkId.MAINNET
             || !model.deployment.sentries().keySet().containsAll(honest(yes));
-    // The new chains do not say that a key was replaced, so its cluster would report it as missing.
-    boolean hasReplacedCluster =
-        model.past.stream()
-            .anyMatch(one -> one.kind() == Kind.REPLACE && model.isClustered(one.node()));
     return isOpen
-        && !hasReplacedCluster
         && (!votes.passes() || model.approves(honest(yes)))
         && honest(yes).stream().anyMatch(model.committee.governors()::contains)
         && model.signing().stream()
