@@ -221,6 +221,15 @@ public record MachineSession(Connection open, String name, String process) {
     Sql.execute(open, "UPDATE machine SET follows = ? WHERE name = ?", epoch, name);
   }
 
+  /**
+   * Returns whether this session's machine has the seat. The row alone may name one that has lost
+   * it.
+   */
+  public boolean holdsSeat() throws SQLException {
+    SeatPoll poll = look();
+    return poll.connected() && poll.seat().holder().equals(name);
+  }
+
   /** Withdraws the request of {@link #askForSeat}. */
   public void withdrawRequest() throws SQLException {
     Sql.execute(open, "UPDATE machine SET follows = NULL WHERE name = ?", name);

@@ -211,6 +211,21 @@ class SeatFailoverIT extends OnSimulatedCluster {
     assertThat(database.query("SELECT reason FROM adn.takeover")).contains("wrong clock");
   }
 
+  @Test
+  void aMoveToAHolderThatHasLostItsSessionWaitsForTheNextTakeover() throws IOException {
+    start(1);
+    adn(m1, "cluster seat move m2");
+    network.kill(m1);
+    database.query("UPDATE adn.machine SET process = '' WHERE name = 'm1'");
+    Runnable repair = disturb(Mishap.LOST_REQUEST, 0, request -> request.hasSeat());
+    pass(500);
+    repair.run();
+
+    adn(m2, "cluster seat move m2 --force");
+
+    assertThat(database.query("SELECT adn.seat_connected(epoch) FROM adn.seat")).isEqualTo("t");
+  }
+
   /** No sync lasts long enough for the watchdog, and the chains go on. */
   @Test
   @Tag("full")

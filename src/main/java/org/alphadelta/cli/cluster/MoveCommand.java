@@ -68,7 +68,7 @@ final class MoveCommand extends DatabaseCommand {
       session.listen();
       Overview now = awaitReady(session);
       requireReady(now);
-      if (!now.seat().holder().equals(machine)) {
+      if (!session.holdsSeat()) {
         move(database, session, now.seat().epoch());
       }
     }
