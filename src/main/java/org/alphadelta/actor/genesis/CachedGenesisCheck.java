@@ -11,14 +11,12 @@ import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisState;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SignedAttestation;
-import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.genesis.CachedGenesis;
-import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.genesis.GenesisCache;
 
 /**
@@ -55,12 +53,13 @@ final class CachedGenesisCheck {
             "genesis.cache was damaged ({}); moved to {} and fetched again", reason, quarantined);
         yield new Damaged(reason);
       }
-      case GenesisCache.Valid(CachedGenesis cached) when isOnlyTheHolders(cached.pair().id()) ->
-          new Missing("this machine has followed an upgrade only while it held the seat");
-      case GenesisCache.Valid(CachedGenesis cached) when succession.joins(cached.pair()) ->
-          usable(cached, journal);
       case GenesisCache.Valid(CachedGenesis cached) when isRetired(cached.pair().id()) ->
           afterNewPins(journal);
+      case GenesisCache.Valid(CachedGenesis cached)
+          when succession.isProvenToOtherRole(cached.pair().id()) ->
+          new Missing("the upgrade that leads to the cached genesis must be verified again");
+      case GenesisCache.Valid(CachedGenesis cached) when succession.joins(cached.pair()) ->
+          usable(cached, journal);
       case GenesisCache.Valid(CachedGenesis cached) ->
           new Missing(
               "upgrade certificates prove a later generation than the cached "
@@ -68,10 +67,10 @@ final class CachedGenesisCheck {
     };
   }
 
-  /** A genesis from before the pinned generation is not damaged. It is only never used again. */
+  /** A genesis that {@link #read} will not use need not be checked, and is not damaged. */
   private Optional<Rejection> damage(CachedGenesis cached) {
     GenesisPairId id = cached.pair().id();
-    if (isRetired(id) || isOnlyTheHolders(id)) {
+    if (isRetired(id) || succession.isProvenToOtherRole(id)) {
       return Optional.empty();
     }
     Pins pins = succession.pinsOf(id);
@@ -91,19 +90,6 @@ final class CachedGenesisCheck {
                 "too-few-attestations",
                 tally.counted().size() + " valid attestations from pinned governors",
                 pins.needed() + " for this pair, and no others"));
-  }
-
-  /**
-   * A standby reads the cache that its machine wrote as the holder, but has its own certificates.
-   */
-  private boolean isOnlyTheHolders(GenesisPairId pair) {
-    HomeLayout holder = new HomeLayout(environment.home().root());
-    return !holder.equals(environment.home())
-        && !isRetired(pair)
-        && !succession.pinsOf(pair).areOf(pair)
-        && new CertificateStore(environment.disk(), holder)
-            .all().stream()
-                .anyMatch(one -> UpgradeCertificates.successor(one.terms()).equals(pair));
   }
 
   private boolean isRetired(GenesisPairId pair) {

@@ -14,6 +14,7 @@ import org.alphadelta.genesis.Succession;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.signing.FileSignState;
 
@@ -105,6 +106,19 @@ final class FollowedSuccession {
 
   boolean joins(GenesisPair pair) {
     return joined.pins().areOf(pair.id());
+  }
+
+  /**
+   * Returns whether only this cluster machine's other role has the certificate that leads to a
+   * pair. Holder and standby share a genesis cache, but not their certificates.
+   */
+  boolean isProvenToOtherRole(GenesisPairId pair) {
+    HomeLayout own = environment.home();
+    HomeLayout other = own.equals(own.follower()) ? new HomeLayout(own.root()) : own.follower();
+    return proven.until(pair).isEmpty()
+        && new CertificateStore(environment.disk(), other)
+            .all().stream()
+                .anyMatch(one -> UpgradeCertificates.successor(one.terms()).equals(pair));
   }
 
   /** Returns the proven pins of a pair's generation, or else those of the pin file. */

@@ -176,11 +176,14 @@ public final class LifeGuide implements Explorer.Guide {
 
   private Candidate rate(Scenario life, Set<String> pairs, Set<String> done) {
     Set<String> added = Sets.difference(themes(pairs), done);
+    // Few candidates have all essential themes, which leaves little choice among new pairs.
+    boolean needsEssentials =
+        life.network().clustered().isEmpty() && (begun < DENSE_LIVES || begun % 2 == 0);
     return new Candidate(
         life,
         ESSENTIAL.stream()
             .map(Pattern::pattern)
-            .filter(theme -> added.contains(theme) && life.network().clustered().isEmpty())
+            .filter(theme -> needsEssentials && added.contains(theme))
             .mapToLong(
                 theme -> theme.startsWith(".* ") ? OPERATION_WEIGHT : begun < DENSE_LIVES ? 1 : 0)
             .sum(),
@@ -210,9 +213,8 @@ public final class LifeGuide implements Explorer.Guide {
   private Explorer.Trial trial(Scenario life) {
     Features features = new Features(life);
     begun++;
-    if (life.network()
-        .clustered()
-        .isEmpty()) { // a life that may be skipped must not steer the next
+    // A life that may be skipped must not steer the next.
+    if (life.network().clustered().isEmpty()) {
       recent.add(features);
     }
     Set<String> planned = Features.planned(life);
