@@ -61,9 +61,7 @@ final class CachedGenesisCheck {
       case GenesisCache.Valid(CachedGenesis cached) when succession.joins(cached.pair()) ->
           usable(cached, journal);
       case GenesisCache.Valid(CachedGenesis cached) ->
-          new Missing(
-              "upgrade certificates prove a later generation than the cached "
-                  + cached.pair().id());
+          new Missing("this node joins another generation than the cached " + cached.pair().id());
     };
   }
 

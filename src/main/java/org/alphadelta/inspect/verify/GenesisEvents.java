@@ -42,14 +42,22 @@ final class GenesisEvents {
    * Reports differences between the journal's genesis events and the home's files.
    *
    * @param pairs the id of each Alpha and Delta genesis stored in the home
+   * @param joinable the pairs on which this home may have begun without an event
    * @param slots the genesis attestations that this node signed as a governor, as stored in {@code
    *     signing/}
    */
-  void compare(Collection<GenesisPairId> pairs, List<SignedAttestation> slots, Findings findings) {
+  void compare(
+      Collection<GenesisPairId> pairs,
+      List<GenesisPairId> joinable,
+      List<SignedAttestation> slots,
+      Findings findings) {
     for (Told<GenesisPairId> entry : accepted) {
       // A joining node may follow an upgrade certificate before it has stored the accepted pair.
       boolean passed =
-          accepted.stream().anyMatch(later -> later.event().isLaterThan(entry.event()));
+          accepted.stream().anyMatch(later -> later.event().isLaterThan(entry.event()))
+              || joinable.stream()
+                  .filter(pairs::contains)
+                  .anyMatch(later -> later.isLaterThan(entry.event()));
       if (!passed && !pairs.contains(entry.event())) {
         findings.wrong(
             entry.at(),
@@ -61,7 +69,7 @@ final class GenesisEvents {
     // Only the first pair needs an acceptance event. Later pairs result from upgrades.
     pairs.stream()
         .min(GenesisPairId.BY_SUCCESSION)
-        .filter(first -> !isAccepted(first))
+        .filter(first -> !isAccepted(first) && !joinable.contains(first))
         .ifPresent(
             first ->
                 findings.wrong(

@@ -32,6 +32,7 @@ import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.Standing;
 import org.alphadelta.genesis.Trust;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.GovernorEvent.ParametersPinned;
@@ -159,6 +160,9 @@ final class HomeComparison implements SemanticCheck {
    * has left, it needs only the one whose chains it has run.
    */
   private boolean keepsFiles(GovernorEvent.ProposalRecorded recorded) {
+    if (isShared && !holds(recorded.chain())) {
+      return false; // another machine had them
+    }
     return !isLeft(recorded.chain())
         || (governance.of(recorded.proposal().id()).isComplete()
             && holds(recorded.proposal().terms().alphaExpectedHash()));
@@ -211,8 +215,16 @@ final class HomeComparison implements SemanticCheck {
             signing.compare(findings);
           }
         });
+    // A cluster's machine may have been added after any of the validator's upgrades.
+    List<GenesisPairId> joinable =
+        others.stream()
+            .flatMap(check -> check.certificates().stream())
+            .filter(any -> isShared)
+            .map(upgrade -> UpgradeCertificates.successor(upgrade.terms()))
+            .toList();
     genesis.compare(
         pairs.stream().map(GenesisSummary::pair).toList(),
+        joinable,
         new SigningFolder(home)
             .entries().stream()
                 .filter(SigningFolder.Attested.class::isInstance)
