@@ -42,6 +42,7 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.home.LeftChains;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.NodeEvent;
@@ -240,6 +241,7 @@ final class ClusteredNode {
       AnchorFile.create(disk, own, JournalAnchor.EMPTY.canonical()).close();
     }
     List<String> recovered = StartCheck.run(disk, own, context.codecs());
+    new LeftChains(disk, home).informStandby();
     MemberHeights heights = machines.nextHeights();
 
     NodeIncarnation incarnation =
