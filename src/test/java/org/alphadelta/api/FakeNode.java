@@ -10,7 +10,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
@@ -91,7 +90,7 @@ public final class FakeNode implements NodePort {
   final List<String> commands = new ArrayList<>();
   private final NodeFeed feed = new NodeFeed();
   volatile boolean genesisAccepted = true;
-  volatile boolean silent;
+  volatile Optional<Exception> failure = Optional.empty();
   volatile List<Condition> conditions = List.of();
   volatile Draft lastDraft;
 
@@ -131,7 +130,7 @@ public final class FakeNode implements NodePort {
     stalePeer = false;
     ledger = Optional.empty();
     genesisAccepted = true;
-    silent = false;
+    failure = Optional.empty();
     refusal = Optional.empty();
   }
 
@@ -142,8 +141,8 @@ public final class FakeNode implements NodePort {
 
   @Override
   public CompletionStage<NodeStatus> status() {
-    return silent
-        ? CompletableFuture.failedFuture(new TimeoutException("no answer"))
+    return failure.isPresent()
+        ? CompletableFuture.failedFuture(failure.get())
         : CompletableFuture.completedFuture(
             genesisAccepted ? running() : FakeStatus.waiting(world));
   }

@@ -15,12 +15,14 @@ import java.net.ServerSocket;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Hang;
 import org.alphadelta.api.http.BindFailure;
@@ -45,6 +47,7 @@ import org.alphadelta.ledger.StateProof;
 import org.alphadelta.ledger.pool.DropReasons;
 import org.alphadelta.ledger.pool.TransactionFate;
 import org.alphadelta.metrics.Scrape;
+import org.alphadelta.store.disk.StoreClosed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -337,9 +340,11 @@ class RestServerTest {
   }
 
   @Test
-  void respondsWith503WhenTheNodeTimesOut() {
-    servers.node.silent = true;
-    problem(servers.get("/v1/node/status"), 503, "node-silent");
+  void respondsWith503WhenTheNodeTimesOutOrItsChainHasStopped() {
+    for (Exception failure : List.of(new TimeoutException(), new StoreClosed(Path.of("blocks")))) {
+      servers.node.failure = Optional.of(failure);
+      problem(servers.get("/v1/node/status"), 503, "node-silent");
+    }
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import org.alphadelta.journal.JournalDamage;
 import org.alphadelta.journal.JournalUnavailable;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.store.disk.StoreClosed;
 import org.alphadelta.store.disk.StoreDamage;
 
 /**
@@ -122,6 +123,13 @@ public final class RouteTable {
               Status.UNEXPECTED,
               "store-damaged",
               "The node's copy of this data is damaged. Ask another node.")
+          .answer();
+    }
+    if (cause instanceof StoreClosed) {
+      return Problem.of(
+              Status.UNAVAILABLE,
+              "node-silent",
+              "The chain has just stopped on this node. Try again in a few seconds.")
           .answer();
     }
     if (cause instanceof JournalUnavailable) {

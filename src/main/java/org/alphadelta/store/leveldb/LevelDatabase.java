@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.StoreClosed;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.disk.Underway;
 import org.iq80.leveldb.DB;
@@ -268,7 +269,9 @@ public final class LevelDatabase implements AutoCloseable {
   private <T> T whileOpen(Function<DB, T> use) {
     closing.readLock().lock();
     try {
-      checkState(!closed, "%s is closed", directory);
+      if (closed) {
+        throw new StoreClosed(directory);
+      }
       used = true;
       DB db = open;
       return use.apply(db != null ? db : holding(committing, this::reopened));
