@@ -239,6 +239,10 @@ public final class Governor
         .isPresent()) {
       return Effect().none(); // an outdated snapshot would undo counted votes
     }
+    if (snapshot.state().open().stream().anyMatch(one -> chainOf(one.id()).isEmpty())) {
+      // After a restart, the journal knows a proposal first, and reports of its files were dropped.
+      duties.trackAgain();
+    }
     chains.put(snapshot.chain(), observed);
     return decided(
         journal,

@@ -125,6 +125,11 @@ final class GovernorDuties {
     }
   }
 
+  /** Lets the next {@link #track} repeat the list, so that all stored files are reported again. */
+  void trackAgain() {
+    tracked = Optional.empty();
+  }
+
   /**
    * Returns whether this node already runs the generation that a proposal would create. A node that
    * followed an upgrade certificate never sees the proposals of its old chain close.

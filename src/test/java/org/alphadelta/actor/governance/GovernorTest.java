@@ -149,6 +149,22 @@ class GovernorTest extends RestartedActorTest {
         .isEqualTo(new GenesisStore.CommitteeChanged(changed.pair(), ChangedUpgrade.VOTERS));
   }
 
+  @Test
+  void asksAgainForFilesThatWereReportedBeforeTheirChain() {
+    observe();
+    tracked();
+    restart();
+    governor.tell(
+        new Governor.Observe(
+            Pairs.snapshot(ChangedUpgrade.SOURCE, ChangedUpgrade.CHAINS), told.getRef().narrow()));
+    GenesisStore.Track early = tracked();
+    store(TARGET);
+
+    observe();
+
+    assertThat(orders()).contains(early);
+  }
+
   private void cast(Hash of, Ballot ballot) {
     governor.tell(new Governor.Cast(of, ballot, operator()));
   }
