@@ -111,6 +111,8 @@ record LifeTolerance(LifeModel model, Set<String> faulty) {
         && isPossible(operation)
         && after.lagging.stream()
             .allMatch(node -> after(operation).hasSource(node, after.place(node)))
+        && feedsPrunedClusters()
+        && after(operation).feedsPrunedClusters()
         && (!operation.races() || model.approves(honest(model.signing())))
         && after.deployment.sentries().values().stream()
             .allMatch(sentries -> honest(sentries).stream().anyMatch(after.running()::contains))
@@ -118,6 +120,13 @@ record LifeTolerance(LifeModel model, Set<String> faulty) {
             ? decides(after, after.pair, "")
                 && (!mayBegin || after.approves(honest(after.signing())))
             : mayHalt);
+  }
+
+  /** Chains go on while a machine is away, for more blocks than its own cluster keeps. */
+  private boolean feedsPrunedClusters() {
+    return model.running().stream()
+        .filter(node -> model.isClustered(node) && model.deployment.pruned().contains(node))
+        .allMatch(node -> hasSource(node, model.place(node)));
   }
 
   private boolean isPossible(Operation operation) {
