@@ -220,7 +220,7 @@ final class Restart {
       NodeHome kept = run.homes().node(node);
       Terminal build = run.terminal().on(kept.build());
       if (crew.stage().isClustered(node)) {
-        build.adn("cluster leave --home %s --yes", kept.path());
+        leaveCluster(kept, build);
       }
       reports.add(kept.beside("stop"));
       note(
@@ -234,6 +234,20 @@ final class Restart {
                 reports.add(report(node));
                 signer.stopSigning(report(node));
               });
+    }
+
+    /** A former standby may lack the last blocks. It gets them from the database with the seat. */
+    private void leaveCluster(NodeHome kept, Terminal build) {
+      String leave = "cluster leave --home %s --yes";
+      Terminal.Outcome outcome = build.type(leave, kept.path());
+      if (outcome.exitCode() == ExitCode.NO && outcome.err().contains("lacks blocks")) {
+        run.terminal().comment(outcome.complaint());
+        crew.start(kept);
+        crew.await(kept.name() + " to catch up", () -> Cluster.holdsSeat(kept));
+        crew.stop(kept);
+        outcome = build.type(leave, kept.path());
+      }
+      outcome.orThrow();
     }
 
     /** Returns the report of the owner of a node's signing state. */
