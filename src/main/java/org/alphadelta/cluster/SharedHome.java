@@ -36,6 +36,7 @@ import org.alphadelta.store.genesis.GenesisSummary;
 import org.alphadelta.store.signing.FileConsensusLog;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.store.signing.Recovery;
+import org.alphadelta.store.signing.SigningCheck;
 import org.alphadelta.store.signing.SigningOrigin;
 
 /**
@@ -253,8 +254,7 @@ public final class SharedHome {
       long needed =
           Math.max(recover(log.get()), signed.last().isPresent() ? signed.watermark().height() : 0)
               - 1;
-      long here = storedHeight(log.get());
-      if (here < needed && !(withShared && store.hasBlocks(signed.chain(), here, needed))) {
+      if (needed > 0 && !reaches(signed, log.get().resolveSibling("blocks"), needed, withShared)) {
         return false;
       }
     }
@@ -280,16 +280,16 @@ public final class SharedHome {
     }
   }
 
-  /**
-   * Returns the height of a chain's local block store, given the path of that chain's consensus
-   * log. It is safe to call this while a node has the block store open.
-   */
-  private static long storedHeight(Path log) {
+  /** It is safe to call this while a node has the block store open. */
+  private boolean reaches(SignRecord signed, Path blocks, long needed, boolean withShared) {
     try {
-      return StoredBlocks.height(log.resolveSibling("blocks"));
+      long here = StoredBlocks.height(blocks);
+      return here >= needed
+          || (withShared && store.hasBlocks(signed.chain(), here, needed))
+          || SigningCheck.needsNoMoreBlocks(List.of(signed), blocks);
     } catch (DiskFailure failure) {
       if (failure.getCause() instanceof NoSuchFileException) {
-        return 0; // the node has just deleted a file; the next poll reads again
+        return false; // the node has just deleted a file; the next poll reads again
       }
       throw failure;
     }

@@ -179,14 +179,13 @@ public final class SigningCheck {
       Path blocks = home.blocks(pair, kind);
       List<SignRecord> own =
           records.stream().filter(record -> record.chain().equals(pair.chain(kind))).toList();
-      List<SignRecord> signed = own.stream().filter(record -> record.last().isPresent()).toList();
       guarded(() -> requireCertified(blocks, own));
       guarded(
           () ->
               log(
                   home.consensusLog(pair, kind),
                   blocks,
-                  signed,
+                  own,
                   height -> shared.block(pair.chain(kind), height).isPresent()));
     }
   }
@@ -240,7 +239,21 @@ public final class SigningCheck {
     }
   }
 
-  private void log(Path path, Path blocks, List<SignRecord> signed, LongPredicate isShared) {
+  /**
+   * Returns whether a validator has left a chain at its split, and the store reaches that far. If
+   * it had stayed at first, it has signed later blocks too. Its other machines need none of them,
+   * and fetch none.
+   *
+   * @param states the chain's signing states, of which an archive has none
+   */
+  public static boolean needsNoMoreBlocks(List<SignRecord> states, Path blocks) {
+    long stored = StoredBlocks.height(blocks);
+    return states.stream().allMatch(one -> one.lastHeight().orElse(Long.MAX_VALUE) <= stored)
+        && StoredBlocks.split(blocks).isPresent();
+  }
+
+  private void log(Path path, Path blocks, List<SignRecord> states, LongPredicate isShared) {
+    List<SignRecord> signed = states.stream().filter(record -> record.last().isPresent()).toList();
     if (isEmpty(path)) {
       signed.forEach(record -> found.accept(forgotten(path, record)));
       return;
@@ -257,6 +270,9 @@ public final class SigningCheck {
               .map(record -> record.watermark().height())
               .reduce(log.height(), Math::max);
       long stored = begun > 1 ? reach(blocks, isShared) : 0;
+      if (begun > stored + 1 && needsNoMoreBlocks(states, blocks)) {
+        return;
+      }
       requireBlocks(blocks, stored, begun);
       signed.stream()
           .filter(record -> record.watermark().height() > stored)
