@@ -50,6 +50,7 @@ class WallClockTest {
           Map.entry("org.alphadelta.chaos.real.Pace", "judges the times of simulated blocks"),
           Map.entry("org.alphadelta.chaos.real.StatusAudit", "and those of simulated conditions"),
           Map.entry("org.alphadelta.bench.AgeBench", "the time of a block"),
+          Map.entry("org.alphadelta.harness.SimulatedDatabase", "the clock of a simulated server"),
           Map.entry("org.alphadelta.harness.played.PlayedChain", "the time of a block"),
           Map.entry("org.alphadelta.cli.backup.BackupCreate", "when a backup was made"),
           Map.entry("org.alphadelta.cli.backup.BackupRestore", "whether a move is too old"),
