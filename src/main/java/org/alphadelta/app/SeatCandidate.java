@@ -76,7 +76,7 @@ final class SeatCandidate {
               return caughtUp(database.take(validator.identity(), free), free.reason());
             }
           }
-          case SeatWatch.Call paused when database.hasRemoteSigner() -> resumeWithSigner(paused);
+          case SeatWatch.Paused paused when database.hasRemoteSigner() -> resumeWithSigner(paused);
           case SeatWatch.Remind remind -> {
             try (HeldSeat seat = database.take(validator.identity(), remind.look())) {
               share(seat).remind();
@@ -101,10 +101,15 @@ final class SeatCandidate {
     }
   }
 
-  /** A machine with newer files than the database goes first, or it would pause signing again. */
-  private void resumeWithSigner(SeatWatch.Call paused) throws SQLException {
-    if (paused instanceof SeatWatch.Doubted doubted
-        && clock.millis() - doubted.sinceMillis() < OTHERS_FIRST.toMillis()) {
+  /**
+   * A machine with newer signing states than the database goes first, or it would pause signing
+   * again. So does the last holder, whose log may have the only copy of a locked block.
+   */
+  private void resumeWithSigner(SeatWatch.Paused paused) throws SQLException {
+    int turn =
+        (paused instanceof SeatWatch.Remind ? 0 : 1)
+            + (SharedHome.hasUndecidedHeight(disk, home) ? 0 : 1);
+    if (clock.millis() - paused.sinceMillis() < turn * OTHERS_FIRST.toMillis()) {
       return;
     }
     try (HeldSeat seat = database.take(validator.identity(), paused.look())) {

@@ -69,19 +69,21 @@ public final class SeatWatch {
    */
   public record Free(SeatPoll look, String reason, int strikes) implements Call {}
 
+  /** Signing is paused after a database rollback, and the seat is vacant. */
+  public sealed interface Paused extends Call {
+    /** Returns when this machine first found that, by its monotonic clock. */
+    long sinceMillis();
+  }
+
   /**
    * After a database rollback, this machine should briefly take the seat (the right to sign and
    * write). It can then restore lost signatures from its local files, or declare the recovery
    * finished.
    */
-  public record Remind(SeatPoll look, String doubt) implements Call {}
+  public record Remind(SeatPoll look, String doubt, long sinceMillis) implements Paused {}
 
-  /**
-   * Wait, because the database may have lost signatures that this machine cannot restore.
-   *
-   * @param sinceMillis when this machine learned of the rollback, by its monotonic clock
-   */
-  public record Doubted(SeatPoll look, long sinceMillis) implements Call {}
+  /** Wait, because the database may have lost signatures that this machine cannot restore. */
+  public record Doubted(SeatPoll look, long sinceMillis) implements Paused {}
 
   /**
    * The result of polling the database, and the action that this machine should take as a result,
@@ -148,6 +150,7 @@ public final class SeatWatch {
     Optional<String> free = vacancy.apply(look);
     boolean vouched = witness.vouchesFor(look, database.process());
     if (look.seat().doubt().exists()) {
+      doubtedAt = free.isPresent() ? doubtedAt : clock.millis();
       Call call = doubted(database, look);
       return new Seen(look, free.map(any -> call));
     }
@@ -250,7 +253,7 @@ public final class SeatWatch {
   private Call doubted(MachineSession database, SeatPoll look) throws SQLException {
     report(database, look);
     return database.recollection().needs(name)
-        ? new Remind(look, look.seat().doubt().reason())
+        ? new Remind(look, look.seat().doubt().reason(), doubtedAt)
         : new Doubted(look, doubtedAt);
   }
 

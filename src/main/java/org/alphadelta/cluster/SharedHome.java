@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -172,11 +173,44 @@ public final class SharedHome {
 
   /**
    * Ends recovery from a database rollback at once, for a validator with a remote signer. The
-   * signer has every signature and the lock, so no report is needed and no height is forbidden.
+   * signer has every signature and the lock, so no report is needed and no height is forbidden. The
+   * locked block itself is only in the consensus log, and no peer may have it.
    */
   public void resumeWithSigner() {
+    SortedMap<String, SharedStore.Entry> entries = store.entries();
+    for (Path log : undecidedLogs(copies)) {
+      SharedStore.Entry entry = entries.get(copies.name(log));
+      if (entry != null && isNewer(log, store.read(copies.name(log), entry))) {
+        upload(log);
+      }
+    }
     uploadLost();
     store.trust();
+  }
+
+  /** Returns whether this machine has held the seat in a height whose block it has not stored. */
+  public static boolean hasUndecidedHeight(Disk local, HomeLayout home) {
+    return !undecidedLogs(new LocalCopies(local, home)).isEmpty();
+  }
+
+  private static List<Path> undecidedLogs(LocalCopies copies) {
+    return copies.signStates().stream()
+        .map(copies::record)
+        .filter(state -> state.lastHeight().isEmpty() && state.bar().isEmpty())
+        .flatMap(state -> copies.log(state.chain()).stream())
+        .filter(
+            log -> recover(copies.disk(), log) > StoredBlocks.height(log.resolveSibling("blocks")))
+        .toList();
+  }
+
+  private boolean isNewer(Path log, Bytes shared) {
+    Path copy = home.follower().records().resolve("database.log");
+    AtomicFile file = new AtomicFile(local, copy);
+    file.replace(shared);
+    long ahead = recover(local, log) - recover(local, copy);
+    file.delete();
+    return ahead > 0
+        || (ahead == 0 && local.read(log, LIMIT).orElseThrow().length() > shared.length());
   }
 
   /**
@@ -252,7 +286,9 @@ public final class SharedHome {
         continue;
       }
       long needed =
-          Math.max(recover(log.get()), signed.last().isPresent() ? signed.watermark().height() : 0)
+          Math.max(
+                  recover(local, log.get()),
+                  signed.last().isPresent() ? signed.watermark().height() : 0)
               - 1;
       if (needed > 0 && !reaches(signed, log.get().resolveSibling("blocks"), needed, withShared)) {
         return false;
@@ -270,7 +306,7 @@ public final class SharedHome {
    * Returns the height that a consensus log has reached. Opening the log also removes a partial
    * write that a crash left at its end.
    */
-  private long recover(Path path) {
+  private static long recover(Disk local, Path path) {
     try {
       FileConsensusLog log = FileConsensusLog.open(local, path);
       log.close();
@@ -365,7 +401,7 @@ public final class SharedHome {
    */
   private void upload(Path file) {
     if (file.endsWith(SharedDisk.LOG)) {
-      recover(file);
+      recover(local, file);
     }
     disk.replace(file, local.read(file, LIMIT).orElseThrow(), copies.position(file));
   }

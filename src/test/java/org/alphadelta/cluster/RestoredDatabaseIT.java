@@ -29,6 +29,7 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.signing.FileConsensusLog;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.store.signing.Recovery;
 import org.junit.jupiter.api.BeforeEach;
@@ -71,6 +72,35 @@ class RestoredDatabaseIT extends OnPostgres {
     try (MachinePoller second = two.looks("02")) {
       assertThat(second.await()).isInstanceOf(SeatWatch.Doubted.class);
     }
+  }
+
+  /** With a remote signer, the signing state stands still, and only the log shows the loss. */
+  @Test
+  void resumingWithASignerKeepsTheNewerLog() throws Exception {
+    one.signs(one.take()).create();
+    beginHeight(one, 1);
+    server().save();
+    beginHeight(one, 2);
+    server().restore();
+    assertThat(SharedHome.hasUndecidedHeight(new FileDisk(), one.home())).isTrue();
+    assertThat(SharedHome.hasUndecidedHeight(new FileDisk(), two.home())).isFalse();
+
+    one.beside(one.take()).resumeWithSigner();
+
+    new FileDisk().mkdirs(two.home().chains().resolve("devnet-g0-00000000"));
+    assertThat(beginHeight(two, 3)).isEqualTo(2);
+    one.beside(one.take()).resumeWithSigner();
+    assertThat(beginHeight(one, 4)).isEqualTo(3);
+  }
+
+  /** Takes the seat, begins a height, and returns the height that the log had before. */
+  private static long beginHeight(Machine machine, long height) throws Exception {
+    FileConsensusLog log = machine.log(machine.shares(machine.take()));
+    long before = log.height();
+    log.startHeight(height);
+    log.sync();
+    log.close();
+    return before;
   }
 
   @Test
