@@ -44,6 +44,9 @@ import org.alphadelta.wire.WireMessage;
  * after it. Only the loop's thread may call this class.
  */
 final class WireAudit {
+  /** This operation is a fault like any rule. One kind runs two processes with one node key. */
+  private static final String FAIL_OVER = "fail-over";
+
   private static final long TICK_MILLIS = 500;
   private static final long PATIENCE_MILLIS = 4_000;
 
@@ -151,6 +154,11 @@ final class WireAudit {
         && run.scenario().faults().stream().anyMatch(rule -> rule.id().equals(id))) {
       faults.add(id);
     } else if (event instanceof Event.RuleEnded(String id) && faults.remove(id)) {
+      disturb(0);
+    } else if (event instanceof Event.OperationStarted(int number)
+        && run.scenario().life().get(number - 1).fault().isPresent()) {
+      faults.add(FAIL_OVER);
+    } else if (event instanceof Event.OperationEnded && faults.remove(FAIL_OVER)) {
       disturb(0);
     } else if (judging && event instanceof Event.ClientRequested request) {
       requests.put(request.id(), request);
