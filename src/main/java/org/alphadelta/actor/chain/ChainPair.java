@@ -686,9 +686,9 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     if (isClosed) {
       return Activity.ARCHIVED;
     }
-    return hasEnded(head.kind())
-        ? Activity.STOPPED
-        : watermarks.activity(lifecycle().activity(head.kind()), head);
+    Activity activity =
+        hasEnded(head.kind()) ? Activity.STOPPED : lifecycle().activity(head.kind());
+    return lifecycle().isMember(head) ? watermarks.activity(activity, head) : activity;
   }
 
   private void progress(ChainKind kind) {

@@ -190,7 +190,7 @@ record PairLifecycle(
     return head.filter(this::isMember).isPresent() ? Activity.VALIDATING : Activity.FOLLOWING;
   }
 
-  private boolean isMember(ChainHead head) {
+  boolean isMember(ChainHead head) {
     return keys.flatMap(held -> held.in(head.committee())).isPresent();
   }
 

@@ -362,7 +362,7 @@ final class GenesisBootstrap {
   /** Enters a phase that needs peers. */
   private void enter(Phase next, String why) {
     phase = next;
-    links.node().tell(new NeedsPeers(why));
+    links.node().tell(new NeedsPeers(why, succession.joined().pins()));
     dial();
     report();
     timers.startTimerWithFixedDelay(new GenesisFetcher.TickDue(), TICK);

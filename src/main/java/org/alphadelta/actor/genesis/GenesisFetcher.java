@@ -26,6 +26,7 @@ import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisState;
 import org.alphadelta.genesis.Inheritance;
+import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.Streams;
@@ -96,7 +97,7 @@ public final class GenesisFetcher
   public sealed interface Notification extends LocalMessage {}
 
   /** The genesis or its initial state must be fetched from peers. */
-  public record NeedsPeers(String why) implements Notification {}
+  public record NeedsPeers(String why, Pins sought) implements Notification {}
 
   /**
    * The count of attestations, for the node's status. {@code agreed} is true once enough governors

@@ -350,8 +350,10 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
 
   private void onFetcher(GenesisFetcher.Notification notification) {
     switch (notification) {
-      case GenesisFetcher.NeedsPeers needs ->
-          LogCode.GENESIS_FETCHING.log("fetching the genesis from peers: {}", needs.why());
+      case GenesisFetcher.NeedsPeers needs -> {
+        board.seeks(needs.sought());
+        LogCode.GENESIS_FETCHING.log("fetching the genesis from peers: {}", needs.why());
+      }
       case GenesisFetcher.Progress progress -> fetching(progress);
       case GenesisFetcher.Verified now -> verified(now);
 

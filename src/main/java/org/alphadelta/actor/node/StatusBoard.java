@@ -51,6 +51,7 @@ import org.alphadelta.ledger.ChainHead;
 final class StatusBoard {
   private final NodeSetup setup;
   private NetworkId network;
+  private Pins sought;
   private final Map<String, ChainPair.Advanced> chains = new LinkedHashMap<>();
   private final Map<GenesisPairId, List<String>> foreseen = new LinkedHashMap<>();
   private final Map<GenesisPairId, AwaitedAccounts> awaited = new LinkedHashMap<>();
@@ -75,7 +76,8 @@ final class StatusBoard {
 
   StatusBoard(NodeSetup setup) {
     this.setup = setup;
-    this.network = setup.environment().pins().network();
+    this.sought = setup.environment().pins();
+    this.network = sought.network();
 
     this.facts = new NodeFacts(setup);
     this.offenders = new RecentOffenders(setup.peers().ticks());
@@ -87,6 +89,10 @@ final class StatusBoard {
             setup.environment().pins().governors().size(),
             "0 of " + needed + " needed",
             Optional.empty());
+  }
+
+  void seeks(Pins generation) {
+    sought = generation;
   }
 
   void genesis(GenesisFetcher.Progress progress) {
@@ -243,7 +249,7 @@ final class StatusBoard {
         current.map(GenesisPairId::network).orElse(pins.network()),
         facts.self(alpha(current)),
         current.isEmpty() && searching
-            ? Optional.of(new Facts.Search(pins, genesis.have(), genesis.sentence(), unpinned))
+            ? Optional.of(new Facts.Search(sought, genesis.have(), genesis.sentence(), unpinned))
             : Optional.empty(),
         joining(current),
         chains.values().stream()

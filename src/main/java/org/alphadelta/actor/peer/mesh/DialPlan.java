@@ -2,12 +2,14 @@ package org.alphadelta.actor.peer.mesh;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.peer.Dialing;
 import org.alphadelta.actor.peer.PeerConnection;
@@ -87,9 +89,23 @@ final class DialPlan {
       Optional<GenesisPairId> held,
       Collection<ConnectionSlots.Slot> connected,
       long nowMillis) {
-    Wanted wanted =
-        held.filter(served::serves).<Wanted>map(Wanted.Pair::new).orElseGet(this::unknown);
-    return due(List.of(sentry), wanted, connected, nowMillis);
+    if (held.filter(served::serves).isPresent()) {
+      return due(List.of(sentry), new Wanted.Pair(held.get()), connected, nowMillis);
+    }
+    // The sentry may know only the network of its pin file, so the networks take turns.
+    List<Dialing.Attempt> attempts =
+        Stream.concat(
+                Stream.of(unknown()),
+                served.networks().stream()
+                    .filter(network -> network != unknown().network())
+                    .map(network -> new Wanted.Unknown(network, 0)))
+            .map(wanted -> new Dialing.Attempt(sentry, wanted))
+            .toList();
+    if (attempts.stream().anyMatch(one -> dialing.isUnderWay(one) || isConnected(one, connected))) {
+      return List.of();
+    }
+    Wanted next = Collections.min(attempts, Comparator.comparingInt(dialing::tries)).wanted();
+    return due(List.of(sentry), next, connected, nowMillis);
   }
 
   /**
