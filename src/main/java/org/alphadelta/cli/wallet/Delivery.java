@@ -106,7 +106,9 @@ record Delivery(Fates fates, Payer payer, boolean waits, Shell shell) {
         }
       } catch (OperatorError failure) {
         fates.deadline().note(failure);
-        if (NodeHttpClient.isRefusal(failure, LedgerRejections.FEE_ABOVE_LIMIT)) {
+        // Behind another transfer that is held up, the node objects to the sequence number first.
+        if (NodeHttpClient.isRefusal(failure, LedgerRejections.FEE_ABOVE_LIMIT)
+            || NodeHttpClient.isRefusal(failure, LedgerRejections.WRONG_SEQUENCE)) {
           requireFeeAccepted(sent);
         }
       }
@@ -119,7 +121,11 @@ record Delivery(Fates fates, Payer payer, boolean waits, Shell shell) {
     Optional<String> excess =
         fates
             .deadline()
-            .attempt(() -> Fee.expected(fates.chains().prove(sent.chain()), sent))
+            .attempt(
+                () ->
+                    Optional.of(fates.chains().prove(sent.chain(), sent.sender()))
+                        .filter(chain -> chain.account().nextSequence() <= sent.sequence())
+                        .flatMap(chain -> Fee.expected(chain, sent)))
             .flatMap(fee -> fee.excess(sent));
     if (excess.isPresent()) {
       throw OperatorError.cannotTell(
