@@ -106,6 +106,23 @@ class DialPlanTest {
   }
 
   @Test
+  void aSentryWithoutChainsIsAlsoAskedForEarlierNetworks() {
+    DialPlan plan = plan(1).plan();
+    GenesisPairId pinned = Pairs.testnet(4).id();
+    served.run(new GenesisPairId(NetworkId.MAINNET, 0, pinned.alpha(), pinned.delta()));
+    ListenAddress sentry = new ListenAddress("10.0.0.1", 1);
+    ActorRef<Peer.Command> peer = TestInbox.<Peer.Command>create().getRef();
+
+    for (NetworkId network : List.of(NetworkId.MAINNET, NetworkId.TESTNET)) {
+      List<Dialing.Attempt> due = plan.toSentry(sentry, Optional.empty(), List.of(), 0);
+      assertThat(due).map(a -> a.wanted().network()).containsExactly(network);
+      dialing.started(due.getFirst(), peer);
+      assertThat(plan.toSentry(sentry, Optional.empty(), List.of(), 0)).isEmpty();
+      dialing.ended(peer);
+    }
+  }
+
+  @Test
   void aSearchAlsoDialsAPeerThatHasDialedForItsOwnSearch() {
     Planned planned = plan(1);
     Dialing.Attempt attempt = planned.plan().due(List.of(), 0).getFirst();
