@@ -10,6 +10,7 @@ import org.alphadelta.actor.node.Node;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.store.disk.DiskFailure;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +70,8 @@ final class NodeIncarnation {
       watch.run();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } catch (DiskFailure e) {
+      node.end(new Node.Stop(ExitCode.SAFETY_STOP, String.valueOf(e.getMessage())));
     } catch (RuntimeException e) {
       OperatorError told = Failures.told(e);
       node.end(new Node.Stop(told.exitCode(), String.join("; ", told.lines())));

@@ -68,8 +68,9 @@ final class SeatCandidate {
   Taken take() throws InterruptedException {
     String said = "";
     while (true) {
+      SeatWatch.Call call = machines.await(); // its failures are final
       try {
-        switch (machines.await()) {
+        switch (call) {
           case SeatWatch.Free free -> {
             // Without a genesis, the holder would wait for an attestation that only it could sign.
             if (disk.exists(home.current())) {

@@ -206,14 +206,24 @@ public final class Database {
       }
       endSessions(connection, epoch);
       Seat taken = raise(connection, epoch, validator.hex(), settings.machine(), claim);
-      HeldSeat held = new HeldSeat(sessions.open(Optional.of(taken)), taken);
-      held.lost().thenRun(() -> abandoned = taken.claim());
-      return held;
+      try {
+        HeldSeat held = new HeldSeat(sessions.open(Optional.of(taken)), taken);
+        held.lost().thenRun(() -> abandon(taken));
+        return held;
+      } catch (SQLException e) {
+        abandon(taken);
+        throw e;
+      }
     }
   }
 
+  /** Records that no process of this machine uses a seat any more. */
+  void abandon(Seat seat) {
+    abandoned = seat.claim();
+  }
+
   /**
-   * Ends the session of a seat that this process has lost. After a timeout, the server may keep it
+   * Ends the session of a seat that this machine has lost. After a timeout, the server may keep it
    * open, and all machines would take this one for a live holder.
    */
   void endAbandoned(Connection connection, SeatPoll poll) throws SQLException {

@@ -521,6 +521,9 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
         new MachineSession.Heartbeat(
             identity.node(), self, heights.heights(), trouble, reportVotes(session), progress());
     if (session.beat(heartbeat, elapsed, silentAt)) {
+      if (beatAt.isEmpty() && poll.seat().holder().equals(name)) {
+        database.abandon(poll.seat()); // an earlier process of this machine took it
+      }
       beatAt = Optional.of(now);
       named = heartbeats.watchedMillis();
       return true;

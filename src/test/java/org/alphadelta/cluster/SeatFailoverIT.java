@@ -180,6 +180,39 @@ class SeatFailoverIT extends OnSimulatedCluster {
         () -> m2.ask("/v1/node/status").toString().contains("cannot-take-over"));
   }
 
+  @Test
+  @Tag("full")
+  void aRestartedHolderEndsTheSessionThatItsLastProcessLeftOpen() throws IOException {
+    start(1);
+    network.kill(m2);
+    Runnable repair =
+        disturb(
+            Mishap.LATE_REQUEST, HUNG_MILLIS, request -> request.hasSeat() && request.commits());
+    pass(1_000);
+    repair.run();
+    network.simulated(m1).destroy();
+    await("m1 stops", () -> !network.simulated(m1).isAlive());
+    network.start(m1);
+    awaitSigning(10);
+  }
+
+  @Test
+  @Tag("full")
+  void aStandbyThatCannotRecordWhatItHasSeenExits() throws IOException {
+    start(1);
+    network
+        .simulated(m2)
+        .onSync(
+            file -> {
+              if (file.toString().contains("database.seen")) {
+                throw new IOException("Input/output error");
+              }
+            });
+    database.restart();
+    await("m2 exits", () -> !network.simulated(m2).isAlive());
+    assertThat(network.log(m2)).content().contains("database.seen").doesNotContain("unexpected");
+  }
+
   /** Runs a node whose wall clock is an hour slow. */
   public static final class SlowClockNode {
     private SlowClockNode() {}
