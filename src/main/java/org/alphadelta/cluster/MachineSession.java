@@ -230,6 +230,13 @@ public record MachineSession(Connection open, String name, String process) {
     return poll.connected() && poll.seat().holder().equals(name);
   }
 
+  /** Returns whether the seat still has this epoch, and its holder does not run its chains yet. */
+  public boolean isTakingOver(long epoch) throws SQLException {
+    SeatPoll poll = look();
+    return poll.seat().epoch() == epoch
+        && poll.holder().filter(row -> row.progress().duties().isEmpty()).isPresent();
+  }
+
   /** Withdraws the request of {@link #askForSeat}. */
   public void withdrawRequest() throws SQLException {
     Sql.execute(open, "UPDATE machine SET follows = NULL WHERE name = ?", name);

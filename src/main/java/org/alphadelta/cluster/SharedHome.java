@@ -138,6 +138,8 @@ public final class SharedHome {
     // A machine that was added after an upgrade does not need the chains that the validator has
     // left.
     unseen.keySet().removeIf(copies::isOfLeftPair);
+    // Nor does it need those that the validator has only followed, which get no terminal mark.
+    unseen.entrySet().removeIf(log -> height(store.read(log.getKey(), log.getValue())) == 0);
     return unseen;
   }
 
@@ -203,12 +205,18 @@ public final class SharedHome {
         .toList();
   }
 
-  private boolean isNewer(Path log, Bytes shared) {
+  /** Returns the height that a consensus log from the database has reached. */
+  private long height(Bytes shared) {
     Path copy = home.follower().records().resolve("database.log");
     AtomicFile file = new AtomicFile(local, copy);
     file.replace(shared);
-    long ahead = recover(local, log) - recover(local, copy);
+    long height = recover(local, copy);
     file.delete();
+    return height;
+  }
+
+  private boolean isNewer(Path log, Bytes shared) {
+    long ahead = recover(local, log) - height(shared);
     return ahead > 0
         || (ahead == 0 && local.read(log, LIMIT).orElseThrow().length() > shared.length());
   }
@@ -378,6 +386,7 @@ public final class SharedHome {
       Path signState = home.signState(pair.chain(ChainKind.ALPHA), validator);
       boolean needed = local.exists(signState) && copies.record(signState).lastHeight().isEmpty();
       if (needed
+          && new ChainPointer(local, home).read().filter(here -> here.isLaterThan(pair)).isEmpty()
           && !local.exists(home.genesis(pair))
           && !new GenesisRebuild(local, home).hasFiles(upgrade.terms())) {
         return false;

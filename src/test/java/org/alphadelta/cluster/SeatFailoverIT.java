@@ -171,7 +171,7 @@ class SeatFailoverIT extends OnSimulatedCluster {
                 throw new IOException("Read-only file system");
               }
             });
-    adn(m1, "cluster seat move m2");
+    assertThat(OperatorCommands.succeeds("cluster seat move m2 --home %s", m1.home())).isFalse();
     awaitSigning(7);
     assertThat(OperatorCommands.succeeds("cluster seat move m2 --home %s", m1.home())).isFalse();
     await(

@@ -217,6 +217,14 @@ public final class SwapFiles {
   }
 
   /**
+   * Returns whether this is a cluster's machine that was added on later chains than an upgrade's.
+   */
+  boolean hasJoinedAfter(Upgrade upgrade) {
+    return !directory(upgrade.target()).exists()
+        && pointer.read().filter(here -> here.isLaterThan(upgrade.target())).isPresent();
+  }
+
+  /**
    * Rebuilds and stores the genesis of the upgrade's new chains if this home lacks it. That can
    * happen if the validator runs on several machines and a different machine carried out the
    * upgrade. Returns the obstacle, if any.

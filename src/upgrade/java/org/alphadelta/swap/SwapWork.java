@@ -101,7 +101,7 @@ final class SwapWork {
    * no chain before it receives them.
    */
   List<Notification> afterRecovery(ChainSwapState state) {
-    Optional<Upgrade> running = state.running();
+    Optional<Upgrade> running = state.running().filter(last -> !files.hasJoinedAfter(last));
     files.clearProbes();
     state.line().forEach(files::leave);
     if (!state.isHandedOver()) {

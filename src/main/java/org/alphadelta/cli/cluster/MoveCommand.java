@@ -123,7 +123,13 @@ final class MoveCommand extends DatabaseCommand {
       requireReady(database.overview());
       database.offer(epoch, machine);
     }
-    String holder = await(session, seat -> !seat.holder().isEmpty()).holder();
+    long taken = await(session, seat -> !seat.holder().isEmpty()).epoch();
+    // A machine may find only now that it lacks something, and give the seat back.
+    long polls = READY_TIMEOUT.dividedBy(POLL_INTERVAL);
+    for (long poll = 0; poll < polls && session.isTakingOver(taken); poll++) {
+      session.awaitChange(POLL_INTERVAL);
+    }
+    String holder = Database.seat(session.open()).holder();
     if (!holder.equals(machine)) {
       throw OperatorError.no(
           lenientFormat(
