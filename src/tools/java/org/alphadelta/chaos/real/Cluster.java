@@ -51,6 +51,8 @@ final class Cluster implements AutoCloseable {
 
   private static final String SEAT =
       "SELECT holder, adn.seat_connected(epoch)::int, (doubt <> '')::int, trusted, (SELECT coalesce(string_agg(name || '=' || position, ' ' ORDER BY name), '') FROM adn.file) FROM adn.seat WHERE halted = ''";
+  private static final String RECOVERING =
+      "SELECT 1 FROM adn.seat WHERE halted = '' AND (doubt <> '' OR server <> adn.server_id())";
   private static final Pattern SIGNING_STATE =
       Pattern.compile("signing/(\\w+)-\\w+\\.state=(\\S+)");
 
@@ -224,6 +226,11 @@ final class Cluster implements AutoCloseable {
                                         chain, PositionText.parse(file.group(2))))
                             .stream())
                 .toList()));
+  }
+
+  /** Returns whether a timed fault has left the database unchecked, or signing paused. */
+  synchronized boolean isRecovering() {
+    return suffers(HostFault::strikesServer) && !isDown && !database.query(RECOVERING).isBlank();
   }
 
   /** Spoils one of a machine's next writes under the seat, and returns how to call that off. */

@@ -358,13 +358,19 @@ final class Crew {
 
   /**
    * Waits out the timed faults of clusters whose last operation this is, because the runbooks of
-   * the next one need the database and the other machines.
+   * the next one need the database and the other machines. A recovery in turn needs every machine.
    */
   void awaitClusters() {
     if (!run.scenario().network().clustered().isEmpty()) {
       await(
           "the end of a cluster's fault",
           () -> run.loop().ask(() -> !nodes.strikesCluster(operation)));
+    }
+    for (String node : stage().running().stream().filter(stage()::isClustered).toList()) {
+      await(
+          node,
+          "the machines of " + node + " to check their database",
+          () -> !services.cluster(node).isRecovering());
     }
   }
 
