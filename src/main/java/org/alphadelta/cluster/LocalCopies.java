@@ -43,8 +43,14 @@ record LocalCopies(Disk disk, HomeLayout home) {
    * and step) of its last signature.
    */
   List<String> signed() {
+    return positions().stream()
+        .filter(line -> !line.endsWith(PositionText.of(Position.NONE)))
+        .toList();
+  }
+
+  /** Like {@link #signed}, and includes new chains on which nothing has been signed yet. */
+  List<String> positions() {
     return signStates().stream()
-        .filter(copy -> !record(copy).watermark().equals(Position.NONE))
         .map(copy -> name(copy) + " " + position(copy).orElseThrow())
         .toList();
   }

@@ -246,7 +246,7 @@ public final class SeatWatch {
     // A newly created home must not report signatures under the name of the lost machine that it
     // replaces.
     if (!reported && (remembered.isPresent() || !copies.signed().isEmpty())) {
-      reported = database.tell(seat.doubt().since(), copies.signed(), machines());
+      reported = database.tell(seat.doubt().since(), copies.positions(), machines());
     }
   }
 

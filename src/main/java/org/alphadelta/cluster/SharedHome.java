@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
@@ -131,6 +132,7 @@ public final class SharedHome {
     copies.all().stream()
         .filter(copy -> !entries.containsKey(copies.name(copy)))
         .forEach(this::upload);
+    copies.signStates().forEach(copy -> keepTerminalMark(copy, entries));
     Map<String, SharedStore.Entry> unseen = new TreeMap<>(entries);
     unseen.keySet().removeIf(name -> !copies.isOfUnseenPair(name));
     entries.keySet().removeAll(unseen.keySet());
@@ -141,6 +143,22 @@ public final class SharedHome {
     // Nor does it need those that the validator has only followed, which get no terminal mark.
     unseen.entrySet().removeIf(log -> height(store.read(log.getKey(), log.getValue())) == 0);
     return unseen;
+  }
+
+  /** A rollback can lose a terminal mark without any signature, so no position shows the loss. */
+  private void keepTerminalMark(Path signState, Map<String, SharedStore.Entry> entries) {
+    Optional<Long> mark = copies.record(signState).lastHeight();
+    SharedStore.Entry entry = entries.get(copies.name(signState));
+    if (mark.isEmpty() || entry == null) {
+      return;
+    }
+    Bytes content = store.read(copies.name(signState), entry);
+    if (!local.read(signState, LIMIT).equals(Optional.of(content))) {
+      SignRecord shared = inspect(content, copies::record);
+      if (shared.lastHeight().isEmpty()) {
+        FileSignState.overwrite(disk, home, shared.stoppedAfter(mark.get()));
+      }
+    }
   }
 
   private void download(String name, SharedStore.Entry entry) {
@@ -207,12 +225,17 @@ public final class SharedHome {
 
   /** Returns the height that a consensus log from the database has reached. */
   private long height(Bytes shared) {
+    return inspect(shared, log -> recover(local, log));
+  }
+
+  /** Reads the database's version of a file, and leaves the local copy as it is. */
+  private <T> T inspect(Bytes shared, Function<Path, T> reader) {
     Path copy = home.follower().records().resolve("database.log");
     AtomicFile file = new AtomicFile(local, copy);
     file.replace(shared);
-    long height = recover(local, copy);
+    T found = reader.apply(copy);
     file.delete();
-    return height;
+    return found;
   }
 
   private boolean isNewer(Path log, Bytes shared) {

@@ -56,6 +56,16 @@ public record Standings(
   }
 
   /**
+   * Returns whether this stayer's terminal mark on the source Alpha shows that its operator has
+   * chosen to follow an upgrade. A cluster's restored journal may have lost that choice.
+   */
+  public boolean hasChosen(UpgradeCertificate upgrade, long terminalMark) {
+    return of(UpgradeCertificates.source(upgrade)) != Standing.LEFT
+        && holdsKeyIn(upgrade.stayers())
+        && terminalMark == upgrade.activation().height();
+  }
+
+  /**
    * Returns whether a certified invalid block after this head stops the node. Otherwise only that
    * chain stalls. Above a split, a single stayer may be the whole committee, and must not stop the
    * sentries on which a handover depends.

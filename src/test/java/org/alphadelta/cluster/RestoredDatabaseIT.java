@@ -74,6 +74,18 @@ class RestoredDatabaseIT extends OnPostgres {
     }
   }
 
+  @Test
+  void aLostTerminalMarkReturnsToTheDatabase() throws Exception {
+    sign(one.firstSigns(one.take()), 2);
+    server().save();
+    one.signs(one.take()).change(state -> state.stoppedAfter(1));
+    server().restore();
+
+    one.shares(one.take());
+
+    assertThat(two.signs(two.take()).load().orElseThrow().lastHeight()).contains(1L);
+  }
+
   /** With a remote signer, the signing state stands still, and only the log shows the loss. */
   @Test
   void resumingWithASignerKeepsTheNewerLog() throws Exception {

@@ -626,6 +626,9 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       return;
     }
     leaveIfBarred();
+    if (departure.alphaLimit().isEmpty()) {
+      watermarks.lastHeight(pair.id().chain(ChainKind.ALPHA)).ifPresent(this::leaveIfChosen);
+    }
     List.copyOf(unproven).forEach(this::driveConsensus);
     lifecycle()
         .missingKey()
@@ -668,9 +671,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
           && standings.leavesWhenBarred(upgrade)) {
         // At the split, a Yes voter is already on its way.
         if (isStuck || (hasSplit(ChainKind.ALPHA) && !endsAtSplit())) {
-          links
-              .upgrade()
-              .ifPresent(to -> to.tell(new UpgradeProtocol.Activate(pair.id(), upgrade, true)));
+          follow(upgrade);
         }
         if (isStuck) {
           departure.closedElsewhere();
@@ -680,6 +681,19 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
         }
       }
     }
+  }
+
+  private void leaveIfChosen(long terminalMark) {
+    environment.node().trust().get().line().certificates().stream()
+        .filter(upgrade -> UpgradeCertificates.source(upgrade).equals(pair.id()))
+        .filter(upgrade -> standings.hasChosen(upgrade, terminalMark))
+        .forEach(this::follow);
+  }
+
+  private void follow(UpgradeCertificate upgrade) {
+    links
+        .upgrade()
+        .ifPresent(to -> to.tell(new UpgradeProtocol.Activate(pair.id(), upgrade, true)));
   }
 
   private Activity activity(ChainHead head) {

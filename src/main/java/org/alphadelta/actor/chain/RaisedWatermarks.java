@@ -37,6 +37,14 @@ public record RaisedWatermarks(List<SignRecord> stored, Optional<SignerChannels>
     return signer.map(SignerChannels::states).orElse(stored);
   }
 
+  /** Returns the terminal mark that the home had for a chain when it was opened. */
+  Optional<Long> lastHeight(ChainId chain) {
+    return stored.stream()
+        .filter(one -> one.chain().equals(chain))
+        .flatMap(one -> one.lastHeight().stream())
+        .findFirst();
+  }
+
   /** Returns why the validator never signs on a chain again. A home with a signer can stop too. */
   public Optional<Bar> bar(ChainId chain) {
     return signer
