@@ -615,7 +615,10 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     holderHeights =
         poll.holder().map(MachineRow::heights).orElse(Map.of()).entrySet().stream()
             .collect(Collectors.toMap(chain -> Hash.ofHex(chain.getKey()), Map.Entry::getValue));
-    heights.setHolderChains(holderHeights.keySet());
+    MemberHeights now = heights;
+    if (!now.holderChains().equals(holderHeights.keySet())) {
+      now.setHolderChains(holderHeights.keySet(), session.certificates());
+    }
     if (status.held()) {
       session.forgetStoredBlocks(heartbeats.silentFor(ABSENCE));
     }

@@ -10,8 +10,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.alphadelta.actor.machine.MachinePort;
 import org.alphadelta.actor.node.SeatStatus;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.wire.ListenAddress;
 import org.postgresql.PGConnection;
 
@@ -235,6 +238,18 @@ public record MachineSession(Connection open, String name, String process) {
     SeatPoll poll = look();
     return poll.seat().epoch() == epoch
         && poll.holder().filter(row -> row.progress().duties().isEmpty()).isPresent();
+  }
+
+  /** Returns the upgrade certificates that the validator's holders have stored, unverified. */
+  List<UpgradeCertificate> certificates() throws SQLException {
+    String query =
+        """
+        SELECT coalesce((SELECT string_agg(content, '' ORDER BY number) FROM block WHERE name = file.name), '') || last
+        FROM file WHERE name LIKE 'signing/certificates/%.certificate' ORDER BY name""";
+    return Sql.rows(open, query, row -> Bytes.of(row.getBytes(1))).stream()
+        .flatMap(file -> CertificateStore.content(file).stream())
+        .flatMap(content -> UpgradeCertificate.CODEC.decode(content).toOptional().stream())
+        .toList();
   }
 
   /** Withdraws the request of {@link #askForSeat}. */

@@ -24,6 +24,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.ledger.pool.FullPool;
 import org.alphadelta.ledger.sync.BlockSync;
 
@@ -137,7 +138,8 @@ public final class MemberHeights {
   /** The genesis hashes of the chains that the machine with this cluster's seat runs. */
   private Set<Hash> holderChains = Set.of();
 
-  private boolean hasNewHolderChains;
+  /** The validator's certificates, from when the holder opens a chain until the node takes them. */
+  private Optional<List<UpgradeCertificate>> holderUpgrades = Optional.empty();
 
   /** The newest block of each chain that the previous node of this process stored, and when. */
   private final Map<ChainId, Announced> inherited = new HashMap<>();
@@ -146,9 +148,15 @@ public final class MemberHeights {
     this.clock = clock;
   }
 
-  /** Records the chains of the machine that holds the seat, by genesis hash. */
-  public synchronized void setHolderChains(Set<Hash> now) {
-    hasNewHolderChains |= !holderChains.containsAll(now);
+  public synchronized Set<Hash> holderChains() {
+    return holderChains;
+  }
+
+  /** Records the holder's chains, by genesis hash, and the certificates that lead to them. */
+  public synchronized void setHolderChains(Set<Hash> now, List<UpgradeCertificate> upgrades) {
+    if (!holderChains.containsAll(now)) {
+      holderUpgrades = Optional.of(upgrades);
+    }
     holderChains = Set.copyOf(now);
   }
 
@@ -156,11 +164,11 @@ public final class MemberHeights {
     return holderChains.contains(pair.alpha());
   }
 
-  /** Returns whether the seat's holder has opened a chain since the last call. */
-  public synchronized boolean pollNewHolderChains() {
-    boolean isNew = hasNewHolderChains;
-    hasNewHolderChains = false;
-    return isNew;
+  /** Returns the validator's certificates if the holder has opened a chain since the last call. */
+  public synchronized Optional<List<UpgradeCertificate>> pollHolderUpgrades() {
+    Optional<List<UpgradeCertificate>> news = holderUpgrades;
+    holderUpgrades = Optional.empty();
+    return news;
   }
 
   /**

@@ -40,6 +40,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.metrics.NodeMetrics;
@@ -249,9 +250,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   private Behavior<Command> handle(Command command) {
     switch (command) {
       case Asked(NodeQueries.Evaluate due) -> {
-        if (setup.chains().heights().pollNewHolderChains()) {
-          children.fetcher().tell(new GenesisFetcher.Reconsider());
-        }
+        setup.chains().heights().pollHolderUpgrades().ifPresent(this::followHolder);
         queries.answer(due);
       }
       case Asked asked -> queries.answer(asked.query());
@@ -291,6 +290,12 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       case FromKeeper from -> board.kept(from.notification());
     }
     return this;
+  }
+
+  /** A standby's peers may lack the certificates, as sentries with a newer pin file do. */
+  private void followHolder(List<UpgradeCertificate> upgrades) {
+    children.genesisStore().tell(new GenesisStore.Certified(upgrades));
+    children.fetcher().tell(new GenesisFetcher.Reconsider());
   }
 
   private void onGovernor(Governor.Notification notification) {
