@@ -3,6 +3,7 @@ package org.alphadelta.app;
 import akka.actor.setup.ActorSystemSetup;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -75,6 +76,8 @@ final class ClusteredNode {
    */
   private static final Duration NEW_HOLDER_FIRST = Duration.ofSeconds(2);
 
+  private static final Duration KEY_POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration KEY_RETRY_INTERVAL = Duration.ofMinutes(1);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
 
   private final CliContext context;
@@ -185,6 +188,9 @@ final class ClusteredNode {
   private int run() throws IOException {
     Thread.ofPlatform().daemon().name("journal-warm-up").start(this::warmUp);
 
+    if (!definition.config().hasRemoteSigner()) {
+      Thread.ofPlatform().daemon().name("rotated-keys").start(this::loadRotatedKeys);
+    }
     journal.start();
     copier.start();
     try (Watchdog running = vitals.start();
@@ -200,6 +206,26 @@ final class ClusteredNode {
 
   private void warmUp() {
     JournalWarmUp.start(database).whenComplete((done, failure) -> machines.warmedUp());
+  }
+
+  /**
+   * The operator does not restart the holder for a rotation. If it loses the seat just before the
+   * request, another machine rotates to a key whose file this one has not read.
+   */
+  private void loadRotatedKeys() {
+    while (!ended.isDone()) {
+      try {
+        home.validatorKeyFiles()
+            .loadNamed(
+                keys.validator().orElseThrow(),
+                machines.committees(),
+                definition.config().passphraseFile());
+        Uninterruptibles.sleepUninterruptibly(KEY_POLL_INTERVAL);
+      } catch (KeyFileException | UncheckedIOException unreadable) {
+        // The machine goes on reporting the missing key, and a restart names the file's defect.
+        Uninterruptibles.sleepUninterruptibly(KEY_RETRY_INTERVAL);
+      }
+    }
   }
 
   private int alternateRoles() throws IOException {

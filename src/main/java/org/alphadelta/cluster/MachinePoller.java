@@ -28,6 +28,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.disk.FileDisk;
@@ -237,8 +238,13 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   public Optional<String> obstacle() {
     return identity
         .keys()
-        .obstacle(heights.isReplaced() ? List.of() : heights.committees())
+        .obstacle(committees())
         .map(why -> name + " cannot sign: " + why.message().replaceFirst("[.]$", ""));
+  }
+
+  /** Returns the committees of the next blocks, unless this validator has been replaced. */
+  public List<Committee> committees() {
+    return heights.isReplaced() ? List.of() : heights.committees();
   }
 
   /** Returns why this machine cannot sign or, as a standby, should not be handed the seat. */

@@ -22,6 +22,7 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.Committee;
 
 /**
  * The key files of one validator. The first key is {@code keys/validator.key}, and is never
@@ -173,6 +174,21 @@ public record ValidatorKeyFiles(Path first) {
     }
     keys.rotateWith(() -> prepare(keys, passphraseFile, random, replace));
     return keys;
+  }
+
+  /** Adds the keys that these committees name, if their files have appeared since {@link #load}. */
+  public void loadNamed(ValidatorKeys keys, List<Committee> committees, Path passphraseFile)
+      throws KeyFileException {
+    for (Committee committee : committees) {
+      Optional<PublicKey> lacking = keys.keyIn(committee).filter(key -> !keys.holds(key));
+      if (lacking.isPresent()) {
+        for (Path file : rotated(keys.identity())) {
+          if (KeyFile.publicKey(file).equals(lacking)) {
+            keys.add(KeyFile.read(file, Passphrase.read(passphraseFile)));
+          }
+        }
+      }
+    }
   }
 
   private Signer prepare(
