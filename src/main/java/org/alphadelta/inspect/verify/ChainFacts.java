@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.governance.BallotCount;
@@ -124,7 +125,8 @@ final class ChainFacts {
    *
    * @param raised the height of a raised watermark; a restored journal may lack votes up to there
    */
-  void compareOwn(GovernanceState state, Set<PublicKey> own, long raised, Findings findings) {
+  void compareOwn(
+      GovernanceState state, Set<PublicKey> own, long raised, BiConsumer<EventId, String> report) {
     state
         .votes()
         .forEach(
@@ -133,7 +135,7 @@ final class ChainFacts {
                   && counted.height() > raised
                   && counted.height() <= observed
                   && !governance.of(key.proposal()).ownBallots.contains(counted.ballot())) {
-                findings.wrong(
+                report.accept(
                     last,
                     "the chain holds this validator's vote "
                         + counted.ballot()

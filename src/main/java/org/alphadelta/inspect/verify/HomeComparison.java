@@ -394,10 +394,14 @@ final class HomeComparison implements SemanticCheck {
     ChainFacts facts = new ChainFacts(governance, chain);
     facts.compare(state, heldAlpha, findings);
     Set<PublicKey> own = Set.copyOf(home.validatorKeyFiles().publicKeys());
+    // A cluster recovers from a restored database without a raised watermark.
     home.validatorId()
         .filter(id -> signing.isFirst() && !signing.isAtSigner(pair.pair().chain(ChainKind.ALPHA)))
         .map(id -> signing.raised(pair.pair().chain(ChainKind.ALPHA), id))
-        .ifPresent(raised -> facts.compareOwn(state, own, raised, findings));
+        .ifPresent(
+            raised ->
+                facts.compareOwn(
+                    state, own, raised, isShared ? findings::unchecked : findings::wrong));
   }
 
   private void vote(
