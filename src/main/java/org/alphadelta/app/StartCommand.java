@@ -4,8 +4,10 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import com.google.common.base.Throwables;
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -208,14 +210,31 @@ final class StartCommand extends AdnCommand {
    * others never sign again.
    */
   private void leaveCluster(NodeConfig config) throws IOException, KeyFileException {
-    new Migration(
+    Migration migration =
+        new Migration(
             config.home(),
             new Database(ClusterSettings.of(config)),
-            HomeFiles.validatorIdentity(config))
-        .back();
+            HomeFiles.validatorIdentity(config));
+    while (!tryToLeave(migration)) {
+      Uninterruptibles.sleepUninterruptibly(Duration.ofSeconds(1));
+    }
     LogCode.CLUSTER_LEFT.log(
         "the validator now runs on this machine alone. To cluster it again, run "
             + "'adn cluster init' with a new database.");
+  }
+
+  /** Returns false during an outage of the database, which every start of a machine waits out. */
+  private static boolean tryToLeave(Migration migration) throws IOException {
+    try {
+      migration.back();
+      return true;
+    } catch (OperatorError e) {
+      if (e.exitCode() != ExitCode.UNREACHABLE) {
+        throw e;
+      }
+      LogCode.NODE_WAITING.log("waiting for the database to leave the cluster: {}", e.getMessage());
+      return false;
+    }
   }
 
   private int startClustered(NodeConfig config, Pins pins)

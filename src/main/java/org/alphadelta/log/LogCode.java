@@ -38,7 +38,7 @@ public enum LogCode {
   NODE_STARTED(INFO, ALL, "The journal has been replayed. Says how the previous run ended."),
   NODE_LISTENING(INFO, ALL, "The ports are open. Gives their addresses."),
   NODE_JAVA_SIGNATURES(WARN, FEW, "The native Ed25519 library cannot be loaded."),
-  NODE_WAITING(WARN, FEW, "The start waits for a port, the home's lock or disk space."),
+  NODE_WAITING(WARN, FEW, "The start waits for a port, the home's lock, disk space or a database."),
   NODE_STOPPING(INFO, ALL, "The process has received a signal to stop."),
   NODE_STOPPED(INFO, ALL, "The node has stopped as planned. Gives the reason."),
   NODE_FAILED(ERROR, ALL, "The node cannot start or continue, and exits. Gives the next step."),
