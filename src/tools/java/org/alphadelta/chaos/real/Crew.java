@@ -381,14 +381,28 @@ final class Crew {
       bringAbout(
           "the seat on " + machine.name(),
           () -> Cluster.holdsSeat(machine),
-          () ->
-              run.terminal()
-                  .type(
-                      "cluster seat move %s --home %s %s",
-                      machine.name(),
-                      desk(node).path(),
-                      canDecide(place(node), "") ? List.of() : List.of("--force")));
+          () -> moveSeat(node, machine));
     }
+  }
+
+  /** Restarts the machine if the refusal says so, as it does after a disk fault in a takeover. */
+  private Terminal.Outcome moveSeat(String node, NodeHome machine) {
+    Terminal.Outcome outcome =
+        run.terminal()
+            .type(
+                "cluster seat move %s --home %s %s",
+                machine.name(),
+                desk(node).path(),
+                canDecide(place(node), "") ? List.of() : List.of("--force"));
+    if (outcome.err().contains("a disk failed in its last takeover")
+        && run.scenario().faults().stream()
+            .anyMatch(
+                rule ->
+                    LogAudit.breaksDisk(rule)
+                        && run.scenario().targets(rule).contains(machine.name()))) {
+      tell(machine, SupervisedNode::stop);
+    }
+    return outcome;
   }
 
   /** Returns the honest running nodes of some chains that respond now, validators first. */

@@ -129,7 +129,7 @@ final class LogAudit {
                         && scenario.targets(rule).contains(line.source()));
   }
 
-  private static boolean breaksDisk(Rule rule) {
+  static boolean breaksDisk(Rule rule) {
     return rule.does().matches("full-disk|io-error|failed-fsync|fail-at-sync|torn-write");
   }
 
