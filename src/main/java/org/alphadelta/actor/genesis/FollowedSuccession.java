@@ -2,6 +2,7 @@ package org.alphadelta.actor.genesis;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
@@ -41,12 +42,29 @@ final class FollowedSuccession {
     Optional<GenesisPairId> before = joined.newest();
     Optional<GenesisPairId> current =
         new ChainPointer(environment.disk(), environment.home()).read();
-    Succession next = environment.standings(rule, current).joined(proven, this::works);
+    Succession next =
+        environment
+            .standings(rule, current)
+            .joined(proven, pair -> works(pair) && !hasBegunAfter(pair));
     if (next.certificates().size() >= joined.certificates().size()
         || !proven.certificates().containsAll(joined.certificates())) {
       joined = next;
     }
     return !joined.newest().equals(before);
+  }
+
+  /**
+   * Returns whether this home's first chains are later than a pair, and its validator has moved to
+   * them. A cluster's machine that was added after an upgrade needs no earlier genesis.
+   */
+  private boolean hasBegunAfter(GenesisPairId pair) {
+    return Stream.concat(
+            proven.certificates().stream().map(UpgradeCertificates::source),
+            proven.newest().stream())
+        .filter(one -> environment.disk().exists(environment.home().genesis(one)))
+        .findFirst()
+        .filter(first -> first.isLaterThan(pair) && works(first))
+        .isPresent();
   }
 
   /** After a restart, only the certificates on disk can justify the cached genesis. */

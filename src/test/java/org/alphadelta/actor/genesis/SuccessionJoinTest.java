@@ -24,18 +24,23 @@ import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.RestartedActorTest;
 import org.alphadelta.actor.peer.mesh.Peers;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.BlockPin;
 import org.alphadelta.ledger.History;
+import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.genesis.CertificateStore;
+import org.alphadelta.store.signing.SigningOrigin;
 import org.alphadelta.wire.GenesisMessage.AttestationsRequest;
 import org.alphadelta.wire.GenesisMessage.CertificatesRequest;
 import org.alphadelta.wire.GenesisMessage.ParametersRequest;
@@ -49,6 +54,7 @@ class SuccessionJoinTest extends RestartedActorTest {
 
   private boolean follows = true;
   private Pins pins = Pairs.pins(FIRST);
+  private Optional<Signer> validator = Optional.empty();
   private NodeEnvironment environment;
   private TestProbe<GenesisFetcher.Notification> node;
   private TestProbe<GenesisStore.Notification> alarms;
@@ -57,7 +63,7 @@ class SuccessionJoinTest extends RestartedActorTest {
 
   @Override
   protected void live() {
-    environment = Pairs.machine(home, pins, Optional.empty());
+    environment = Pairs.machine(home, pins, validator);
     life = new ActorSystemRun(home);
     node = life.probe();
     alarms = life.probe();
@@ -147,6 +153,27 @@ class SuccessionJoinTest extends RestartedActorTest {
     GenesisFetcher.Verified again = next(GenesisFetcher.Verified.class);
     assertThat(again.pair()).isEqualTo(THIRD);
     assertThat(again.source()).isEqualTo(GenesisSource.CACHE);
+  }
+
+  @Test
+  void aMachineAddedAfterAnUpgradeNeedsNoEarlierGenesisAsTheHolder() {
+    searches();
+    FakePeer honest = peer("honest");
+    tells(honest, FIRST, ONE);
+    tells(honest, SECOND);
+    serve(honest, SECOND);
+    next(GenesisFetcher.Verified.class);
+    new ChainDirectory(environment.disk(), environment.home(), SECOND.id()).ensure(SECOND);
+
+    validator = Optional.of(Actors.pair(1));
+    var origin =
+        new SigningOrigin(
+            environment.disk(), environment.home(), new ValidatorId(Actors.pair(1).publicKey()));
+    origin.declareNew();
+    assertThat(origin.start(FIRST.id()) && origin.start(SECOND.id())).isTrue();
+    restart();
+
+    assertThat(next(GenesisFetcher.Verified.class).pair()).isEqualTo(SECOND);
   }
 
   @Test
