@@ -63,6 +63,16 @@ class ClusterPropertiesTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"9, 6, VALID", "9, 5, INVALID", "0, 6, INVALID"})
+  void aLostSignatureMayBeSeenOnlyAfterTheRestore(long recovery, long stored, Verdict verdict) {
+    read("v1", false, 0, 1, 5);
+    run.votes(ALPHA, HandMadeRun.prevote(6, 0), null, "v1");
+    read("v1", true, 0, 1, 5);
+    read("v1b", false, recovery, 1, stored);
+    assertThat(run.verdict("database-remembers")).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "pause, 21, v1, INVALID",
     "pause, 19, v1, VALID",

@@ -16,9 +16,11 @@ import org.alphadelta.consensus.message.Position;
  */
 final class DatabaseRemembers extends NamedProperty {
   private final Table<String, ChainName, Position> released = TreeBasedTable.create();
-  private final Map<String, Integer> restores = new HashMap<>();
 
-  /** The first reading of each database that a restore has left without a released signature. */
+  /** The first reading of each database after its last restore. */
+  private final Map<String, Event.SeatRead> restored = new HashMap<>();
+
+  /** A reading of each database that a restore has left without a released signature. */
   private final Map<String, Event.SeatRead> rolledBack = new HashMap<>();
 
   DatabaseRemembers() {
@@ -44,9 +46,14 @@ final class DatabaseRemembers extends NamedProperty {
     findings.checked();
     String node = read.node();
     Optional<String> missing = missing(read);
-    if (restores.getOrDefault(node, 0) != read.restores()) {
-      restores.put(node, read.restores());
+    Event.SeatRead copy = restored.get(node);
+    if ((copy == null ? 0 : copy.restores()) != read.restores()) {
+      copy = read;
+      restored.put(node, read);
       rolledBack.remove(node);
+    }
+    // Without relays, a signature from before the restore is seen only when its block is reported.
+    if (copy != null && copy.recovery() == read.recovery() && copy.stored().equals(read.stored())) {
       missing.ifPresent(any -> rolledBack.put(node, read));
     }
     Event.SeatRead first = rolledBack.get(node);
