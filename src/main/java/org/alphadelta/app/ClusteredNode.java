@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import org.alphadelta.actor.Stop;
 import org.alphadelta.actor.Watchdog;
 import org.alphadelta.actor.chain.MemberHeights;
 import org.alphadelta.actor.machine.ClusterTls;
@@ -18,7 +19,6 @@ import org.alphadelta.actor.machine.MachineLink;
 import org.alphadelta.actor.machine.Machines;
 import org.alphadelta.actor.machine.Membership;
 import org.alphadelta.actor.machine.MembershipSettings;
-import org.alphadelta.actor.node.Node;
 import org.alphadelta.actor.node.SeatReport;
 import org.alphadelta.actor.peer.KnownEndpoints;
 import org.alphadelta.cli.CliContext;
@@ -231,7 +231,7 @@ final class ClusteredNode {
   private int alternateRoles() throws IOException {
     while (true) {
       AtomicReference<SeatCandidate.@Nullable Taken> taken = new AtomicReference<>();
-      Optional<Node.Stop> end = unlessStopping(follow(taken));
+      Optional<Stop> end = unlessStopping(follow(taken));
       copier.finish(home.follower().journal());
       SeatCandidate.Taken now = taken.get();
       if (end.isEmpty() && now != null) {
@@ -250,17 +250,15 @@ final class ClusteredNode {
    * exit, or empty to start a new node. If {@code end} holds a reason, that reason is returned.
    * Otherwise the process exits, with success, only if it has received a shutdown signal.
    */
-  private Optional<Node.Stop> unlessStopping(Optional<Node.Stop> end) {
-    return end.isEmpty() && stopping
-        ? Optional.of(new Node.Stop(ExitCode.DONE, "told to stop"))
-        : end;
+  private Optional<Stop> unlessStopping(Optional<Stop> end) {
+    return end.isEmpty() && stopping ? Optional.of(new Stop(ExitCode.DONE, "told to stop")) : end;
   }
 
   /**
    * Runs a node that follows the chains without signing, until this machine takes the seat (the
    * right to sign). Returns the reason if the whole process must exit.
    */
-  private Optional<Node.Stop> follow(AtomicReference<SeatCandidate.@Nullable Taken> taken)
+  private Optional<Stop> follow(AtomicReference<SeatCandidate.@Nullable Taken> taken)
       throws IOException {
     HomeLayout own = home.follower();
     if (disk.list(own.journal()).isEmpty() && !disk.exists(own.journalAnchor())) {
@@ -301,7 +299,7 @@ final class ClusteredNode {
   }
 
   /** Runs a signing node until this machine loses or gives up the seat (the right to sign). */
-  private Optional<Node.Stop> hold(SeatCandidate.Taken taken) throws IOException {
+  private Optional<Stop> hold(SeatCandidate.Taken taken) throws IOException {
     HeldSeat seat = taken.seat();
     SharedHome shared = taken.shared();
     try {
@@ -317,7 +315,7 @@ final class ClusteredNode {
       AtomicReference<String> successor = new AtomicReference<>(SeatHandoff.ANY);
       onStop(() -> {}); // awaitHandoff ends the node, at a moment that costs no vote
       seat.lost().thenAccept(why -> incarnation.fenced(NodeStopped.GOES_ON + why));
-      Optional<Node.Stop> end =
+      Optional<Stop> end =
           incarnation.run(
               recovered,
               () -> {
@@ -353,7 +351,7 @@ final class ClusteredNode {
    * this machine lost the seat (the right to sign). The process then starts a non-signing node
    * instead of exiting.
    */
-  private static void requireHeld(HeldSeat seat, Node.Stop why) {
+  private static void requireHeld(HeldSeat seat, Stop why) {
     if (why.exitCode() != ExitCode.DONE) {
       // The failure may come from the next holder's work, such as votes signed with our key.
       seat.check();

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import org.alphadelta.actor.node.Node;
+import org.alphadelta.actor.Stop;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeIncarnation {
   private final NodeProcess node;
-  private final AtomicReference<Node.@Nullable Stop> over = new AtomicReference<>();
+  private final AtomicReference<@Nullable Stop> over = new AtomicReference<>();
 
   NodeIncarnation(NodeProcess node) {
     this.node = node;
@@ -39,7 +39,7 @@ final class NodeIncarnation {
    * Called, for example, when this machine gains or loses the right to sign.
    */
   void over(String reason) {
-    Node.Stop why = new Node.Stop(ExitCode.DONE, reason);
+    Stop why = new Stop(ExitCode.DONE, reason);
     over.compareAndSet(null, why);
     node.end(why);
   }
@@ -54,7 +54,7 @@ final class NodeIncarnation {
    * Runs the node until it stops. Returns why the process must exit, or empty if it should start
    * the next node.
    */
-  Optional<Node.Stop> run(List<String> recovered, Watch watch) throws IOException {
+  Optional<Stop> run(List<String> recovered, Watch watch) throws IOException {
     Thread beside = Thread.ofPlatform().daemon().name("seat").start(() -> watch(watch));
     try {
       return Optional.of(node.runToEnd(recovered)).filter(why -> !why.equals(over.get()));
@@ -71,10 +71,10 @@ final class NodeIncarnation {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (DiskFailure e) {
-      node.end(new Node.Stop(ExitCode.SAFETY_STOP, String.valueOf(e.getMessage())));
+      node.end(new Stop(ExitCode.SAFETY_STOP, String.valueOf(e.getMessage())));
     } catch (RuntimeException e) {
       OperatorError told = Failures.told(e);
-      node.end(new Node.Stop(told.exitCode(), String.join("; ", told.lines())));
+      node.end(new Stop(told.exitCode(), String.join("; ", told.lines())));
     }
   }
 }

@@ -27,7 +27,9 @@ import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.ProposalBudget;
 import org.alphadelta.actor.Replies;
+import org.alphadelta.actor.Stop;
 import org.alphadelta.actor.StreamStates;
+import org.alphadelta.actor.Term;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.Watchdog;
 import org.alphadelta.actor.chain.ChainSettings;
@@ -66,6 +68,7 @@ import org.alphadelta.crypto.VerifiedSignatures;
 import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.journal.JournalAnchor;
+import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.metrics.NodeMetrics;
 import org.alphadelta.store.chain.ChainDirectory;
@@ -208,7 +211,7 @@ final class NodeProcess {
    *
    * @throws OperatorError with the code and the reason of any other stop
    */
-  static int exit(Node.Stop why) {
+  static int exit(Stop why) {
     if (why.exitCode() != ExitCode.DONE) {
       throw new OperatorError(why.exitCode(), why.line());
     }
@@ -216,20 +219,20 @@ final class NodeProcess {
   }
 
   /** Runs the node like {@link #run}, but returns the reason for stopping. */
-  Node.Stop runToEnd(List<String> recovered) throws IOException {
+  Stop runToEnd(List<String> recovered) throws IOException {
     Optional<String> smallHeap = settings.heapShare().problem();
     if (smallHeap.isPresent()) {
-      return new Node.Stop(ExitCode.USAGE, smallHeap.get());
+      return new Stop(ExitCode.USAGE, smallHeap.get());
     }
     Optional<String> full = freeSpace.shortage();
     if (full.isPresent()) {
-      return new Node.Stop(ExitCode.NO_ROOM, full.get());
+      return new Stop(ExitCode.NO_ROOM, full.get());
     }
     RestSettings rest;
     try {
       rest = restSettings();
     } catch (OperatorError e) {
-      return new Node.Stop(ExitCode.USAGE, String.valueOf(e.getMessage()));
+      return new Stop(ExitCode.USAGE, String.valueOf(e.getMessage()));
     }
     ProcessLog.starting(
         context.build(),
@@ -257,13 +260,13 @@ final class NodeProcess {
       signatures.join();
       open(system, peers, rest);
     } catch (BindFailure e) {
-      return unopened(system, new Node.Stop(e.exitCode(), String.valueOf(e.getMessage())));
+      return unopened(system, new Stop(e.exitCode(), String.valueOf(e.getMessage())));
     } catch (CompletionException e) {
       return unopened(system, unopened(e));
     }
     try (HeapWatchdog watch =
         HeapWatchdog.start(line -> ProcessLog.halting(HeapWatchdog.EXIT_CODE, line))) {
-      Node.Stop why = fullOr(shutdown.await());
+      Stop why = fullOr(shutdown.await());
       end(system);
       return why;
     }
@@ -325,7 +328,7 @@ final class NodeProcess {
   }
 
   /** Starts an orderly shutdown. If one is already in progress, its reason is kept. */
-  void end(Node.Stop why) {
+  void end(Stop why) {
     shutdown.begin(why);
   }
 
@@ -334,14 +337,14 @@ final class NodeProcess {
    * case returns a stop with {@link ExitCode#NO_ROOM}, which shows that the node can be restarted
    * once space is freed.
    */
-  private Node.Stop fullOr(Node.Stop why) {
+  private Stop fullOr(Stop why) {
     // With UNREACHABLE, the full disk is that of a clustered validator's database.
     if (why.exitCode() == ExitCode.DONE || why.exitCode() == ExitCode.UNREACHABLE) {
       return why;
     }
     return freeSpace
         .explain(why.reason())
-        .map(line -> new Node.Stop(ExitCode.NO_ROOM, line))
+        .map(line -> new Stop(ExitCode.NO_ROOM, line))
         .orElse(why);
   }
 
@@ -349,7 +352,7 @@ final class NodeProcess {
    * Stops a node that could not open its ports, and returns the reason for stopping. That is {@code
    * why}, unless a shutdown had already begun for another reason.
    */
-  private Node.Stop unopened(ActorSystem<Node.Command> system, Node.Stop why) {
+  private Stop unopened(ActorSystem<Node.Command> system, Stop why) {
     shutdown.begin(why);
     end(system);
     return fullOr(shutdown.await());
@@ -359,9 +362,9 @@ final class NodeProcess {
    * Converts an exception during startup into a reason for stopping the node. Its exit code is
    * {@link ExitCode#FAILURE}, after which a service manager may restart the node.
    */
-  private static Node.Stop unopened(CompletionException failure) {
+  private static Stop unopened(CompletionException failure) {
     Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-    return new Node.Stop(ExitCode.FAILURE, "the node did not start: " + cause);
+    return new Stop(ExitCode.FAILURE, "the node did not start: " + cause);
   }
 
   private void open(ActorSystem<Node.Command> system, PeerSettings peers, RestSettings restSettings)
@@ -505,7 +508,20 @@ final class NodeProcess {
             storage.others().heights(),
             storage.others().blocks()),
         journaling,
-        upgrades.apply(journaling),
+        new Term(
+            environment,
+            journaling,
+            upgrades.apply(journaling),
+            storage
+                .others()
+                .seat()
+                .change()
+                .filter(NodeEvent.SeatTaken.class::isInstance)
+                .map(
+                    taken ->
+                        new Term.Tenure(
+                            (NodeEvent.SeatTaken) taken, storage.others().blocks(), () -> true)),
+            shutdown::begin),
         context.build().kind().label(),
         context.build().version(),
         new NodeStart(

@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.alphadelta.actor.Replies;
+import org.alphadelta.actor.Stop;
 import org.alphadelta.actor.node.Node;
 import org.alphadelta.api.http.HttpPort;
 import org.alphadelta.core.ExitCode;
@@ -23,14 +24,14 @@ final class NodeShutdown {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final Duration JOURNAL_TIMEOUT = Duration.ofSeconds(2);
 
-  private final CompletableFuture<Node.Stop> reason = new CompletableFuture<>();
+  private final CompletableFuture<Stop> reason = new CompletableFuture<>();
   private volatile boolean isFenced;
 
   void begin(int exitCode, String why) {
-    begin(new Node.Stop(exitCode, why));
+    begin(new Stop(exitCode, why));
   }
 
-  void begin(Node.Stop why) {
+  void begin(Stop why) {
     reason.complete(why);
   }
 
@@ -40,7 +41,7 @@ final class NodeShutdown {
   }
 
   /** Returns the reason if a safety stop has begun. */
-  Optional<Node.Stop> safetyStop() {
+  Optional<Stop> safetyStop() {
     return Optional.of(reason)
         .filter(CompletableFuture::isDone)
         .map(CompletableFuture::join)
@@ -53,7 +54,7 @@ final class NodeShutdown {
   }
 
   /** Blocks until a shutdown is requested, and returns its reason. */
-  Node.Stop await() {
+  Stop await() {
     return reason.join();
   }
 
@@ -109,12 +110,12 @@ final class NodeShutdown {
    * Returns the exit code and reason for a shutdown that was started by Akka and not by the node
    * itself. The code is success if the process got a signal such as SIGTERM, and failure otherwise.
    */
-  private static Node.Stop reasonOf(CoordinatedShutdown phases) {
+  private static Stop reasonOf(CoordinatedShutdown phases) {
     boolean signal =
         phases.getShutdownReason().filter(CoordinatedShutdown.jvmExitReason()::equals).isPresent();
     return signal
-        ? new Node.Stop(ExitCode.DONE, "told to stop")
-        : new Node.Stop(ExitCode.FAILURE, "the actor system terminated unexpectedly");
+        ? new Stop(ExitCode.DONE, "told to stop")
+        : new Stop(ExitCode.FAILURE, "the actor system terminated unexpectedly");
   }
 
   /**
@@ -122,7 +123,7 @@ final class NodeShutdown {
    * shutdown.
    */
   private CompletionStage<Done> journal(ActorSystem<Node.Command> system) {
-    Node.Stop why = reason.getNow(reasonOf(CoordinatedShutdown.get(system)));
+    Stop why = reason.getNow(reasonOf(CoordinatedShutdown.get(system)));
     if (isFenced || why.exitCode() == ExitCode.UNREACHABLE) {
       return CompletableFuture.completedFuture(Done.getInstance());
     }

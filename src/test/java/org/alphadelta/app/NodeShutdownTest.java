@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.actor.Stop;
 import org.alphadelta.actor.UpgradeProtocol;
-import org.alphadelta.actor.node.Node;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.Typed;
@@ -76,7 +76,7 @@ class NodeShutdownTest {
   void aFencedNodeDoesNotTryToJournalItsStop() throws Exception {
     NodeProcess node = node(home, new CompletableFuture<>());
     node.fence();
-    node.end(new Node.Stop(0, "fenced"));
+    node.end(new Stop(0, "fenced"));
     assertThat(run(node)).isZero();
     assertThat(Adn.run("journal", "show", "--home", home.toString()).out())
         .doesNotContain("fenced");

@@ -5,6 +5,7 @@ import akka.actor.typed.Scheduler;
 import akka.actor.typed.javadsl.ActorContext;
 import java.time.Duration;
 import org.alphadelta.actor.Replies;
+import org.alphadelta.actor.Stop;
 import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
@@ -30,7 +31,7 @@ final class HandoverExit {
 
   static void schedule(
       ActorContext<?> node, NodeSetup setup, ActorRef<Peers.Command> peers, Hash proposal) {
-    Node.Stop why = new Node.Stop(ExitCode.OTHER_BUILD, "handed over by proposal " + proposal);
+    Stop why = new Stop(ExitCode.OTHER_BUILD, "handed over by proposal " + proposal);
     boolean dials = !setup.peers().peers().isEmpty();
     Scheduler scheduler = node.getSystem().scheduler();
     ExecutionContextExecutor executor = node.getExecutionContext();

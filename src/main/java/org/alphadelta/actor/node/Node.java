@@ -12,13 +12,12 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.persistence.Persistence;
-import akka.persistence.typed.internal.JournalFailureException;
 import com.typesafe.config.ConfigFactory;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.Stop;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.Watchdog;
 import org.alphadelta.actor.chain.ChainPair;
@@ -44,7 +43,6 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.metrics.NodeMetrics;
-import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.Underway;
 
 /**
@@ -105,37 +103,6 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   record ClosingFound(Hash source) implements Command {}
 
   private record JournalStopped() implements Command {}
-
-  /** The exit code and the reason with which a node stops itself. */
-  public record Stop(int exitCode, String reason) {
-    /** Returns the line to print for the operator. */
-    public String line() {
-      return exitCode == ExitCode.SAFETY_STOP ? "safety stop: " + reason : reason;
-    }
-
-    /**
-     * Maps an actor's failure to an exit code. A broken invariant, damaged data or a failed disk
-     * operation is a safety stop, because the node must not continue in an unknown state.
-     */
-    static Stop of(String who, Throwable failure) {
-      for (Throwable at = failure; at != null; at = at.getCause()) {
-        if (at instanceof SQLException sql) {
-          // The message of a failed batch has the whole statement, with its values.
-          SQLException reason = sql.getNextException() == null ? sql : sql.getNextException();
-          // An unreachable database is no sign of damaged data, so a restart is safe.
-          return new Stop(ExitCode.UNREACHABLE, who + ": " + reason.getMessage());
-        }
-      }
-      for (Throwable at = failure; at != null; at = at.getCause()) {
-        if (at instanceof IllegalStateException
-            || at instanceof DiskFailure
-            || at instanceof JournalFailureException) {
-          return new Stop(ExitCode.SAFETY_STOP, who + ": " + at.getMessage());
-        }
-      }
-      return new Stop(ExitCode.FAILURE, who + " failed: " + failure);
-    }
-  }
 
   private static final String JOURNAL_STOPPED =
       "the journal cannot be opened, for the reason logged above; check that this user may write"

@@ -68,6 +68,7 @@ record NodeChildren(
             node, setup, new GenesisFetcher.Links(listeners.fetcher(), peers, genesisStore));
     Optional<ActorRef<UpgradeProtocol.Command>> upgrade =
         setup
+            .firstTerm()
             .upgrades()
             .behavior(listeners.upgrade(), environment)
             .map(behavior -> onDisk(node, behavior, "succession"));

@@ -7,7 +7,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.NodeEnvironment;
-import org.alphadelta.actor.UpgradeProtocol;
+import org.alphadelta.actor.Stop;
+import org.alphadelta.actor.Term;
 import org.alphadelta.actor.Watchdog;
 import org.alphadelta.actor.chain.ChainSettings;
 import org.alphadelta.actor.health.Facts;
@@ -31,7 +32,7 @@ public record NodeSetup(
     PeerSettings peers,
     ChainSettings chains,
     Journaling journaling,
-    UpgradeProtocol.Upgrades upgrades,
+    Term firstTerm,
     String build,
     String version,
     NodeStart start,
@@ -39,7 +40,7 @@ public record NodeSetup(
     Watchdog watchdog,
     AtomicReference<ValidatorNames> names,
     Consumer<NetworkId> runs,
-    Consumer<Node.Stop> stop) {
+    Consumer<Stop> stop) {
 
   ValidatorNames currentNames() {
     return Objects.requireNonNull(names.get());

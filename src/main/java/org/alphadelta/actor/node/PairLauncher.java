@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.Stop;
 import org.alphadelta.actor.chain.ChainEnvironment;
 import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.actor.genesis.GenesisFetcher;
@@ -173,7 +174,7 @@ final class PairLauncher {
       setup
           .stop()
           .accept(
-              new Node.Stop(
+              new Stop(
                   ExitCode.USAGE,
                   "This home has dropped the chains of "
                       + id

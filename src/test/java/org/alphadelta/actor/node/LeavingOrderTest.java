@@ -14,6 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.Deliveries;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.actor.Stop;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Sha256;
@@ -112,7 +113,7 @@ class LeavingOrderTest {
     assertThat(marksAtStop).isEmpty();
   }
 
-  private void stopped(Node.Stop why) {
+  private void stopped(Stop why) {
     try {
       marksAtStop.add(
           node.signState(OLD.id(), ChainKind.ALPHA).load().flatMap(SignRecord::lastHeight));

@@ -20,6 +20,8 @@ import org.alphadelta.Records;
 import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.actor.Stop;
+import org.alphadelta.actor.Term;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.Watchdog;
 import org.alphadelta.actor.chain.ChainSettings;
@@ -61,7 +63,7 @@ final class SteeredNode implements AutoCloseable {
   private volatile Optional<NetworkId> network = Optional.empty();
 
   /** Returns when the first pair runs; the home is prepared for the others too. */
-  SteeredNode(Path directory, List<GenesisPair> pairs, Disk disk, Consumer<Node.Stop> stop)
+  SteeredNode(Path directory, List<GenesisPair> pairs, Disk disk, Consumer<Stop> stop)
       throws IOException {
     this.directory = directory;
     this.kit = ActorSystemRun.inRealTime(directory);
@@ -135,16 +137,18 @@ final class SteeredNode implements AutoCloseable {
       Disk disk,
       UpgradeProtocol.Upgrades upgrades,
       Consumer<NetworkId> runs,
-      Consumer<Node.Stop> stop) {
+      Consumer<Stop> stop) {
     KeyPair nodeKey = KeyPair.generate(new SecureRandom());
-    return new NodeSetup(
+    NodeEnvironment environment =
         Pairs.ofNewKey(
             new NodeEnvironment(
                 disk,
                 new HomeLayout(directory),
                 TestChains.VERIFIER,
                 Optional.of(SELF),
-                Pairs.pins(first))),
+                Pairs.pins(first)));
+    return new NodeSetup(
+        environment,
         new FollowRule(
             true,
             Optional.of(new ValidatorId(SELF.publicKey())),
@@ -154,7 +158,7 @@ final class SteeredNode implements AutoCloseable {
         NoPeers.settings(nodeKey),
         Pairs.settings(nodeKey.publicKey()),
         ActorSystemRun.JOURNALING,
-        upgrades,
+        new Term(environment, ActorSystemRun.JOURNALING, upgrades, Optional.empty(), stop),
         "test",
         "0",
         new NodeStart(

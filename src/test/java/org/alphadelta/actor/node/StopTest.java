@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.actor.Stop;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
@@ -50,11 +51,11 @@ class StopTest {
 
   @TempDir private Path directory;
 
-  private static Node.Stop opening(Path log) {
+  private static Stop opening(Path log) {
     try {
       FileConsensusLog.open(new FileDisk(), log).close();
     } catch (IOException e) {
-      return Node.Stop.of(
+      return Stop.of(
           "pair", new RuntimeException("exception during creation", new UncheckedIOException(e)));
     }
     throw new AssertionError(log + " was opened");
@@ -66,22 +67,20 @@ class StopTest {
     Files.createSymbolicLink(dangling, directory.resolve("nowhere"));
     Path folder = Files.createDirectory(directory.resolve("folder.log"));
     assertThat(opening(dangling))
-        .isEqualTo(new Node.Stop(SAFETY_STOP, "pair: open " + dangling + ": no such file"));
+        .isEqualTo(new Stop(SAFETY_STOP, "pair: open " + dangling + ": no such file"));
     assertThat(opening(folder))
-        .isEqualTo(new Node.Stop(SAFETY_STOP, "pair: open " + folder + ": Is a directory"));
+        .isEqualTo(new Stop(SAFETY_STOP, "pair: open " + folder + ": Is a directory"));
   }
 
   @Test
   void programmingErrorExitsWithFailure() {
-    assertThat(Node.Stop.of("pair", new IllegalArgumentException("x")).exitCode())
-        .isEqualTo(FAILURE);
+    assertThat(Stop.of("pair", new IllegalArgumentException("x")).exitCode()).isEqualTo(FAILURE);
   }
 
   /** Only the root actor writes the current-chain pointer. */
   @Test
   void diskFailureInTheRootActorStopsTheNode() throws IOException {
-    Node.Stop why =
-        stopOf(InterceptedDisk.of(new FileDisk(), StopTest::failAtThePointer), kit -> {});
+    Stop why = stopOf(InterceptedDisk.of(new FileDisk(), StopTest::failAtThePointer), kit -> {});
 
     assertThat(why.exitCode()).isEqualTo(SAFETY_STOP);
     assertThat(why.reason()).startsWith("node: ").contains("no permission");
@@ -177,7 +176,7 @@ class StopTest {
   @ValueSource(
       strings = {"genesis-store/server", "genesis-store/state-fetcher", "certificate-assembler"})
   void stopsWhenAChildActorTerminates(String part) throws IOException {
-    Node.Stop why =
+    Stop why =
         stopOf(
             new FileDisk(),
             kit ->
@@ -191,10 +190,10 @@ class StopTest {
   }
 
   /** Repeats {@code harm} until the node stops, and returns the reason. */
-  private Node.Stop stopOf(Disk disk, Consumer<ActorTestKit> harm) throws IOException {
+  private Stop stopOf(Disk disk, Consumer<ActorTestKit> harm) throws IOException {
     GenesisPair pair = Pairs.testnet(1);
     SteeredNode.prepare(directory, pair);
-    CompletableFuture<Node.Stop> stop = new CompletableFuture<>();
+    CompletableFuture<Stop> stop = new CompletableFuture<>();
     ActorTestKit kit = ActorSystemRun.inRealTime(directory);
     try {
       kit.spawn(
