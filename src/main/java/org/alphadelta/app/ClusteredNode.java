@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.alphadelta.actor.Stop;
@@ -419,7 +420,10 @@ final class ClusteredNode {
   private String awaitHandoff(HeldSeat seat, MemberHeights heights) throws InterruptedException {
     SeatHandoff handoff = new SeatHandoff(MonotonicClock.system());
     ValidatorKeys validator = keys.validator().orElseThrow();
+    Semaphore stored = new Semaphore(0);
+    heights.onStored(stored::release);
     while (true) {
+      stored.drainPermits();
       machines.requireFit();
       Optional<String> second = machines.secondPrimary();
       if (second.isPresent()) {
@@ -442,7 +446,7 @@ final class ClusteredNode {
         return successor.get();
       }
       if (leaving) {
-        heights.awaitBlock(POLL_INTERVAL);
+        stored.tryAcquire(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
       } else {
         Thread.sleep(POLL_INTERVAL);
       }

@@ -102,6 +102,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private final MemberHeights heights;
   private final GaugeShare lag;
   private ChainHead head;
+  private ChainTrouble.Lag reportedLag = ChainTrouble.NONE.lag();
 
   /** The end of the batch for which this actor awaits the ledger's reply, or 0 if none. */
   private long applyingHeight;
@@ -171,9 +172,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
         announcer.announceIfDue(head);
         applyNext();
         ask();
-        long behind = sync.lag(head);
-        lag.set(behind);
-        heights.lags(head.chain(), behind, sync.gap(head));
+        reportLag();
       }
     }
     return this;
@@ -311,6 +310,15 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
             ask ->
                 ask.peer()
                     .send(new PeerMessage.BlocksRequest(head.kind(), ask.from(), ask.count())));
+  }
+
+  private void reportLag() {
+    ChainTrouble.Lag now = new ChainTrouble.Lag(sync.lag(head), sync.gap(head));
+    lag.set(now.blocks());
+    if (!now.equals(reportedLag)) {
+      reportedLag = now;
+      ledger.tell(new ChainLedger.Reported(head.kind(), now));
+    }
   }
 
   private void reportHead() {

@@ -133,6 +133,9 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   /** Why {@link BlockFetcher} holds the next block back, if it does. The ledger passes this on. */
   record SyncHeld(ChainKind kind, Optional<Freshness.State> why) implements Command, Notification {}
 
+  /** A report of another of the chain's actors. The ledger passes on those of the fetcher. */
+  record Reported(ChainKind kind, ChainTrouble.Report report) implements Command, Notification {}
+
   /** {@link BlockFetcher} has proof that the stored blocks do not lead to the pinned block. */
   record PinContradicted(Rejection why) implements Command {}
 
@@ -245,6 +248,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
       }
       case AlphaAdvanced advanced -> validateHeld();
       case ClockCompared compared -> pair.tell(compared);
+      case Reported reported -> pair.tell(reported);
       case SyncHeld held -> pair.tell(held);
       case PinContradicted(Rejection why) -> isAgainstPin(Optional.of(why));
       case RetryDue due -> validateHeld();

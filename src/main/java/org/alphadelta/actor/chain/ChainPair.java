@@ -150,7 +150,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       Optional<Bar> bar,
       Liveness liveness,
       Freshness freshness,
-      long clockAheadMillis)
+      long clockAheadMillis,
+      ChainTrouble trouble)
       implements Notification {}
 
   /**
@@ -268,7 +269,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
     this.snapshots =
         context.spawn(
-            SnapshotWriter.create(pair.id(), environment),
+            SnapshotWriter.create(pair.id(), environment, opener.ledgers().narrow()),
             "snapshots",
             DispatcherSelector.blocking());
     ActorRef<Command> self = context.getSelf();
@@ -441,6 +442,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
         monitor.clockCompared(aheadMillis);
         reports.clock(aheadMillis);
       }
+      case ChainLedger.Reported reported -> monitor.reported(reported);
       case ChainLedger.SyncHeld held -> monitor.syncHeld(held);
       case ChainLedger.Postponed(ChainKind kind, CertifiedBlock decided) ->
           chain(kind).peerSide().fetcher().tell(new BlockFetcher.Keep(decided));
@@ -722,7 +724,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
                       watermarks.bar(view.head().chain()),
                       isClosed ? Liveness.IDLE : monitor.liveness(kind),
                       monitor.freshness(view, awaited(kind), hasEnded(kind)),
-                      monitor.clockAheadMillis()),
+                      monitor.clockAheadMillis(),
+                      monitor.trouble(kind)),
                   environment.monotonic().millis());
               reports.progress(kind, view, departure.isClosed());
               if (environment.settings().clustered()) {

@@ -25,8 +25,6 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.UpgradeCertificate;
-import org.alphadelta.ledger.pool.FullPool;
-import org.alphadelta.ledger.sync.BlockSync;
 
 /**
  * Tracks this node's height on each chain, and the heights that other validators have announced
@@ -81,10 +79,6 @@ public final class MemberHeights {
     private Committee committee = Committee.EMPTY;
     private long stored;
 
-    private long lag;
-    private BlockSync.Gap gap = BlockSync.Gap.NONE;
-    private Optional<FullPool> passedOver = Optional.empty();
-    private Optional<String> snapshotFailure = Optional.empty();
     private Position voted = Position.NONE;
     private long firstVoted;
     private long votes;
@@ -129,6 +123,7 @@ public final class MemberHeights {
   private final Map<ChainId, ChainHeights> chains = new LinkedHashMap<>();
   private final Set<ChainId> awaited = new HashSet<>();
   private final Map<ChainId, Owed> owed = new HashMap<>();
+  private Runnable onStored = () -> {};
   private long alphaIntervalMillis;
   private boolean hasNewVote;
   private boolean isReplaced;
@@ -211,7 +206,7 @@ public final class MemberHeights {
     chain.intervalMillis = Math.min(gap, chain.gapMillis);
     chain.gapMillis = gap;
     chain.storedMillis = now;
-    notifyAll();
+    onStored.run();
   }
 
   /** Returns the monotonic time by which the blocks are tracked. */
@@ -235,46 +230,6 @@ public final class MemberHeights {
   /** Returns the block interval of the newest Alpha chain, or 0 if none is open. */
   public synchronized long alphaIntervalMillis() {
     return alphaIntervalMillis;
-  }
-
-  /** Records by how many blocks this node is behind its trusted peers. */
-  synchronized void lags(ChainId id, long blocks, BlockSync.Gap gap) {
-    Optional.ofNullable(chains.get(id))
-        .ifPresent(
-            chain -> {
-              chain.lag = blocks;
-              chain.gap = gap;
-            });
-  }
-
-  /** Records whether a chain's blocks are nearly empty although this node's mempool is full. */
-  synchronized void passesOver(ChainId id, Optional<FullPool> pool) {
-    Optional.ofNullable(chains.get(id)).ifPresent(chain -> chain.passedOver = pool);
-  }
-
-  public synchronized Optional<FullPool> passedOver(ChainId id) {
-    return Optional.ofNullable(chains.get(id)).flatMap(chain -> chain.passedOver);
-  }
-
-  /** Records why the last snapshot of an Alpha chain and its Delta has failed, if it has. */
-  synchronized void snapshotFailure(ChainId alpha, Optional<String> reason) {
-    Optional.ofNullable(chains.get(alpha)).ifPresent(chain -> chain.snapshotFailure = reason);
-  }
-
-  public synchronized Optional<String> snapshotFailure(ChainId id) {
-    return Optional.ofNullable(chains.get(id)).flatMap(chain -> chain.snapshotFailure);
-  }
-
-  /** Returns how many peers have pruned this node's next block. */
-  public synchronized BlockSync.Gap gap(ChainId id) {
-    ChainHeights chain = chains.get(id);
-    return chain == null ? BlockSync.Gap.NONE : chain.gap;
-  }
-
-  /** Returns by how many blocks this node is behind its trusted peers; 0 if it has none. */
-  public synchronized long lag(ChainId id) {
-    ChainHeights chain = chains.get(id);
-    return chain == null ? 0 : chain.lag;
   }
 
   /** Records the height that a validator has announced. */
@@ -470,18 +425,8 @@ public final class MemberHeights {
         && !chain.awaitsProposalOf(validator);
   }
 
-  /** Waits until a block is stored on any chain, for at most {@code timeout}. */
-  public synchronized void awaitBlock(Duration timeout) throws InterruptedException {
-    long before = storedInAll();
-    long end = clock.millis() + timeout.toMillis();
-    for (long left = timeout.toMillis();
-        left > 0 && storedInAll() == before;
-        left = end - clock.millis()) {
-      wait(left);
-    }
-  }
-
-  private long storedInAll() {
-    return chains.values().stream().mapToLong(chain -> chain.stored).sum();
+  /** Replaces the action that runs when any chain has stored a block. It must not block. */
+  public synchronized void onStored(Runnable action) {
+    onStored = action;
   }
 }

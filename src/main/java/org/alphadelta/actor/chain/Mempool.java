@@ -184,6 +184,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   private final ChainEnvironment environment;
   private final MonotonicClock clock;
   private final TimerScheduler<Command> timers;
+  private final ActorRef<ChainLedger.Reported> reports;
   private final ProposalTiming timing;
   private final Congestion congestion;
   private Optional<ActorRef<News>> listener = Optional.empty();
@@ -209,20 +210,26 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
    * Creates the actor. {@code emptyBlockInterval} is the time between a block and the next empty
    * block.
    */
-  static Behavior<Command> create(ChainEnvironment environment, Duration emptyBlockInterval) {
+  static Behavior<Command> create(
+      ChainEnvironment environment,
+      Duration emptyBlockInterval,
+      ActorRef<ChainLedger.Reported> reports) {
     return WithTimers.setup(
-        (context, timers) -> new Mempool(context, timers, environment, emptyBlockInterval));
+        (context, timers) ->
+            new Mempool(context, timers, environment, emptyBlockInterval, reports));
   }
 
   private Mempool(
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       ChainEnvironment environment,
-      Duration emptyBlockInterval) {
+      Duration emptyBlockInterval,
+      ActorRef<ChainLedger.Reported> reports) {
     super(context);
     this.environment = environment;
     this.clock = environment.monotonic();
     this.timers = timers;
+    this.reports = reports;
     this.timing = new ProposalTiming(clock, emptyBlockInterval);
     this.congestion = new Congestion(clock);
     timers.startTimerWithFixedDelay(new SweepDue(), SWEEP_INTERVAL);
@@ -296,10 +303,10 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     held.expire();
     congestion.swept(held.credibleSize());
     backlogged.clear();
-    environment
-        .settings()
-        .heights()
-        .passesOver(next.orElseThrow().chain(), held.fullness().filter(this::isPassedOver));
+    reports.tell(
+        new ChainLedger.Reported(
+            next.orElseThrow().chain().kind(),
+            new ChainTrouble.PoolSwept(held.fullness().filter(this::isPassedOver))));
     List<TransactionTracker.Offer> offers = held.offers();
     if (!offers.isEmpty()) {
       listener.ifPresent(to -> to.tell(new Overdue(offers)));

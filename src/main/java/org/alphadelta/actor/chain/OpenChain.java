@@ -243,7 +243,7 @@ record OpenChain(
               "adn-agreement-dispatcher"),
           spawn(
               Mempool.Command.class,
-              Mempool.create(environment, emptyBlockInterval),
+              Mempool.create(environment, emptyBlockInterval, ledgers.narrow()),
               "mempool",
               kind,
               "adn-agreement-dispatcher"),

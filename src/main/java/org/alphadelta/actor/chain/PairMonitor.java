@@ -29,6 +29,7 @@ final class PairMonitor {
   private final ChainEnvironment environment;
   private final Map<ChainKind, ChainMonitor> monitors = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, FreshnessCheck> checks = new EnumMap<>(ChainKind.class);
+  private final Map<ChainKind, ChainTrouble> troubles = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, Liveness> liveness = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, Freshness.State> held = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, Integer> rounds = new EnumMap<>(ChainKind.class);
@@ -127,6 +128,14 @@ final class PairMonitor {
                   && (activity == Activity.FOLLOWING || activity == Activity.BELOW_WATERMARK));
       heights.owes(head.chain(), keepsUp ? head.height() : Long.MAX_VALUE, 0);
     }
+  }
+
+  ChainTrouble trouble(ChainKind kind) {
+    return troubles.getOrDefault(kind, ChainTrouble.NONE);
+  }
+
+  void reported(ChainLedger.Reported now) {
+    troubles.put(now.kind(), trouble(now.kind()).with(now.report()));
   }
 
   void syncHeld(ChainLedger.SyncHeld now) {

@@ -112,7 +112,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   private final boolean prunes;
   private final SnapshotFiles files;
   private final FreeSpaceCheck room;
-  private final MemberHeights reports;
+  private final ActorRef<ChainLedger.Reported> reports;
   private final CoordinatedShutdown shutdown;
   private final TimerScheduler<Command> timers;
   private final InheritedTrees inherited = new InheritedTrees();
@@ -139,10 +139,12 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
    * Creates the actor. It restarts after a failure, because a failed snapshot must not stop the
    * validator or prevent later snapshots.
    */
-  static Behavior<Command> create(GenesisPairId pair, ChainEnvironment environment) {
+  static Behavior<Command> create(
+      GenesisPairId pair, ChainEnvironment environment, ActorRef<ChainLedger.Reported> reports) {
     return Behaviors.supervise(
             WithTimers.<Command>setup(
-                (context, timers) -> new SnapshotWriter(context, timers, pair, environment)))
+                (context, timers) ->
+                    new SnapshotWriter(context, timers, pair, environment, reports)))
         .onFailure(SupervisorStrategy.restart());
   }
 
@@ -150,7 +152,8 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       GenesisPairId pair,
-      ChainEnvironment environment) {
+      ChainEnvironment environment,
+      ActorRef<ChainLedger.Reported> reports) {
     super(context);
     this.timers = timers;
     this.inheritances = new InheritanceFiles(environment.node().disk(), environment.node().home());
@@ -160,7 +163,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     this.prunes = environment.settings().retention().blocks() > 0;
     this.files = new SnapshotFiles(environment.node().disk(), environment.node().home());
     this.room = new FreeSpaceCheck(environment.node().home().state(), SPARE_MIB);
-    this.reports = environment.settings().heights();
+    this.reports = reports;
     this.shutdown = CoordinatedShutdown.get(context.getSystem());
     files
         .newest(pair)
@@ -328,12 +331,11 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
             checkArgument(!alpha.isPruned() && !delta.isPruned(), PRUNED);
             files.offer(pair, snapshot);
           });
-      reports.snapshotFailure(pair.chain(ChainKind.ALPHA), Optional.empty());
+      report(Optional.empty());
       LogCode.STORAGE_SNAPSHOT_WRITTEN.log(
           "snapshot written: alpha {}, delta {}", alpha.height(), delta.height());
     } catch (IllegalArgumentException | IllegalStateException | DiskFailure unfinished) {
-      reports.snapshotFailure(
-          pair.chain(ChainKind.ALPHA), Optional.of(String.valueOf(unfinished.getMessage())));
+      report(Optional.of(String.valueOf(unfinished.getMessage())));
       LogCode.STORAGE_SNAPSHOT_SKIPPED.log(
           "skipped the snapshot at alpha height {}: {}", alpha.height(), unfinished.getMessage());
       files.giveUp(
@@ -343,6 +345,11 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
               .map(tree -> tree.root().hash())
               .toList());
     }
+  }
+
+  private void report(Optional<String> failure) {
+    reports.tell(
+        new ChainLedger.Reported(ChainKind.ALPHA, new ChainTrouble.SnapshotEnded(failure)));
   }
 
   private static StateSnapshot snapshot(ChainLedger.View view) {

@@ -139,10 +139,10 @@ final class NodeFacts {
             .filter(self -> chain.liveness().committee() > 0 || chain.activity() == Activity.BARRED)
             .map(self -> signing(chain, self)),
         chain.clockAheadMillis(),
-        catchUp(chain.view().head()),
-        setup.chains().heights().gap(chain.view().head().chain()),
-        setup.chains().heights().passedOver(chain.view().head().chain()),
-        setup.chains().heights().snapshotFailure(chain.view().head().chain()));
+        catchUp(chain.view().head(), chain.trouble().lag().blocks()),
+        chain.trouble().lag().gap(),
+        chain.trouble().passedOver(),
+        chain.trouble().snapshotFailure());
   }
 
   private long heightAtSigner(ChainPair.Advanced chain) {
@@ -205,13 +205,10 @@ final class NodeFacts {
     }
   }
 
-  private Facts.CatchUp catchUp(ChainHead head) {
+  private Facts.CatchUp catchUp(ChainHead head, long lag) {
     return meters
         .computeIfAbsent(head.chain(), first -> new CatchUpMeter())
-        .take(
-            setup.peers().ticks().millis(),
-            head.height(),
-            setup.chains().heights().lag(head.chain()));
+        .take(setup.peers().ticks().millis(), head.height(), lag);
   }
 
   /**

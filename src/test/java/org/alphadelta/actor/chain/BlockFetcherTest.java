@@ -142,13 +142,12 @@ class BlockFetcherTest extends ActorSystemTest {
     FakePeer peer = peer("peer", 4);
     peer.hears(BlocksRequest.class);
     peer.says(answer(block(1), block(2)));
-    ChainLedger.Take first = ledger.expectMessageClass(ChainLedger.Take.class);
+    ChainLedger.Take first = nextTake(ledger);
 
     fetcher.tell(new BlockFetcher.Advanced(chains.alphaHeads.get(1)));
     first.replyTo().tell(new ChainLedger.Taken(chains.alphaHeads.get(1)));
 
-    assertThat(ledger.expectMessageClass(ChainLedger.Take.class).batch().last())
-        .isEqualTo(block(2));
+    assertThat(nextTake(ledger).batch().last()).isEqualTo(block(2));
   }
 
   /**
@@ -348,5 +347,9 @@ class BlockFetcherTest extends ActorSystemTest {
             CommittedBlock.of(block(4))));
     assertThat(pair.expectMessageClass(ChainLedger.Advanced.class).view().height()).isEqualTo(4);
     assertThat(store.block(3)).contains(CommittedBlock.linked(block(3).block()));
+  }
+
+  private static ChainLedger.Take nextTake(TestProbe<ChainLedger.Command> ledger) {
+    return ledger.receiveMessage() instanceof ChainLedger.Take take ? take : nextTake(ledger);
   }
 }

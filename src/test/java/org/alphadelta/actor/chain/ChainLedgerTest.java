@@ -95,7 +95,9 @@ class ChainLedgerTest extends ActorSystemTest {
     store = openBlockStore();
     store.initialize(origin);
     head = ChainHead.genesis(origin);
-    mempool = life.kit.spawn(Mempool.create(environment, Duration.ofMillis(400)));
+    mempool =
+        life.kit.spawn(
+            Mempool.create(environment, Duration.ofMillis(400), life.kit.system().ignoreRef()));
     relay = life.kit.spawn(TransactionRelay.create(head.chain(), mempool, node, life::after));
     ledger =
         life.kit.spawn(

@@ -183,7 +183,8 @@ class InheritedTreesTest {
     ChainEnvironment environment =
         new ChainEnvironment(Pairs.observer(home, TARGET), Pairs.settings(Actors.v(1)));
     ActorRef<SnapshotWriter.Command> writer =
-        life.kit.spawn(SnapshotWriter.create(TARGET.id(), environment));
+        life.kit.spawn(
+            SnapshotWriter.create(TARGET.id(), environment, life.kit.system().ignoreRef()));
     writer.tell(new SnapshotWriter.Advanced(ALPHA, view));
     await()
         .pollInterval(Duration.ofMillis(10))

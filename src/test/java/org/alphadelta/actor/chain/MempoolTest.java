@@ -79,7 +79,7 @@ class MempoolTest extends ActorSystemTest {
         Pairs.settings(
             Actors.v(1), MAX, InstantSource.fixed(Instant.ofEpochMilli(1_000)), nanos::get);
     environment = new ChainEnvironment(node, settings);
-    mempool = life.kit.spawn(Mempool.create(environment, INTERVAL));
+    mempool = life.kit.spawn(Mempool.create(environment, INTERVAL, life.kit.system().ignoreRef()));
     relay =
         life.kit.spawn(TransactionRelay.create(chains.alpha.chain(), mempool, node, life::after));
     advance();
@@ -298,7 +298,10 @@ class MempoolTest extends ActorSystemTest {
             clustered ? new UnusedBlocks() : SharedBlocks.NONE);
     mempool =
         life.kit.spawn(
-            Mempool.create(new ChainEnvironment(environment.node(), settings), interval));
+            Mempool.create(
+                new ChainEnvironment(environment.node(), settings),
+                interval,
+                life.kit.system().ignoreRef()));
     advance();
     block();
     gather(0);
@@ -339,7 +342,9 @@ class MempoolTest extends ActorSystemTest {
 
   @Test
   void restartDoesNotSkipADayLongBlockInterval() {
-    mempool = life.kit.spawn(Mempool.create(environment, Duration.ofDays(1)));
+    mempool =
+        life.kit.spawn(
+            Mempool.create(environment, Duration.ofDays(1), life.kit.system().ignoreRef()));
     advance();
     gather(0);
     agreement.expectNoMessage(ActorSystemRun.SILENCE);
@@ -569,7 +574,7 @@ class MempoolTest extends ActorSystemTest {
     Runnable restart =
         () -> {
           life.kit.stop(mempool);
-          mempool = life.kit.spawn(Mempool.create(small, INTERVAL));
+          mempool = life.kit.spawn(Mempool.create(small, INTERVAL, life.kit.system().ignoreRef()));
           advance();
         };
     restart.run();

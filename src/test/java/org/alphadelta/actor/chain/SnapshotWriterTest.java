@@ -38,7 +38,7 @@ class SnapshotWriterTest extends ActorSystemTest {
   private final SimStore alpha = new SimStore();
   private final SimStore delta = new SimStore();
   private SnapshotFiles files;
-  private MemberHeights reports;
+  private final TroubleProbe trouble = new TroubleProbe();
   private ActorRef<SnapshotWriter.Command> writer;
 
   @BeforeEach
@@ -53,10 +53,8 @@ class SnapshotWriterTest extends ActorSystemTest {
   private void startWriter(int interval) {
     Retention retention = new Retention(1_000, 20, interval);
     ChainSettings settings = Records.with(Pairs.settings(Actors.v(1)), "retention", retention);
-    reports = settings.heights();
-    reports.stored(chains.alpha.chain(), PAIR.committee(), 0);
     ChainEnvironment environment = new ChainEnvironment(Pairs.observer(home, PAIR), settings);
-    writer = life.kit.spawn(SnapshotWriter.create(PAIR.id(), environment));
+    writer = life.kit.spawn(SnapshotWriter.create(PAIR.id(), environment, trouble.ref()));
   }
 
   private void alphaAdvanced() {
@@ -124,7 +122,7 @@ class SnapshotWriterTest extends ActorSystemTest {
   }
 
   private Optional<String> failure() {
-    return reports.snapshotFailure(chains.alpha.chain());
+    return trouble.now().snapshotFailure();
   }
 
   /** Reports both heads again and again, because they are ignored during a snapshot. */

@@ -48,7 +48,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
   private final TestChains chains = Pairs.chains(SOURCE);
   private final AtomicLong nanos = new AtomicLong();
   private int capacity = 1_000;
-  private ChainSettings settings;
+  private final TroubleProbe trouble = new TroubleProbe();
   private ActorRef<Mempool.Command> mempool;
   private ActorRef<TransactionRelay.Command> relay;
 
@@ -60,11 +60,13 @@ class TransactionDeliveryTest extends ActorSystemTest {
 
   private void start() {
     NodeEnvironment node = Pairs.machine(home, Pairs.pins(SOURCE), Optional.empty());
-    settings =
+    ChainSettings settings =
         Pairs.settings(
             Actors.v(1), capacity, () -> Instant.EPOCH.plusNanos(nanos.get()), nanos::get);
     mempool =
-        life.kit.spawn(Mempool.create(new ChainEnvironment(node, settings), Duration.ofSeconds(1)));
+        life.kit.spawn(
+            Mempool.create(
+                new ChainEnvironment(node, settings), Duration.ofSeconds(1), trouble.ref()));
     relay =
         life.kit.spawn(TransactionRelay.create(chains.alpha.chain(), mempool, node, life::after));
     advance();
@@ -348,7 +350,6 @@ class TransactionDeliveryTest extends ActorSystemTest {
   void aValidatorHasOneShareWithItsSentriesAndAClientEvictsFromIt() {
     capacity = 8;
     restartAfter(Duration.ZERO);
-    settings.heights().stored(chains.alpha.chain(), chains.alpha.committee(), 0);
     floods(validator(1, "first"), 1, 8);
     gossips(validator(1, "fresh node key"), pay(2, 0));
     gossips(
@@ -363,18 +364,17 @@ class TransactionDeliveryTest extends ActorSystemTest {
     assertThat(post(pay(3, 0))).isEqualTo("accepted");
     assertThat(List.of(fate(pay(1, 6)), fate(pay(1, 7)))).containsOnly("evicted");
     pass(Duration.ZERO);
-    assertThat(settings.heights().passedOver(chains.alpha.chain()))
+    assertThat(trouble.now().passedOver())
         .contains(new FullPool(8, new Share(Share.Kind.VALIDATOR, Actors.v(1)), 6, 3));
     block(pay(1, 0));
     pass(Duration.ZERO);
-    assertThat(settings.heights().passedOver(chains.alpha.chain())).isEmpty();
+    assertThat(trouble.now().passedOver()).isEmpty();
   }
 
   @Test
   void aBlockThatIsWellFilledForItsVotedLimitDoesNotPassOverTheMempool() {
     capacity = 450;
     restartAfter(Duration.ZERO);
-    settings.heights().stored(chains.alpha.chain(), chains.alpha.committee(), 0);
     floods(validator(1, "first"), 1, capacity);
     SignedTransaction[] included =
         LongStream.range(0, 44).mapToObj(i -> pay(2, i)).toArray(SignedTransaction[]::new);
@@ -388,7 +388,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
             chains.alpha.state(), Records.with(next, "parameters", small), List.of(included)));
     pass(Duration.ZERO);
 
-    assertThat(settings.heights().passedOver(chains.alpha.chain())).isEmpty();
+    assertThat(trouble.now().passedOver()).isEmpty();
   }
 
   @Test
