@@ -49,6 +49,8 @@ class WallClockTest {
           Map.entry("org.alphadelta.chaos.real.Logbook", "the time of a line, as nodes log it"),
           Map.entry("org.alphadelta.chaos.real.Pace", "judges the times of simulated blocks"),
           Map.entry("org.alphadelta.chaos.real.StatusAudit", "and those of simulated conditions"),
+          Map.entry(
+              "org.alphadelta.bench.ClusteredNetwork", "compares with the times of log lines"),
           Map.entry("org.alphadelta.bench.AgeBench", "the time of a block"),
           Map.entry("org.alphadelta.harness.SimulatedDatabase", "the clock of a simulated server"),
           Map.entry("org.alphadelta.harness.played.PlayedChain", "the time of a block"),

@@ -321,6 +321,7 @@ final class ClusteredNode {
               recovered,
               () -> {
                 successor.set(awaitHandoff(seat, heights));
+                LogCode.SEAT_LEAVING.log("this machine stops signing, to hand the seat over");
                 incarnation.over(
                     stopping ? "told to stop" : NodeStopped.GOES_ON + handoff(successor));
               });

@@ -213,6 +213,9 @@ public enum LogCode {
       MANY,
       "In the signer's log: it has seen a signature that it has forgotten, and needs 'adn signer recover'."),
   SEAT_TAKEN(INFO, MANY, "This machine holds the seat, and signs."),
+  SEAT_CAN_VOTE(
+      INFO, MANY, "The new holder has the other validators' votes, and can vote on Alpha."),
+  SEAT_LEAVING(INFO, MANY, "This machine stops signing, to hand the seat over."),
   SEAT_GIVEN_UP(INFO, MANY, "This machine has given up the seat."),
   SEAT_LOST(WARN, MANY, "This machine has lost the seat. Gives the reason."),
   SEAT_NOT_TAKEN(WARN, MANY, "This machine has tried to take the seat, and failed."),

@@ -20,6 +20,7 @@ import picocli.CommandLine.Command;
       AgreementBench.class,
       MemberBench.class,
       UpgradeBench.class,
+      FailoverBench.class,
       AgeBench.class,
       StateBench.class,
       TrainCommand.class

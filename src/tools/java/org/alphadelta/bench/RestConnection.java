@@ -37,6 +37,11 @@ final class RestConnection implements AutoCloseable {
     this.in = new BufferedInputStream(socket.getInputStream(), BUFFER);
   }
 
+  /** Makes a request fail if the node sends nothing for this long. */
+  void setTimeout(Duration timeout) throws IOException {
+    socket.setSoTimeout((int) timeout.toMillis());
+  }
+
   Response get(String path) throws IOException {
     return exchange("GET " + path + " HTTP/1.1\r\nHost: node\r\n\r\n", Bytes.EMPTY);
   }

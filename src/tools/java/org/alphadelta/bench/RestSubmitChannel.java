@@ -6,7 +6,7 @@ import org.alphadelta.ledger.SignedTransaction;
 
 /** Submits one transaction per HTTP request. */
 record RestSubmitChannel(RestConnection connection) implements SubmitChannel {
-  private static final String PATH = "/network/transaction/broadcast";
+  static final String PATH = "/network/transaction/broadcast";
   private static final int ACCEPTED = 202;
 
   @Override

@@ -153,7 +153,8 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       Blocks blocks,
       Bodies bodies,
       SignatureTally signatures,
-      RoundTimer rounds) {}
+      RoundTimer rounds,
+      boolean holdsSeat) {}
 
   /** How often an actor looks for the answer, or the return, of a remote signer. */
   static final Duration SIGNER_POLL = Duration.ofMillis(25);
@@ -173,6 +174,9 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   private final ActorRef<ChainLedger.Answer> answers;
   private final ActorRef<Mempool.Matched> matched;
   private long working;
+
+  /** Whether this is Alpha on a cluster's holder, and no vote has been possible yet. */
+  private boolean takingOver;
 
   /** The committee of the height {@link #working}. */
   private Committee committee = Committee.EMPTY;
@@ -195,6 +199,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
     this.peers = new ConsensusPeers(kind, bodies);
     this.signatures = setup.signatures();
     this.rounds = setup.rounds();
+    this.takingOver = setup.holdsSeat() && kind == ChainKind.ALPHA;
     this.pair = pair;
     this.timers = timers;
     this.gathered = context.messageAdapter(Mempool.Gathered.class, Gathered::new);
@@ -390,6 +395,12 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   }
 
   private void follow(Engine.View view) {
+    if (takingOver && engine.canVote()) {
+      takingOver = false;
+      LogCode.SEAT_CAN_VOTE
+          .with("height", view.height())
+          .log("this machine can vote on Alpha from height {}", view.height());
+    }
     rounds.update(view);
     peers.awaitProposer(view.height(), view.round().orElse(0), committee);
   }

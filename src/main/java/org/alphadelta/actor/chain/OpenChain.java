@@ -308,7 +308,8 @@ record OpenChain(
           blocks,
           new Consensus.Bodies(held, new CompactSender(environment.monotonic()), metrics),
           new SignatureTally(metrics, chain, environment::holds),
-          new RoundTimer(metrics, chain.kind(), environment.monotonic()));
+          new RoundTimer(metrics, chain.kind(), environment.monotonic()),
+          environment.settings().clustered());
     }
 
     private Engine engine(Genesis genesis, Engine.Storage storage, HeldBlocks held) {

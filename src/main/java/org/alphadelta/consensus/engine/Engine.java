@@ -132,6 +132,16 @@ public final class Engine {
                 height.decision.isPresent()));
   }
 
+  /** Returns whether a height is open, and no exchange of votes (consensus rule 25) holds it up. */
+  public boolean canVote() {
+    return !stopped
+        && current
+            .filter(
+                height ->
+                    height.is(HeightState.Phase.PAUSING) || height.is(HeightState.Phase.ACTING))
+            .isPresent();
+  }
+
   /** Returns whether consensus needs this block and does not have its body. */
   public boolean lacks(Hash value) {
     return current.filter(height -> height.lacks(value)).isPresent();

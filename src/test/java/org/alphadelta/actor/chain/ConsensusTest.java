@@ -113,7 +113,8 @@ class ConsensusTest extends ActorSystemTest {
                     new Consensus.Blocks(ledger.getRef(), mempool.getRef(), heights),
                     new Consensus.Bodies(held, new CompactSender(() -> 0), metrics.chains()),
                     new SignatureTally(metrics.chains(), engine.chain(), self.publicKey()::equals),
-                    new RoundTimer(metrics.chains(), ChainKind.ALPHA, MonotonicClock.system())),
+                    new RoundTimer(metrics.chains(), ChainKind.ALPHA, MonotonicClock.system()),
+                    false),
                 pair.getRef()));
   }
 
