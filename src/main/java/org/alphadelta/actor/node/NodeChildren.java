@@ -58,8 +58,8 @@ record NodeChildren(
             Watchdog.watched(
                 Peers.Command.class, "peers", Peers.create(setup.peers(), environment)),
             "peers");
-    ActorRef<GenesisStore.Command> genesisStore =
-        onDisk(
+    peers.tell(new Peers.SignFor(Optional.of(setup.firstTerm())));
+ActorRef<GenesisStore.Command> genesisStore = onDisk(
             node,
             GenesisStore.create(environment, peers, listeners.genesisStore()),
             "genesis-store");

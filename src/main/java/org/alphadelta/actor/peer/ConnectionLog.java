@@ -32,7 +32,7 @@ record ConnectionLog(RemotePeer other) {
   }
 
   void closing(GoodbyeReason reason, String text) {
-    (reason == GoodbyeReason.DUPLICATE || isUntrusted()
+    (reason == GoodbyeReason.DUPLICATE || reason == GoodbyeReason.STOPPING || isUntrusted()
             ? LogCode.PEER_DETAIL
             : LogCode.PEER_CLOSING)
         .log("closing the connection to {}: {}, {}", other.address(), reason, text);

@@ -95,7 +95,9 @@ public final class Dialing {
     return Set.copyOf(ownSinceMillis.keySet());
   }
 
-  public void failed(Attempt attempt, long nowMillis) {
+  public void forgetFailures() { backoffs.clear(); }
+
+public void failed(Attempt attempt, long nowMillis) {
     int failures = backoffs.get(attempt).map(last -> last.failures() + 1).orElse(0);
     backoffs.put(attempt, backoff(failures, nowMillis));
   }

@@ -157,6 +157,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   private final Optional<Long> patienceTicks;
 
   private boolean admitted;
+private boolean recognized;
   private boolean closing;
   private boolean ended;
 
@@ -355,7 +356,13 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     }
   }
 
-  private Behavior<Command> unlessOver() {
+  /** Reports only once, because each report makes consensus send its messages again. */
+private void recognizes(PeerConnection connection, PeerMessage.Recognition.Verdict verdict) {
+connection.standing().recognizes(verdict);
+if (verdict == PeerMessage.Recognition.Verdict.MEMBER && !recognized) { recognized = true; reports.accept(new PeerReport.Recognized(connection)); }
+}
+
+private Behavior<Command> unlessOver() {
     return ended && reader.isIdle() ? Behaviors.stopped() : this;
   }
 
@@ -392,7 +399,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
             .connection()
             .ifPresent(c -> c.standing().announces(Optional.of(scheduled.activation())));
       } else if (message instanceof PeerMessage.Recognition(var verdict)) {
-        other.connection().ifPresent(c -> c.standing().recognizes(verdict));
+        other.connection().ifPresent(c -> recognizes(c, verdict));
       } else if (message instanceof PeerMessage.KeyProof proof && !handshake.receive(proof)) {
         close(GoodbyeReason.MISBEHAVED, "the proof of a validator key has an invalid signature");
       }
@@ -554,8 +561,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     other.connection().ifPresent(connection -> connection.standing().departs(why));
   }
 
-  private void end(Duration after) {
-    closing = true;
+  private void end(Duration after) { closing = true; prover.close();
     reader.stop();
     timers.startSingleTimer(new GoodbyeOver(), after);
   }

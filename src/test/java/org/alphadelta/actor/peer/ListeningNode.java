@@ -1,5 +1,7 @@
 package org.alphadelta.actor.peer;
 
+import org.alphadelta.actor.ActorSystemRun;
+import org.alphadelta.actor.Term;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
@@ -122,7 +124,8 @@ public final class ListeningNode implements AutoCloseable {
             MonotonicClock.system(),
             interceptor);
     this.peers = kit.spawn(Peers.create(adjust.apply(settings), environment));
-    serve(chain.getRef());
+    peers.tell(new Peers.SignFor(Optional.of(term(environment, Optional.empty()))));
+serve(chain.getRef());
     try {
       PeerPort.bind(kit.system(), settings, accepted -> peers.tell(new Peers.Incoming(accepted)));
     } catch (IOException e) {
@@ -130,7 +133,11 @@ public final class ListeningNode implements AutoCloseable {
     }
   }
 
-  Dialer keep(Dialer dialer) {
+  public static Term term(NodeEnvironment environment, Optional<Term.Tenure> tenure) {
+return new Term(environment, ActorSystemRun.JOURNALING, (node, own) -> Optional.empty(), tenure, stop -> {});
+}
+
+Dialer keep(Dialer dialer) {
     dialers.add(dialer);
     return dialer;
   }

@@ -93,7 +93,7 @@ final class AddressBook {
   }
 
   boolean isOwn(PublicKey validator) {
-    return environment.keys().filter(own -> own.holds(validator)).isPresent();
+    return served.isOwn(validator);
   }
 
   boolean outranks(SignedEndpoint one, SignedEndpoint other) {

@@ -107,7 +107,10 @@ final class OwnEndpoints {
     signed = List.copyOf(newest.values());
   }
 
-  List<SignedEndpoint> of(NetworkId network) {
+  /** Forgets the endpoints of a term. The caller must drop the outcome of a request under way. */
+void clear() { signed = List.of(); asking = false; dueMillis = Long.MIN_VALUE; }
+
+List<SignedEndpoint> of(NetworkId network) {
     return signed.stream().filter(one -> one.endpoint().network() == network).toList();
   }
 

@@ -1,5 +1,7 @@
 package org.alphadelta.actor.peer.mesh;
 
+import java.util.Set;
+import java.util.LinkedHashSet;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
@@ -66,8 +68,11 @@ final class PeerConnector {
   private final ListMultimap<CostAccount, ActorRef<Peer.Command>> tunnelHandshakes =
       ArrayListMultimap.create();
 
-  /** The number of live {@link Peer} actors, including those in a handshake or closing. */
-  private int alive;
+  /** The live {@link Peer} actors, including those in a handshake or closing. */
+  private final Set<ActorRef<Peer.Command>> alive = new LinkedHashSet<>();
+
+/** Those of them that {@link #closeAll} ends. */
+private final Set<ActorRef<Peer.Command>> closing = new LinkedHashSet<>();
 
   private final ActorContext<Peers.Command> context;
   private final PeerSettings settings;
@@ -111,11 +116,28 @@ final class PeerConnector {
 
   void update(List<PeerConnection> connections) {
     established = connections;
+closeUnused(); }
+
+Set<ActorRef<Peer.Command>> alive() { return Collections.unmodifiableSet(alive); }
+
+/** Ends every connection, tunnel and handshake, after the frames that it has queued. */
+void closeAll() { closing.addAll(alive); closeUnused(); }
+
+boolean isClosing(ActorRef<Peer.Command> peer) { return closing.contains(peer); }
+
+/** A link waits for the tunnels in it, whose last frames would otherwise be lost. */
+private void closeUnused() {
+  Set<ActorRef<Peer.Command>> unused = new LinkedHashSet<>(closing);
+  for (PeerConnection tunnel : established) {
+    if (isClosing(tunnel.peer()) && tunnel.isTunnel() && tunnel.relay().orElseThrow() instanceof PeerConnection link) {
+      unused.remove(link.peer());
+    }
   }
+  unused.forEach(peer -> peer.tell(new Peer.Close(GoodbyeReason.STOPPING, "this machine no longer signs")));
+}
 
   /** Records that a peer's actor has stopped. */
-  void peerStopped() {
-    alive--;
+  void peerStopped(ActorRef<Peer.Command> peer) { alive.remove(peer); closing.remove(peer);
   }
 
   void accept(PeerPort.Accepted connection) {
@@ -157,7 +179,7 @@ final class PeerConnector {
             peer ->
                 peer.tell(new Peer.Close(GoodbyeReason.SLOT_NEEDED, "the handshake is too slow")));
     budgets.memory().tick();
-    if (alive < slots + 2 * Handshakes.MAX) {
+    if (alive.size() < slots + 2 * Handshakes.MAX) {
       handshakes.next(now()).ifPresent(connection -> begin(connection, false));
     }
   }
@@ -257,14 +279,14 @@ final class PeerConnector {
                         settings,
                         environment,
                         served.admission(),
-                        environment.keys().map(served::shown).orElse(List.of())),
+                        served.shown()),
                     budgets,
                     tunnels,
                     () -> established,
                     report -> context.getSelf().tell(new Peers.Reported(report))),
                 new PeerSocket.Connection(origin, channel, thread(UNTRUSTED_DISPATCHER))),
             DispatcherSelector.fromConfig(dispatcher));
-    alive++;
+    alive.add(peer);
     context.watchWith(peer, new Peers.Ended(peer, attempt));
     return peer;
   }

@@ -1,5 +1,8 @@
 package org.alphadelta.actor.peer.mesh;
 
+import java.util.function.BooleanSupplier;
+import java.util.HashSet;
+import org.alphadelta.actor.Term;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Signal;
@@ -123,6 +126,12 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
    */
   public record Schedule(GenesisPairId pair, long activation) implements Command {}
 
+  /**
+   * Sets the term whose keys this node proves and advertises. It has none at first. A proof cannot
+   * be withdrawn, so all connections are made anew when a term with keys ends.
+   */
+  public record SignFor(Optional<Term> term) implements Command {}
+
   /** Sets the actor that is told of peers that connect and disconnect. */
   public record Report(ActorRef<PeerChange> to) implements Command {}
 
@@ -151,7 +160,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     }
   }
 
-  private record EndpointsSigned(KeySigning.Signed<SignedEndpoint> signed) implements Command {}
+  private record EndpointsSigned(Term term, KeySigning.Signed<SignedEndpoint> signed) implements Command {}
 
   /** A connection's actor has stopped. {@code dialed} is present for an outbound connection. */
   record Ended(ActorRef<Peer.Command> peer, Optional<Dialing.Attempt> dialed) implements Command {}
@@ -175,7 +184,6 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   private static final Duration DIAL_EVERY = Duration.ofMillis(200);
 
   private final PeerSettings settings;
-  private final Optional<ValidatorKeys> keys;
   private final KeySigning signing;
   private final ServedPairs served;
   private final Dialing dialing = new Dialing();
@@ -192,6 +200,16 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   private final Recipient<?> addresses;
   private final StaleNodes stale;
   private final UnreachablePeers unreachable;
+  
+  /**
+   * The connections from before the last change of keys. Each is redialed without a backoff, because
+   * this node has closed it, or a peer has asked the new member to reconnect.
+   */
+  private final Set<ActorRef<Peer.Command>> redialed = new HashSet<>();
+
+  /** The current term, if it has keys. */
+  private Optional<Term> term = Optional.empty();
+
   private List<Signer> shown = List.of();
   private Optional<ActorRef<PeerChange>> changes = Optional.empty();
   private Consumer<List<UpgradeCertificate>> refusals = certificates -> {};
@@ -208,7 +226,6 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       NodeEnvironment environment) {
     super(context);
     this.settings = settings;
-    this.keys = environment.keys();
     this.signing = KeySigning.of(context.getSystem());
     this.served = new ServedPairs(environment.pins().network());
     this.book = new AddressBook(settings, environment, served);
@@ -231,7 +248,6 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     this.unreachable =
         new UnreachablePeers(settings.peers().keySet(), open::isReached, LogCode::log);
     this.addresses = Recipient.of(Destination.ADDRESSES, context.getSelf(), AddressesReceived::new);
-    showKeys();
     timers.startTimerWithFixedDelay(new DialDue(), DIAL_EVERY);
     timers.startTimerWithFixedDelay(new HandshakeDue(), Duration.ofMillis(Handshakes.PACE_MILLIS));
   }
@@ -255,7 +271,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
           open.all().forEach(served::announceUpgrade);
         }
       }
-      case Report report -> changes = Optional.of(report.to());
+      case SignFor sign -> signFor(sign.term().filter(next -> next.keys().isPresent()));
+case Report report -> changes = Optional.of(report.to());
       case Connected ask ->
           ask.replyTo()
               .tell(
@@ -265,10 +282,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
                       served.announcements(open.all()),
                       unreachable.foreign(),
                       connector.memory().exhausted().stream().filter(served::isMember).toList()));
-      case EndpointsSigned(var signed) -> {
-        gossip.own().signed(signed, now());
-        AddressGossip.tell(open.all(), signed.results());
-      }
+      case EndpointsSigned(Term of, var signed) -> {
+if (term.equals(Optional.of(of))) { gossip.own().signed(signed, now()); AddressGossip.tell(open.all(), signed.results()); }}
       case Ended ended -> ended(ended);
       case AddressesReceived(PeerConnection.Event event) -> {
         if (event instanceof PeerConnection.Received received) {
@@ -300,7 +315,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       case PeerReport.Established established -> established(established.connection());
       case PeerReport.KeyProven(PeerConnection connection, PublicKey key) ->
           open.keyProven(connection, key);
-      case PeerReport.HungUp left -> hungUp(left.peer());
+      case PeerReport.Recognized(PeerConnection connection) -> recognized(connection);
+case PeerReport.HungUp left -> hungUp(left.peer());
       case PeerReport.RefusedWith refused -> refusals.accept(refused.certificates());
       case PeerReport.SentryElsewhere(ListenAddress address, Optional<GenesisPairId> held) ->
           dial(plan.toSentry(address, held, open.slots(), now()));
@@ -344,6 +360,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   private void releaseEndpoints() {
     if (gossip.release(open::all, now())) {
       open.all().forEach(book::classifySentry);
+dial(); // a member may have moved to a machine that cannot dial this one
     }
   }
 
@@ -365,6 +382,10 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
             peer -> peer.close(GoodbyeReason.SLOT_NEEDED, "no known address leads to this node"));
     dial();
     open.moveSentries();
+advanceTunnels();
+}
+
+private void advanceTunnels() {
     tunnels.update(neighbors());
     tunnelPlan
         .advance(neighbors(), plan.tunnelTargets(!shown.isEmpty()), now())
@@ -413,7 +434,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     open.all().stream()
         .filter(connection -> connection.pair().equals(Optional.of(serve.pair())))
         .forEach(connection -> introduce(connection, fresh));
-    // Dial immediately: after a failover the validator misses votes until it is connected.
+    // Dial immediately: the validator misses votes until it is connected.
     dial();
   }
 
@@ -446,9 +467,43 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     AddressGossip.tell(open.all(), book.endpoints(joining::contains, now()));
   }
 
+  private void signFor(Optional<Term> next) {
+    if (next.equals(term)) {
+      return;
+    }
+    if (term.isPresent()) {
+      connector.closeAll();
+    }
+    term = next;
+    served.signWith(next.flatMap(Term::keys));
+    book.forgetUnwanted();
+    gossip.own().clear();
+    showKeys();
+    redialed.addAll(connector.alive());
+    dialing.forgetFailures();
+    dial();
+    if (next.isPresent()) {
+      tunnelPlan.takeOver(neighbors(), plan.tunnelTargets(!shown.isEmpty()), now());
+    }
+    advanceTunnels();
+  }
+
+  /** Until now, the peer may have dropped this node's consensus messages and refused its tunnels. */
+  private void recognized(PeerConnection connection) {
+    if (term.isEmpty() || !open.all().contains(connection)) {
+      return;
+    }
+    served.recipients(connection).stream()
+        .filter(to -> to.destination() == Destination.CONSENSUS)
+        .forEach(to -> to.tell(new PeerConnection.Opened(connection)));
+    if (tunnelPlan.recognizedBy(connection)) {
+      advanceTunnels();
+    }
+  }
+
   /** Proves and advertises this validator's keys, if they have changed or a renewal is due. */
   private void showKeys() {
-    List<Signer> now = keys.map(served::shown).orElse(List.of());
+    List<Signer> now = served.shown();
     if (!now.equals(shown)) {
       shown = now;
       open.all().forEach(connection -> connection.peer().tell(new Peer.Show(now)));
@@ -456,7 +511,10 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     List<Supplier<SignedEndpoint>> tasks = gossip.own().due(now, now());
     if (!tasks.isEmpty()) {
       ActorRef<Command> self = getContext().getSelf();
-      signing.sign(tasks, () -> true, signed -> self.tell(new EndpointsSigned(signed)));
+      Term of = term.orElseThrow();
+// A holder that wakes from a freeze must not supersede the address of its successor.
+BooleanSupplier isHeld = of.tenure().map(Term.Tenure::isHeld).orElse(() -> true);
+signing.sign(tasks, isHeld, signed -> self.tell(new EndpointsSigned(of, signed)));
     }
   }
 
@@ -478,7 +536,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     dialing
         .established(connection.peer())
         .ifPresent(attempt -> found(attempt.address(), connection.nodeKey()));
-    if (!open.admit(connection)) {
+    if (connector.isClosing(connection.peer()) || !open.admit(connection)) {
       return;
     }
     tunnels.update(neighbors());
@@ -487,7 +545,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     settings.interceptor().opened(connection);
     introduce(connection, served.recipients(connection));
     OpenConnections.recognize(connection);
-    if (keys.isPresent()) {
+    if (term.isPresent()) {
       connection.peer().tell(new Peer.Show(shown)); // they may have changed since the dial
     }
     gossip.greet(connection, now());
@@ -509,8 +567,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
 
   private void ended(Ended ended) {
     hungUp(ended.peer());
-    connector.peerStopped();
-    dialing.ended(ended.peer());
+    connector.peerStopped(ended.peer()); dialing.ended(ended.peer());
+if (redialed.remove(ended.peer())) { dial(); return; }
     ended
         .dialed()
         .filter(attempt -> !plan.isConnected(attempt, open.slots()))

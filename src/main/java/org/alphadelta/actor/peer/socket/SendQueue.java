@@ -1,5 +1,7 @@
 package org.alphadelta.actor.peer.socket;
 
+import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.PeerMessage;
 import akka.util.ByteString;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -35,7 +37,8 @@ public final class SendQueue {
 
   /** Queues a frame. {@code then} is part of the piece with its last byte. */
   public void put(SharedFrame frame, Runnable then) {
-    Lane lane = frame.message().frameKind().lane();
+    // A peer reads nothing after a goodbye, so it must not overtake a validator's last votes.
+Lane lane = frame.message() instanceof PeerMessage.Goodbye goodbye && goodbye.reason() == GoodbyeReason.STOPPING ? List.of(Lane.values()).getLast() : frame.message().frameKind().lane();
 
     size++;
     lanes.computeIfAbsent(lane, l -> new ArrayDeque<>()).add(new Entry(frame.bytes(), then));

@@ -1,5 +1,6 @@
 package org.alphadelta.actor.peer.mesh;
 
+import org.alphadelta.actor.NodeEnvironment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
@@ -77,21 +78,21 @@ class AddressBookTest {
   }
 
   @Test
-  void theNextNodeOfAProcessKnowsTheAddressesOfOtherValidators(@TempDir Path home) {
-    PeerSettings process = settings(Optional.empty());
-    SignedEndpoint other = endpoint(Actors.pair(2), 2, 1);
-    new AddressBook(process, Pairs.observer(home, PAIR), SERVED)
-        .learn(List.of(endpoint(Actors.pair(1), 1, 1), other), "the holder", 0);
+  void aStandbyDialsItsHolderUntilItTakesOver(@TempDir Path home) {
+ServedPairs served = new ServedPairs(NetworkId.TESTNET);
+NodeEnvironment machine = Pairs.machine(home, Pairs.pins(PAIR), Optional.of(Actors.pair(1)));
+AddressBook own = new AddressBook(settings(Optional.empty()), machine, served);
+SignedEndpoint other = endpoint(Actors.pair(2), 2, 1);
+own.learn(List.of(endpoint(Actors.pair(1), 1, 1), other), "the holder", 0);
+assertThat(own.ofMembers(Set.copyOf(MEMBERS.keys()), 1)).hasSize(2);
 
-    AddressBook next =
-        new AddressBook(
-            process, Pairs.machine(home, Pairs.pins(PAIR), Optional.of(Actors.pair(1))), SERVED);
+served.signWith(machine.keys());
+own.forgetUnwanted();
 
-    assertThat(next.ofMembers(Set.copyOf(MEMBERS.keys()), 1))
-        .containsExactly(other.endpoint().address().orElseThrow());
-  }
+assertThat(own.ofMembers(Set.copyOf(MEMBERS.keys()), 1)).containsExactly(other.endpoint().address().orElseThrow());
+}
 
-  @Test
+@Test
   void aValidatorPaysForTheHandshakesOfAHostThatOnlyItNames() {
     AddressRange host = AddressRange.ofLiteral("10.0.0.1").orElseThrow();
     book.learn(List.of(endpoint(Actors.pair(1), 1, 1)), "peer", 0);
