@@ -44,7 +44,7 @@ public final class AdminServer {
   /**
    * Creates the admin server, which admits only requests that carry the bearer token {@code token}.
    *
-   * @param holder present on a standby of a cluster, which forwards the validator's requests
+   * @param holder present in a cluster, where it takes all requests for the validator
    * @throws IllegalArgumentException if the token has fewer than 32 characters
    */
   public AdminServer(NodePort node, Optional<HolderPort> holder, String token) {
@@ -57,7 +57,10 @@ public final class AdminServer {
     this.ofValidator = new RouteTable(routes.ofValidator());
   }
 
-  /** Answers a standby, which has checked its own token. Blocks, and never forwards again. */
+  /**
+   * Answers a machine of the cluster, which has checked its own token. Blocks, and never forwards
+   * again.
+   */
   public HolderPort.AdminResponse answer(AdminRequest request) {
     return Forwarding.receive(ofValidator, request);
   }

@@ -379,7 +379,7 @@ final class ClusteredNode {
 
   private HttpPorts.AdminRole sharedWithStandbys(HeldSeat seat) {
     return new HttpPorts.AdminRole(
-        Optional.empty(),
+        Optional.of(others.holder()),
         Optional.of(admin -> others.serve(seat.seat().epoch(), () -> isHeld(seat), admin::answer)));
   }
 

@@ -45,18 +45,23 @@ record HttpPorts(
     static final AdminRole ALONE = new AdminRole(Optional.empty(), Optional.empty());
   }
 
-  /** Opens both ports and returns the address of the public port. */
-  ListenAddress open(
-      ActorSystem<Node.Command> system, LiveNode node, AdminRole role, RestSettings settings) {
+  /** The address of the public port, and the routes of the admin port. */
+  record Opened(ListenAddress rest, AdminServer admin) {}
+
+  /** Opens both ports. In a cluster, all requests for the validator go through {@code holder}. */
+  Opened open(
+      ActorSystem<Node.Command> system,
+      LiveNode node,
+      Optional<HolderPort> holder,
+      RestSettings settings) {
     HttpPort rest =
         new RestServer(node, context.codecs(), context.checks(), settings)
             .listen(binder, config.rest().host(), config.rest().port());
     shutdown.closeFirst(system, rest);
     String token = token();
-    AdminServer routes = new AdminServer(node, role.holder(), token);
+    AdminServer routes = new AdminServer(node, holder, token);
     HttpPort admin = routes.bind(binder, config.settings().get(ConfigKeys.ADMIN_PORT));
     shutdown.closeFirst(system, admin);
-    role.share().ifPresent(share -> shutdown.onBegin(share.apply(routes)));
     try {
       AdminFile.write(
           home.admin(),
@@ -68,7 +73,7 @@ record HttpPorts(
       throw new DiskFailure("write", home.admin(), e);
     }
     rest.serve(); // last, so that the command line works as soon as the public port responds
-    return new ListenAddress(config.rest().host(), rest.port());
+    return new Opened(new ListenAddress(config.rest().host(), rest.port()), routes);
   }
 
   private static String token() {

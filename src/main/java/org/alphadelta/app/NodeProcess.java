@@ -80,7 +80,6 @@ import org.alphadelta.store.genesis.ParameterStore;
 import org.alphadelta.store.leveldb.LevelEngine;
 import org.alphadelta.store.leveldb.NativeLibrary;
 import org.alphadelta.store.signing.AnchorFile;
-import org.alphadelta.wire.ListenAddress;
 
 /**
  * Runs one node: starts the actor system and the HTTP ports, and stops both. The caller holds the
@@ -402,11 +401,16 @@ final class NodeProcess {
                     .flatMap(place -> ChainDirectory.dropped(disk, place).stream())
                     .toList(),
                 storage.others().journal()));
-    ListenAddress rest =
+    HttpPorts.Opened ports =
         new HttpPorts(context, config, home, shutdown, wiring.http())
-            .open(system, node, storage.others().admin(), restSettings);
+            .open(system, node, storage.others().admin().holder(), restSettings);
+    storage
+        .others()
+        .admin()
+        .share()
+        .ifPresent(share -> shutdown.onBegin(share.apply(ports.admin())));
     ProcessLog.listening(
-        network, peers.listen(), config.rest().scheme() + rest, restSettings.hasConsole());
+        network, peers.listen(), config.rest().scheme() + ports.rest(), restSettings.hasConsole());
   }
 
   /**

@@ -10,9 +10,10 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import org.alphadelta.actor.machine.HolderPort.Outcome;
+import org.alphadelta.actor.machine.HolderPort.Unanswered;
 import org.alphadelta.actor.machine.MachineMessage.ExecuteRequest;
 import org.alphadelta.actor.machine.MachineMessage.PartReceived;
-import org.alphadelta.actor.machine.MachineMessage.Reply;
 import org.alphadelta.actor.machine.MachineMessage.RequestAnswered;
 import org.alphadelta.actor.machine.MachineMessage.RequestDeclined;
 import org.alphadelta.actor.machine.MachineMessage.RequestPart;
@@ -22,7 +23,7 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.wire.ListenAddress;
 import org.jspecify.annotations.Nullable;
 
-/** Assembles and executes the requests of the standbys' {@link HolderRoute}. Thread-safe. */
+/** Assembles and executes the requests of each machine's {@link HolderRoute}. Thread-safe. */
 final class HolderInbox {
   /**
    * A request starts within this time of its last part, or never. One that a partition has delayed
@@ -32,9 +33,10 @@ final class HolderInbox {
 
   private static final int MAX_UPLOADS = 8;
   private static final int MAX_RUNNING = 4;
+  private static final int FIRST_ERROR_STATUS = 400;
 
   /** See {@link Machines#serve}. */
-  record Term(
+  record Binding(
       long epoch,
       BooleanSupplier isHeld,
       Function<AdminRequest, HolderPort.AdminResponse> handler) {}
@@ -46,7 +48,7 @@ final class HolderInbox {
   private final MonotonicClock clock;
   private final Map<Long, Upload> uploads = new TreeMap<>();
   private final Semaphore running = new Semaphore(MAX_RUNNING);
-  private final AtomicReference<@Nullable Term> term = new AtomicReference<>();
+  private final AtomicReference<@Nullable Binding> binding = new AtomicReference<>();
 
   HolderInbox(MachineLink link, MachinePort machine, MonotonicClock clock) {
     this.link = link;
@@ -54,9 +56,9 @@ final class HolderInbox {
     this.clock = clock;
   }
 
-  Runnable serve(Term next) {
-    term.set(next);
-    return () -> term.compareAndSet(next, null);
+  Runnable serve(Binding next) {
+    binding.set(next);
+    return () -> binding.compareAndSet(next, null);
   }
 
   synchronized void expire() {
@@ -67,7 +69,7 @@ final class HolderInbox {
     List<Bytes> parts =
         Optional.ofNullable(uploads.remove(part.id())).map(Upload::parts).orElseGet(ArrayList::new);
     int length = parts.stream().mapToInt(Bytes::length).sum();
-    if (term.get() == null
+    if (binding.get() == null
         || uploads.size() >= MAX_UPLOADS
         || length != part.offset()
         || length + part.bytes().length() > AdminRequest.MAX_BYTES) {
@@ -91,26 +93,48 @@ final class HolderInbox {
         .start(
             () -> {
               try {
-                link.send(from, answer(order, upload));
+                Outcome outcome = answer(order, upload);
+                if (outcome instanceof HolderPort.AdminResponse response) {
+                  link.send(from, new RequestAnswered(order.id(), response));
+                } else if (outcome.equals(Unanswered.NO_HOLDER)) {
+                  link.send(from, new RequestDeclined(order.id()));
+                } // silence means an unknown outcome
               } finally {
                 running.release();
               }
             });
   }
 
-  /** Asks the database first, because its triggers do not fence a transfer. */
-  private Reply answer(ExecuteRequest order, Upload upload) {
-    Term now = term.get();
+  private Outcome answer(ExecuteRequest order, Upload upload) {
+    Binding now = binding.get();
     Optional<AdminRequest> request =
         Codec.forType(AdminRequest.class).decode(Bytes.join(upload.parts())).toOptional();
     if (now == null
         || request.isEmpty()
         || now.epoch() != order.epoch()
-        || !machine.view().server().equals(Optional.of(order.server()))
-        || !now.isHeld().getAsBoolean()
-        || clock.millis() > upload.untilMillis()) {
-      return new RequestDeclined(order.id());
+        || !machine.view().server().equals(Optional.of(order.server()))) {
+      return Unanswered.NO_HOLDER;
     }
-    return new RequestAnswered(order.id(), now.handler().apply(request.get()));
+    return run(now, request.get(), upload.untilMillis());
+  }
+
+  /** Executes a request of this machine's own port on the calling thread, if it holds the seat. */
+  Outcome executeOwn(AdminRequest request, long untilMillis) {
+    Binding now = binding.get();
+    return now == null ? Unanswered.NO_HOLDER : run(now, request, untilMillis);
+  }
+
+  /** Asks the database first, because its triggers do not fence a transfer. */
+  private Outcome run(Binding now, AdminRequest request, long untilMillis) {
+    if (!now.isHeld().getAsBoolean()
+        || !now.equals(binding.get())
+        || clock.millis() > untilMillis) {
+      return Unanswered.NO_HOLDER;
+    }
+    HolderPort.AdminResponse response = now.handler().apply(request);
+    // The term's end may have caused the error, after the journal has taken the request.
+    return response.status() >= FIRST_ERROR_STATUS && !now.equals(binding.get())
+        ? Unanswered.OUTCOME_UNKNOWN
+        : response;
   }
 }

@@ -4,7 +4,10 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 
-/** A standby's way to the admin routes of the machine that holds the seat. Thread-safe. */
+/**
+ * The way to the admin routes of the machine that holds the seat, which may be this one.
+ * Thread-safe.
+ */
 @FunctionalInterface
 public interface HolderPort {
   /** Has the holder execute a request, at most once. Blocks for less than 45 seconds. */

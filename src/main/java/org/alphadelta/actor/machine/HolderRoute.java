@@ -20,9 +20,10 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.wire.ListenAddress;
 
 /**
- * Sends a standby's admin requests to the holder's {@link HolderInbox}, in two steps. The upload
- * has no effect, so it is repeated until a holder has acknowledged it. The order to execute is sent
- * once, and another attempt follows only if the holder declines it. Thread-safe.
+ * Takes admin requests to the holder's {@link HolderInbox}. If that is on another machine, it takes
+ * two steps. The upload has no effect, so it is repeated until a holder has acknowledged it. The
+ * order to execute is sent once, and another attempt follows only if the holder declines it.
+ * Thread-safe.
  */
 final class HolderRoute implements HolderPort {
   /** Long enough for a takeover. */
@@ -37,6 +38,7 @@ final class HolderRoute implements HolderPort {
   private final MachineLink link;
   private final MachinePort machine;
   private final StatusExchange statuses;
+  private final HolderInbox inbox;
   private final MonotonicClock clock;
   private final Map<Long, BlockingQueue<Reply>> pending = new ConcurrentHashMap<>();
 
@@ -44,27 +46,29 @@ final class HolderRoute implements HolderPort {
   private final AtomicLong ids = new AtomicLong(new SecureRandom().nextLong(Long.MAX_VALUE / 2));
 
   HolderRoute(
-      MachineLink link, MachinePort machine, StatusExchange statuses, MonotonicClock clock) {
+      MachineLink link,
+      MachinePort machine,
+      StatusExchange statuses,
+      HolderInbox inbox,
+      MonotonicClock clock) {
     this.link = link;
     this.machine = machine;
     this.statuses = statuses;
+    this.inbox = inbox;
     this.clock = clock;
   }
 
   @Override
   public Outcome forward(AdminRequest request) {
-    Bytes encoded = request.canonical();
     long deadline = clock.millis() + HOLDER_TIMEOUT.toMillis();
     try {
-      // Once this machine has the seat, it closes the port on which the client waits.
-      for (MachineView own = machine.view();
-          !own.holds() && clock.millis() < deadline;
-          own = machine.view()) {
+      while (clock.millis() < deadline) {
+        Outcome outcome = inbox.executeOwn(request, deadline);
+        MachineView own = machine.view();
         Optional<ListenAddress> holder = statuses.holder(own);
-        Outcome outcome =
-            holder.isPresent()
-                ? new Attempt(holder.get(), own).run(encoded, deadline)
-                : Unanswered.NO_HOLDER;
+        if (outcome.equals(Unanswered.NO_HOLDER) && holder.isPresent()) {
+          outcome = new Attempt(holder.get(), own).run(request.canonical(), deadline);
+        }
         if (!outcome.equals(Unanswered.NO_HOLDER)) {
           return outcome;
         }

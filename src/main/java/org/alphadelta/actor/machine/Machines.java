@@ -23,8 +23,8 @@ public final class Machines implements AutoCloseable {
   public Machines(MachineLink link, MachinePort machine, RecentVotes votes, MonotonicClock clock) {
     this.link = link;
     this.statuses = new StatusExchange(link, machine, votes, clock);
-    this.route = new HolderRoute(link, machine, statuses, clock);
     this.inbox = new HolderInbox(link, machine, clock);
+    this.route = new HolderRoute(link, machine, statuses, inbox, clock);
     link.open(this::receive);
     this.thread = Thread.ofPlatform().daemon().name("machine-status").start(this::run);
   }
@@ -34,7 +34,8 @@ public final class Machines implements AutoCloseable {
   }
 
   /**
-   * Executes the standbys' requests for one epoch, until the returned action is run.
+   * Executes the requests of all machines, including this one, for one epoch. Run the returned
+   * action before the term ends.
    *
    * @param isHeld asks the database whether this machine still holds the seat; may block
    * @param handler may block
@@ -43,7 +44,7 @@ public final class Machines implements AutoCloseable {
       long epoch,
       BooleanSupplier isHeld,
       Function<AdminRequest, HolderPort.AdminResponse> handler) {
-    return inbox.serve(new HolderInbox.Term(epoch, isHeld, handler));
+    return inbox.serve(new HolderInbox.Binding(epoch, isHeld, handler));
   }
 
   private void receive(MachineMessage message) {

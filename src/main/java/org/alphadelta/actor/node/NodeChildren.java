@@ -59,7 +59,8 @@ record NodeChildren(
                 Peers.Command.class, "peers", Peers.create(setup.peers(), environment)),
             "peers");
     peers.tell(new Peers.SignFor(Optional.of(setup.firstTerm())));
-ActorRef<GenesisStore.Command> genesisStore = onDisk(
+    ActorRef<GenesisStore.Command> genesisStore =
+        onDisk(
             node,
             GenesisStore.create(environment, peers, listeners.genesisStore()),
             "genesis-store");

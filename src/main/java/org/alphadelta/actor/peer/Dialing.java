@@ -95,9 +95,11 @@ public final class Dialing {
     return Set.copyOf(ownSinceMillis.keySet());
   }
 
-  public void forgetFailures() { backoffs.clear(); }
+  public void forgetFailures() {
+    backoffs.clear();
+  }
 
-public void failed(Attempt attempt, long nowMillis) {
+  public void failed(Attempt attempt, long nowMillis) {
     int failures = backoffs.get(attempt).map(last -> last.failures() + 1).orElse(0);
     backoffs.put(attempt, backoff(failures, nowMillis));
   }

@@ -157,7 +157,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   private final Optional<Long> patienceTicks;
 
   private boolean admitted;
-private boolean recognized;
+  private boolean recognized;
   private boolean closing;
   private boolean ended;
 
@@ -357,12 +357,15 @@ private boolean recognized;
   }
 
   /** Reports only once, because each report makes consensus send its messages again. */
-private void recognizes(PeerConnection connection, PeerMessage.Recognition.Verdict verdict) {
-connection.standing().recognizes(verdict);
-if (verdict == PeerMessage.Recognition.Verdict.MEMBER && !recognized) { recognized = true; reports.accept(new PeerReport.Recognized(connection)); }
-}
+  private void recognizes(PeerConnection connection, PeerMessage.Recognition.Verdict verdict) {
+    connection.standing().recognizes(verdict);
+    if (verdict == PeerMessage.Recognition.Verdict.MEMBER && !recognized) {
+      recognized = true;
+      reports.accept(new PeerReport.Recognized(connection));
+    }
+  }
 
-private Behavior<Command> unlessOver() {
+  private Behavior<Command> unlessOver() {
     return ended && reader.isIdle() ? Behaviors.stopped() : this;
   }
 
@@ -561,7 +564,9 @@ private Behavior<Command> unlessOver() {
     other.connection().ifPresent(connection -> connection.standing().departs(why));
   }
 
-  private void end(Duration after) { closing = true; prover.close();
+  private void end(Duration after) {
+    closing = true;
+    prover.close();
     reader.stop();
     timers.startSingleTimer(new GoodbyeOver(), after);
   }

@@ -18,9 +18,9 @@ public sealed interface PeerReport {
   record KeyProven(PeerConnection connection, PublicKey key) implements PeerReport {}
 
   /** A peer has said, for the first time on this connection, that this node is a member. */
-record Recognized(PeerConnection connection) implements PeerReport {}
+  record Recognized(PeerConnection connection) implements PeerReport {}
 
-/** A connection's socket has closed, but some of its messages are still being handled. */
+  /** A connection's socket has closed, but some of its messages are still being handled. */
   record HungUp(ActorRef<Peer.Command> peer) implements PeerReport {}
 
   /**

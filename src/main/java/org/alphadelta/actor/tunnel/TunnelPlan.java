@@ -91,22 +91,26 @@ public final class TunnelPlan {
   private final Pace<Neighbor> pace = new Pace<>(Duration.ofSeconds(1), 8);
 
   /** The neighbors that still take this node for a standby, and would refuse to relay. */
-private final Set<Neighbor> unaware = new HashSet<>();
+  private final Set<Neighbor> unaware = new HashSet<>();
 
-public TunnelPlan(Tunnels tunnels) { this.tunnels = tunnels; }
+  public TunnelPlan(Tunnels tunnels) {
+    this.tunnels = tunnels;
+  }
 
-/**
- * Seeks the targets without delay, because this node has begun to sign. Its dials have had their
- * time, and the other ends may not miss the former holder yet.
- */
-public void takeOver(Neighbors neighbors, Set<Target> targets, long nowMillis) {
-  neighbors.all().stream().filter(peer -> !peer.isOwnSentry()).forEach(unaware::add);
-  long sinceMillis = nowMillis - DETOUR_AFTER_MILLIS - YIELD_MILLIS;
-  targets.forEach(target -> searches.putIfAbsent(target, new Search(target, sinceMillis)));
-}
+  /**
+   * Seeks the targets without delay, because this node has begun to sign. Its dials have had their
+   * time, and the other ends may not miss the former holder yet.
+   */
+  public void takeOver(Neighbors neighbors, Set<Target> targets, long nowMillis) {
+    neighbors.all().stream().filter(peer -> !peer.isOwnSentry()).forEach(unaware::add);
+    long sinceMillis = nowMillis - DETOUR_AFTER_MILLIS - YIELD_MILLIS;
+    targets.forEach(target -> searches.putIfAbsent(target, new Search(target, sinceMillis)));
+  }
 
-/** Notes that a neighbor counts this node as a member. Returns whether that opens new routes. */
-public boolean recognizedBy(Neighbor neighbor) { return unaware.remove(neighbor); }
+  /** Notes that a neighbor counts this node as a member. Returns whether that opens new routes. */
+  public boolean recognizedBy(Neighbor neighbor) {
+    return unaware.remove(neighbor);
+  }
 
   /**
    * Does what is due, and returns the tunnels that it has opened. Call it several times a second.
@@ -129,7 +133,7 @@ public boolean recognizedBy(Neighbor neighbor) { return unaware.remove(neighbor)
                                   (one, other) -> isPoor(one) ? other : one)));
     }
     searches.keySet().retainAll(targets);
-unaware.removeIf(peer -> !neighbors.all().contains(peer));
+    unaware.removeIf(peer -> !neighbors.all().contains(peer));
     List<Opened> opened = new ArrayList<>();
     for (Target target : targets) {
       Search search = searches.computeIfAbsent(target, first -> new Search(first, nowMillis));

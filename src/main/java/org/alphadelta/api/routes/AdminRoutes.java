@@ -45,7 +45,7 @@ import org.alphadelta.log.LogLevels;
  * The routes of the admin port, through which the operator makes the node sign transactions with
  * its validator key. Each route belongs either to the validator or to this machine.
  *
- * @param holder present on a standby of a cluster, which forwards all routes of the validator
+ * @param holder present in a cluster, where it takes all requests for the validator
  */
 public record AdminRoutes(NodePort node, Optional<HolderPort> holder) {
   private static final String PIN_PARAMETERS = "pinParameters";

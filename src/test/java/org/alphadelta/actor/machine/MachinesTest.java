@@ -169,7 +169,7 @@ class MachinesTest {
   @ParameterizedTest
   @ValueSource(strings = {"stopped", "fenced", "new epoch", "new server", "late"})
   void theHolderDeclinesAnOrderThatIsOutOfDate(String reason) {
-    atFirst(RequestDeclined.class, false, () -> standby.machine.holds = true);
+    atFirst(RequestDeclined.class, false, () -> pass(HolderRoute.HOLDER_TIMEOUT));
     atFirst(
         ExecuteRequest.class,
         false,

@@ -1,7 +1,5 @@
 package org.alphadelta.actor.peer;
 
-import org.alphadelta.actor.ActorSystemRun;
-import org.alphadelta.actor.Term;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
@@ -18,8 +16,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.actor.Term;
 import org.alphadelta.actor.TestSystems;
 import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.core.MonotonicClock;
@@ -125,7 +125,7 @@ public final class ListeningNode implements AutoCloseable {
             interceptor);
     this.peers = kit.spawn(Peers.create(adjust.apply(settings), environment));
     peers.tell(new Peers.SignFor(Optional.of(term(environment, Optional.empty()))));
-serve(chain.getRef());
+    serve(chain.getRef());
     try {
       PeerPort.bind(kit.system(), settings, accepted -> peers.tell(new Peers.Incoming(accepted)));
     } catch (IOException e) {
@@ -134,10 +134,15 @@ serve(chain.getRef());
   }
 
   public static Term term(NodeEnvironment environment, Optional<Term.Tenure> tenure) {
-return new Term(environment, ActorSystemRun.JOURNALING, (node, own) -> Optional.empty(), tenure, stop -> {});
-}
+    return new Term(
+        environment,
+        ActorSystemRun.JOURNALING,
+        (node, own) -> Optional.empty(),
+        tenure,
+        stop -> {});
+  }
 
-Dialer keep(Dialer dialer) {
+  Dialer keep(Dialer dialer) {
     dialers.add(dialer);
     return dialer;
   }

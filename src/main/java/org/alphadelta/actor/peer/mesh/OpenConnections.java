@@ -164,7 +164,7 @@ final class OpenConnections {
       return true;
     }
     if (!wasMember && movesToMembersThread(connection)) {
-listener.evicted().accept(connection.peer()); // or its next connection is a duplicate
+      listener.evicted().accept(connection.peer()); // or its next connection is a duplicate
       return false;
     }
     hosts.renew(now());

@@ -108,9 +108,13 @@ final class OwnEndpoints {
   }
 
   /** Forgets the endpoints of a term. The caller must drop the outcome of a request under way. */
-void clear() { signed = List.of(); asking = false; dueMillis = Long.MIN_VALUE; }
+  void clear() {
+    signed = List.of();
+    asking = false;
+    dueMillis = Long.MIN_VALUE;
+  }
 
-List<SignedEndpoint> of(NetworkId network) {
+  List<SignedEndpoint> of(NetworkId network) {
     return signed.stream().filter(one -> one.endpoint().network() == network).toList();
   }
 

@@ -1,7 +1,5 @@
 package org.alphadelta.actor.peer.mesh;
 
-import java.util.Set;
-import java.util.LinkedHashSet;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
@@ -13,8 +11,10 @@ import java.nio.channels.ByteChannel;
 import java.nio.channels.SocketChannel;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.alphadelta.actor.NodeEnvironment;
@@ -71,8 +71,8 @@ final class PeerConnector {
   /** The live {@link Peer} actors, including those in a handshake or closing. */
   private final Set<ActorRef<Peer.Command>> alive = new LinkedHashSet<>();
 
-/** Those of them that {@link #closeAll} ends. */
-private final Set<ActorRef<Peer.Command>> closing = new LinkedHashSet<>();
+  /** Those of them that {@link #closeAll} ends. */
+  private final Set<ActorRef<Peer.Command>> closing = new LinkedHashSet<>();
 
   private final ActorContext<Peers.Command> context;
   private final PeerSettings settings;
@@ -116,28 +116,41 @@ private final Set<ActorRef<Peer.Command>> closing = new LinkedHashSet<>();
 
   void update(List<PeerConnection> connections) {
     established = connections;
-closeUnused(); }
-
-Set<ActorRef<Peer.Command>> alive() { return Collections.unmodifiableSet(alive); }
-
-/** Ends every connection, tunnel and handshake, after the frames that it has queued. */
-void closeAll() { closing.addAll(alive); closeUnused(); }
-
-boolean isClosing(ActorRef<Peer.Command> peer) { return closing.contains(peer); }
-
-/** A link waits for the tunnels in it, whose last frames would otherwise be lost. */
-private void closeUnused() {
-  Set<ActorRef<Peer.Command>> unused = new LinkedHashSet<>(closing);
-  for (PeerConnection tunnel : established) {
-    if (isClosing(tunnel.peer()) && tunnel.isTunnel() && tunnel.relay().orElseThrow() instanceof PeerConnection link) {
-      unused.remove(link.peer());
-    }
+    closeUnused();
   }
-  unused.forEach(peer -> peer.tell(new Peer.Close(GoodbyeReason.STOPPING, "this machine no longer signs")));
-}
+
+  Set<ActorRef<Peer.Command>> alive() {
+    return Collections.unmodifiableSet(alive);
+  }
+
+  /** Ends every connection, tunnel and handshake, after the frames that it has queued. */
+  void closeAll() {
+    closing.addAll(alive);
+    closeUnused();
+  }
+
+  boolean isClosing(ActorRef<Peer.Command> peer) {
+    return closing.contains(peer);
+  }
+
+  /** A link waits for the tunnels in it, whose last frames would otherwise be lost. */
+  private void closeUnused() {
+    Set<ActorRef<Peer.Command>> unused = new LinkedHashSet<>(closing);
+    for (PeerConnection tunnel : established) {
+      if (isClosing(tunnel.peer())
+          && tunnel.isTunnel()
+          && tunnel.relay().orElseThrow() instanceof PeerConnection link) {
+        unused.remove(link.peer());
+      }
+    }
+    unused.forEach(
+        peer -> peer.tell(new Peer.Close(GoodbyeReason.STOPPING, "this machine no longer signs")));
+  }
 
   /** Records that a peer's actor has stopped. */
-  void peerStopped(ActorRef<Peer.Command> peer) { alive.remove(peer); closing.remove(peer);
+  void peerStopped(ActorRef<Peer.Command> peer) {
+    alive.remove(peer);
+    closing.remove(peer);
   }
 
   void accept(PeerPort.Accepted connection) {
@@ -275,11 +288,7 @@ private void closeUnused() {
         context.spawnAnonymous(
             Peer.create(
                 new Peer.Shared(
-                    new HandshakeFactory(
-                        settings,
-                        environment,
-                        served.admission(),
-                        served.shown()),
+                    new HandshakeFactory(settings, environment, served.admission(), served.shown()),
                     budgets,
                     tunnels,
                     () -> established,

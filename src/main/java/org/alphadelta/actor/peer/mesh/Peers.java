@@ -1,8 +1,5 @@
 package org.alphadelta.actor.peer.mesh;
 
-import java.util.function.BooleanSupplier;
-import java.util.HashSet;
-import org.alphadelta.actor.Term;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Signal;
@@ -12,16 +9,19 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.alphadelta.actor.ChildFailures;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.Term;
 import org.alphadelta.actor.WithTimers;
 import org.alphadelta.actor.peer.ConnectionOrigin;
 import org.alphadelta.actor.peer.Dialing;
@@ -42,7 +42,6 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.wire.Destination;
@@ -160,7 +159,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     }
   }
 
-  private record EndpointsSigned(Term term, KeySigning.Signed<SignedEndpoint> signed) implements Command {}
+  private record EndpointsSigned(Term term, KeySigning.Signed<SignedEndpoint> signed)
+      implements Command {}
 
   /** A connection's actor has stopped. {@code dialed} is present for an outbound connection. */
   record Ended(ActorRef<Peer.Command> peer, Optional<Dialing.Attempt> dialed) implements Command {}
@@ -200,10 +200,10 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   private final Recipient<?> addresses;
   private final StaleNodes stale;
   private final UnreachablePeers unreachable;
-  
+
   /**
-   * The connections from before the last change of keys. Each is redialed without a backoff, because
-   * this node has closed it, or a peer has asked the new member to reconnect.
+   * The connections from before the last change of keys. Each is redialed without a backoff,
+   * because this node has closed it, or a peer has asked the new member to reconnect.
    */
   private final Set<ActorRef<Peer.Command>> redialed = new HashSet<>();
 
@@ -272,7 +272,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
         }
       }
       case SignFor sign -> signFor(sign.term().filter(next -> next.keys().isPresent()));
-case Report report -> changes = Optional.of(report.to());
+      case Report report -> changes = Optional.of(report.to());
       case Connected ask ->
           ask.replyTo()
               .tell(
@@ -283,7 +283,11 @@ case Report report -> changes = Optional.of(report.to());
                       unreachable.foreign(),
                       connector.memory().exhausted().stream().filter(served::isMember).toList()));
       case EndpointsSigned(Term of, var signed) -> {
-if (term.equals(Optional.of(of))) { gossip.own().signed(signed, now()); AddressGossip.tell(open.all(), signed.results()); }}
+        if (term.equals(Optional.of(of))) {
+          gossip.own().signed(signed, now());
+          AddressGossip.tell(open.all(), signed.results());
+        }
+      }
       case Ended ended -> ended(ended);
       case AddressesReceived(PeerConnection.Event event) -> {
         if (event instanceof PeerConnection.Received received) {
@@ -316,7 +320,7 @@ if (term.equals(Optional.of(of))) { gossip.own().signed(signed, now()); AddressG
       case PeerReport.KeyProven(PeerConnection connection, PublicKey key) ->
           open.keyProven(connection, key);
       case PeerReport.Recognized(PeerConnection connection) -> recognized(connection);
-case PeerReport.HungUp left -> hungUp(left.peer());
+      case PeerReport.HungUp left -> hungUp(left.peer());
       case PeerReport.RefusedWith refused -> refusals.accept(refused.certificates());
       case PeerReport.SentryElsewhere(ListenAddress address, Optional<GenesisPairId> held) ->
           dial(plan.toSentry(address, held, open.slots(), now()));
@@ -360,7 +364,7 @@ case PeerReport.HungUp left -> hungUp(left.peer());
   private void releaseEndpoints() {
     if (gossip.release(open::all, now())) {
       open.all().forEach(book::classifySentry);
-dial(); // a member may have moved to a machine that cannot dial this one
+      dial(); // a member may have moved to a machine that cannot dial this one
     }
   }
 
@@ -382,10 +386,10 @@ dial(); // a member may have moved to a machine that cannot dial this one
             peer -> peer.close(GoodbyeReason.SLOT_NEEDED, "no known address leads to this node"));
     dial();
     open.moveSentries();
-advanceTunnels();
-}
+    advanceTunnels();
+  }
 
-private void advanceTunnels() {
+  private void advanceTunnels() {
     tunnels.update(neighbors());
     tunnelPlan
         .advance(neighbors(), plan.tunnelTargets(!shown.isEmpty()), now())
@@ -488,7 +492,9 @@ private void advanceTunnels() {
     advanceTunnels();
   }
 
-  /** Until now, the peer may have dropped this node's consensus messages and refused its tunnels. */
+  /**
+   * Until now, the peer may have dropped this node's consensus messages and refused its tunnels.
+   */
   private void recognized(PeerConnection connection) {
     if (term.isEmpty() || !open.all().contains(connection)) {
       return;
@@ -512,9 +518,9 @@ private void advanceTunnels() {
     if (!tasks.isEmpty()) {
       ActorRef<Command> self = getContext().getSelf();
       Term of = term.orElseThrow();
-// A holder that wakes from a freeze must not supersede the address of its successor.
-BooleanSupplier isHeld = of.tenure().map(Term.Tenure::isHeld).orElse(() -> true);
-signing.sign(tasks, isHeld, signed -> self.tell(new EndpointsSigned(of, signed)));
+      // A holder that wakes from a freeze must not supersede the address of its successor.
+      BooleanSupplier isHeld = of.tenure().map(Term.Tenure::isHeld).orElse(() -> true);
+      signing.sign(tasks, isHeld, signed -> self.tell(new EndpointsSigned(of, signed)));
     }
   }
 
@@ -567,8 +573,12 @@ signing.sign(tasks, isHeld, signed -> self.tell(new EndpointsSigned(of, signed))
 
   private void ended(Ended ended) {
     hungUp(ended.peer());
-    connector.peerStopped(ended.peer()); dialing.ended(ended.peer());
-if (redialed.remove(ended.peer())) { dial(); return; }
+    connector.peerStopped(ended.peer());
+    dialing.ended(ended.peer());
+    if (redialed.remove(ended.peer())) {
+      dial();
+      return;
+    }
     ended
         .dialed()
         .filter(attempt -> !plan.isConnected(attempt, open.slots()))

@@ -51,7 +51,7 @@ final class ServedPairs {
   private final Set<PublicKey> retired = new HashSet<>();
   private Map<PublicKey, PublicKey> aliases = Map.of();
   private Optional<ValidatorKeys> signing = Optional.empty();
-private final NetworkId pinned;
+  private final NetworkId pinned;
 
   /**
    * Creates a tracker with no chains yet. {@code pinned} is the network that the operator
@@ -261,14 +261,20 @@ private final NetworkId pinned;
         .toList();
   }
 
-  void signWith(Optional<ValidatorKeys> keys) { signing = keys; }
+  void signWith(Optional<ValidatorKeys> keys) {
+    signing = keys;
+  }
 
-/** A standby has no own key, so it reaches its holder like any other member. */
-boolean isOwn(PublicKey validator) { return signing.filter(own -> own.holds(validator)).isPresent(); }
+  /** A standby has no own key, so it reaches its holder like any other member. */
+  boolean isOwn(PublicKey validator) {
+    return signing.filter(own -> own.holds(validator)).isPresent();
+  }
 
-List<Signer> shown() { return signing.map(this::shown).orElse(List.of()); }
+  List<Signer> shown() {
+    return signing.map(this::shown).orElse(List.of());
+  }
 
-/**
+  /**
    * Returns the keys with which this validator shows itself to peers: those that are members, and
    * the newest one, which the chains may name next.
    */

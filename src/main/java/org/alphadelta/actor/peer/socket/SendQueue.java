@@ -1,7 +1,5 @@
 package org.alphadelta.actor.peer.socket;
 
-import org.alphadelta.wire.GoodbyeReason;
-import org.alphadelta.wire.PeerMessage;
 import akka.util.ByteString;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -10,7 +8,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.Lane;
+import org.alphadelta.wire.PeerMessage;
 
 /**
  * Queues the frames to be sent to one peer. There is a separate queue for each priority ({@link
@@ -38,7 +38,11 @@ public final class SendQueue {
   /** Queues a frame. {@code then} is part of the piece with its last byte. */
   public void put(SharedFrame frame, Runnable then) {
     // A peer reads nothing after a goodbye, so it must not overtake a validator's last votes.
-Lane lane = frame.message() instanceof PeerMessage.Goodbye goodbye && goodbye.reason() == GoodbyeReason.STOPPING ? List.of(Lane.values()).getLast() : frame.message().frameKind().lane();
+    Lane lane =
+        frame.message() instanceof PeerMessage.Goodbye goodbye
+                && goodbye.reason() == GoodbyeReason.STOPPING
+            ? List.of(Lane.values()).getLast()
+            : frame.message().frameKind().lane();
 
     size++;
     lanes.computeIfAbsent(lane, l -> new ArrayDeque<>()).add(new Entry(frame.bytes(), then));

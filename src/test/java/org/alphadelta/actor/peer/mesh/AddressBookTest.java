@@ -1,6 +1,5 @@
 package org.alphadelta.actor.peer.mesh;
 
-import org.alphadelta.actor.NodeEnvironment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
@@ -18,6 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.FakePeer;
+import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.SignatureChecks;
 import org.alphadelta.actor.peer.KeySigning;
@@ -79,20 +79,21 @@ class AddressBookTest {
 
   @Test
   void aStandbyDialsItsHolderUntilItTakesOver(@TempDir Path home) {
-ServedPairs served = new ServedPairs(NetworkId.TESTNET);
-NodeEnvironment machine = Pairs.machine(home, Pairs.pins(PAIR), Optional.of(Actors.pair(1)));
-AddressBook own = new AddressBook(settings(Optional.empty()), machine, served);
-SignedEndpoint other = endpoint(Actors.pair(2), 2, 1);
-own.learn(List.of(endpoint(Actors.pair(1), 1, 1), other), "the holder", 0);
-assertThat(own.ofMembers(Set.copyOf(MEMBERS.keys()), 1)).hasSize(2);
+    ServedPairs served = new ServedPairs(NetworkId.TESTNET);
+    NodeEnvironment machine = Pairs.machine(home, Pairs.pins(PAIR), Optional.of(Actors.pair(1)));
+    AddressBook own = new AddressBook(settings(Optional.empty()), machine, served);
+    SignedEndpoint other = endpoint(Actors.pair(2), 2, 1);
+    own.learn(List.of(endpoint(Actors.pair(1), 1, 1), other), "the holder", 0);
+    assertThat(own.ofMembers(Set.copyOf(MEMBERS.keys()), 1)).hasSize(2);
 
-served.signWith(machine.keys());
-own.forgetUnwanted();
+    served.signWith(machine.keys());
+    own.forgetUnwanted();
 
-assertThat(own.ofMembers(Set.copyOf(MEMBERS.keys()), 1)).containsExactly(other.endpoint().address().orElseThrow());
-}
+    assertThat(own.ofMembers(Set.copyOf(MEMBERS.keys()), 1))
+        .containsExactly(other.endpoint().address().orElseThrow());
+  }
 
-@Test
+  @Test
   void aValidatorPaysForTheHandshakesOfAHostThatOnlyItNames() {
     AddressRange host = AddressRange.ofLiteral("10.0.0.1").orElseThrow();
     book.learn(List.of(endpoint(Actors.pair(1), 1, 1)), "peer", 0);
