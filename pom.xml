@@ -67,7 +67,6 @@
     <scala.binary>2.13</scala.binary>
     <scala.version>2.13.18</scala.version>
     <akka.version>2.8.5</akka.version>
-    <akka.persistence.jdbc.version>5.2.1</akka.persistence.jdbc.version>
     <flyway.version>13.13.0</flyway.version>
     <postgresql.version>42.7.15</postgresql.version>
     <leveldbjni.version>1.8</leveldbjni.version>
@@ -242,20 +241,6 @@
       <version>${snappy.version}</version>
     </dependency>
 
-    <!-- One validator on several machines; a node on one machine loads none of this. -->
-    <dependency>
-      <groupId>com.lightbend.akka</groupId>
-      <artifactId>akka-persistence-jdbc_${scala.binary}</artifactId>
-      <version>${akka.persistence.jdbc.version}</version>
-      <scope>runtime</scope>
-      <exclusions>
-        <!-- It asks for an older Akka than ours. -->
-        <exclusion>
-          <groupId>com.typesafe.akka</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
     <dependency>
       <groupId>org.eclipse.jetty</groupId>
       <artifactId>jetty-server</artifactId>
@@ -276,6 +261,8 @@
       <artifactId>jetty-util</artifactId>
       <version>${jetty.version}</version>
     </dependency>
+
+    <!-- One validator on several machines; a node on one machine loads none of this. -->
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
@@ -733,9 +720,6 @@
                     <exclude>com.lightbend.akka:*</exclude>
                     <exclude>net.jqwik:*</exclude>
                   </excludes>
-                  <includes>
-                    <include>com.lightbend.akka:akka-persistence-jdbc_${scala.binary}:[${akka.persistence.jdbc.version}]</include>
-                  </includes>
                   <message>These bring Java serialization, an old protobuf or unwanted terms.</message>
                 </bannedDependencies>
               </rules>
@@ -1076,8 +1060,6 @@
               <ignoredUnusedDeclaredDependencies>
                 <!-- Named in adn-akka.conf: Akka logs through it. -->
                 <dependency>com.typesafe.akka:akka-slf4j_${scala.binary}</dependency>
-                <!-- Named in the settings of a clustered validator's journal. -->
-                <dependency>com.lightbend.akka:akka-persistence-jdbc_${scala.binary}</dependency>
                 <!-- Served to browsers by the web console. -->
                 <dependency>org.webjars.npm:*</dependency>
                 <!-- Found by Flyway. -->

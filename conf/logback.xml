@@ -16,8 +16,6 @@
   <logger name="akka" level="WARN"/>
   <!-- It logs thousands of lines a second when file descriptors run out. The node logs that once a minute instead. -->
   <logger name="akka.io.TcpListener" level="OFF"/>
-  <!-- The database connection pool. The node itself logs the failures that make it lose the seat. -->
-  <logger name="com.zaxxer.hikari" level="ERROR"/>
   <!-- 'adn cluster schema' reports the result of a migration itself. -->
   <logger name="org.flywaydb" level="OFF"/>
   <!-- Any HTTP client can make Jetty log a warning. The node logs the HTTP failures that matter. -->

@@ -23,7 +23,7 @@ This product includes software developed by the OpenSSL Project for use in the O
 This product includes cryptographic software written by Eric Young (eay@cryptsoft.com).
 """
 
-# Texts that the jars lack. The first line of each names its jars, as in "For: slick*".
+# Texts that the jars lack. The first line of each names its jars, as in "For: asm-*".
 SUPPLEMENTS = read_tree(Path(__file__).parent / "licenses")
 # The standard texts of these licences are complete. Any other needs the library's own, with its copyright line.
 STANDARD = {"Apache-2.0", "BUSL-1.1", "EPL-2.0", "LGPL-2.1-only", "MIT-0"}

@@ -47,7 +47,7 @@ CREATE FUNCTION end_sessions(epoch bigint) RETURNS bigint LANGUAGE sql AS $$
   WHERE datname = current_database() AND usename = current_user AND application_name = 'adn seat ' || epoch
 $$;
 
--- Now also refuses a holder that has merely reconnected to a restarted or restored server, as the journal's pool does.
+-- Now also refuses a holder that has merely reconnected to a restarted or restored server.
 CREATE OR REPLACE FUNCTION require_seat() RETURNS trigger
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, adn, pg_temp AS $$
 DECLARE

@@ -205,6 +205,8 @@ public class ArchitectureTest {
           .that()
           .resideOutsideOfPackages(
               in("actor", "serial", "swap", "app", "harness.simulator", "chaos", "bench"))
+          .and()
+          .haveNameNotMatching(".*[.]SeatJournal([$].*)?")
           .should()
           .dependOnClassesThat(perClass(resideInAnyPackage("akka..", "scala..")))
           .because("rules must be testable without actors");

@@ -21,8 +21,8 @@ import org.alphadelta.journal.Linked;
 
 /**
  * Reads a running journal with the request that a recovering actor sends to the journal plugin. The
- * plugin answers it once, on its own thread, for LevelDB and JDBC alike. Akka's query for LevelDB
- * is not used, because it may never complete.
+ * plugin answers it once, on its own thread. Akka's query for LevelDB is not used, because it may
+ * never complete.
  *
  * <p>{@link JournalProtocol} is internal to Akka. A public recovery cannot begin at a given record.
  *

@@ -35,7 +35,7 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
 
   /** Creates the behavior. {@code empty} is the state before the first event of the stream. */
   protected JournaledBehavior(Journaled<E, S> empty, Journaling journaling) {
-    super(PersistenceId.ofUniqueId(empty.chain().stream()));
+    super(PersistenceId.ofUniqueId(empty.chain().stream() + journaling.place().idSuffix()));
     this.empty = empty;
     this.journaling = journaling;
     this.anchored = journaling.states().open(empty.chain().stream());
@@ -75,6 +75,11 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
   private void durable(Journaled<E, S> journal) {
     journaling.anchor().accept(journal.chain());
     journaling.states().put(journal);
+  }
+
+  @Override
+  public final String journalPluginId() {
+    return journaling.place().plugin();
   }
 
   @Override

@@ -22,14 +22,25 @@ public record Journaling(
     Consumer<LinkChain> anchor,
     Causes causes,
     StreamStates states,
-    Consumer<JournalRecord> listener) {
+    Consumer<JournalRecord> listener,
+    Place place) {
+  /** Where streams are stored: an Akka journal plugin, and a suffix for its persistence ids. */
+  public record Place(String plugin, String idSuffix) {
+    /** The actor system's default journal, which is in LevelDB. */
+    public static final Place LOCAL = new Place("", "");
+  }
+
   public Journaling(
       EventCodecs codecs, InstantSource clock, Consumer<LinkChain> anchor, StreamStates states) {
-    this(codecs, clock, anchor, new Causes(), states, record -> {});
+    this(codecs, clock, anchor, new Causes(), states, record -> {}, Place.LOCAL);
   }
 
   /** Returns a copy that also passes each new record to {@code more}. */
   public Journaling withListener(Consumer<JournalRecord> more) {
-    return new Journaling(codecs, clock, anchor, causes, states, listener.andThen(more));
+    return new Journaling(codecs, clock, anchor, causes, states, listener.andThen(more), place);
+  }
+
+  public Journaling at(Place other) {
+    return new Journaling(codecs, clock, anchor, causes, states, listener, other);
   }
 }

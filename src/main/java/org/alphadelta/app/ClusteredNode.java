@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -187,7 +188,6 @@ final class ClusteredNode {
   }
 
   private int run() throws IOException {
-    Thread.ofPlatform().daemon().name("journal-warm-up").start(this::warmUp);
 
     if (!definition.config().hasRemoteSigner()) {
       Thread.ofPlatform().daemon().name("rotated-keys").start(this::loadRotatedKeys);
@@ -203,10 +203,6 @@ final class ClusteredNode {
     } finally {
       ended.complete(true);
     }
-  }
-
-  private void warmUp() {
-    JournalWarmUp.start(database).whenComplete((done, failure) -> machines.warmedUp());
   }
 
   /**
@@ -395,23 +391,25 @@ final class ClusteredNode {
   private NodeProcess validator(SeatCandidate.Taken taken, MemberHeights heights) {
     Seat seat = taken.seat().seat();
     return new NodeProcess(
-        definition,
-        keys,
-        new NodeStorage(
-            taken.shared().disk(),
-            home,
-            SharedJournal.settings(database, Optional.of(seat)),
-            new NodeStorage.OtherMachines(
-                report(
-                    Optional.of(
-                        new NodeEvent.SeatTaken(database.machine(), seat.epoch(), taken.reason()))),
-                own -> journal,
-                heights,
-                taken.shared().blocks(),
-                endpoints,
-                sharedWithStandbys(taken.seat()))),
-        wiring,
-        journaling -> Upgrades.succession(journaling, context::runs));
+            definition,
+            keys,
+            new NodeStorage(
+                taken.shared().disk(),
+                home,
+                Map.of(),
+                new NodeStorage.OtherMachines(
+                    report(
+                        Optional.of(
+                            new NodeEvent.SeatTaken(
+                                database.machine(), seat.epoch(), taken.reason()))),
+                    own -> journal,
+                    heights,
+                    taken.shared().blocks(),
+                    endpoints,
+                    sharedWithStandbys(taken.seat()))),
+            wiring,
+            journaling -> Upgrades.succession(journaling, context::runs))
+        .holding(taken.seat());
   }
 
   /**

@@ -1,7 +1,9 @@
 package org.alphadelta.app;
 
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.javadsl.Behaviors;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -45,6 +47,8 @@ import org.alphadelta.api.RestSettings;
 import org.alphadelta.api.http.BindFailure;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cluster.HeldSeat;
+import org.alphadelta.cluster.SeatJournal;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.IpfsKeys;
 import org.alphadelta.config.NodeConfig;
@@ -117,6 +121,7 @@ final class NodeProcess {
   private final Socket chosenPort = new Socket();
 
   private volatile NetworkId network;
+  private Optional<HeldSeat> seat = Optional.empty();
 
   /**
    * The keys of a node. The node key identifies it to peers, and the validator key signs votes.
@@ -251,7 +256,7 @@ final class NodeProcess {
     FreeSpaceMonitor space = new FreeSpaceMonitor(freeSpace);
     ActorSystem<Node.Command> system =
         ActorSystem.create(
-            Node.create(setup(peers, recovered, space)), "adn", settings.akka(storage));
+            bound(Node.create(setup(peers, recovered, space))), "adn", settings.akka(storage));
 
     shutdown.follow(system);
     space.start(system, shortage -> shutdown.begin(ExitCode.NO_ROOM, shortage));
@@ -319,6 +324,19 @@ final class NodeProcess {
     }
     chosenPort.bind(new InetSocketAddress(InetAddress.getByName(config.p2p().host()), 0));
     return chosenPort.getLocalPort();
+  }
+
+  NodeProcess holding(HeldSeat held) {
+    seat = Optional.of(held);
+    return this;
+  }
+
+  private Behavior<Node.Command> bound(Behavior<Node.Command> node) {
+    return Behaviors.setup(
+        actor -> {
+          seat.ifPresent(held -> SeatJournal.bind(actor.getSystem(), held));
+          return node;
+        });
   }
 
   /** Tells the node that it has lost the seat, and with it the right to write the journal. */
@@ -489,6 +507,10 @@ final class NodeProcess {
     var names = new AtomicReference<>(ValidatorNames.NONE.withOwn(own));
     Journaling journaling =
         new Journaling(context.codecs(), clock, anchor, states)
+            .at(
+                seat.isPresent()
+                    ? new Journaling.Place("adn-seat-journal", "#1")
+                    : Journaling.Place.LOCAL)
             .withListener(new JournalLog(context.codecs(), () -> network, names::get));
     return new NodeSetup(
         environment,

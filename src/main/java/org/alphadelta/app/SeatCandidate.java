@@ -3,6 +3,7 @@ package org.alphadelta.app;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Map;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.HeldSeat;
 import org.alphadelta.cluster.MachinePoller;
@@ -134,7 +135,7 @@ final class SeatCandidate {
         throw seat.lose("a machine that has the source chains must finish the upgrade");
       }
       for (int poll = 1;
-          !shared.hasGenesis(validator.identity()) || !shared.hasBlocks(true);
+          !shared.hasGenesis(validator.identity()) || !shared.hasBlocks(Map.of());
           poll++) {
         seat.check();
         Thread.sleep(CATCH_UP);

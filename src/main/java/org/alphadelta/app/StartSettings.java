@@ -106,16 +106,15 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
         "akka.persistence.journal.leveldb.native", LevelEngine.current() == LevelEngine.NATIVE);
     // A clustered machine has its own shutdown hook, which waits for a gap between votes.
     values.put("akka.coordinated-shutdown.run-by-jvm-shutdown-hook", !config.clustered());
-    ClassLoader libraries = config.clustered() ? UsedLibraries.WITH_DATABASE : UsedLibraries.ALONE;
     return ActorSystemSetup.create(
-        bootstrap(values, libraries), AdnSerialization.ofEvents(context.codecs()));
+        bootstrap(values, UsedLibraries.OF_NODE), AdnSerialization.ofEvents(context.codecs()));
   }
 
   /**
    * Returns the setup for a node's actor system. The settings in {@code values} override those in
    * {@code adn-akka.conf}.
    */
-  static BootstrapSetup bootstrap(Map<String, Object> values, ClassLoader libraries) {
+  private static BootstrapSetup bootstrap(Map<String, Object> values, ClassLoader libraries) {
     Config akka =
         ConfigFactory.parseMap(values)
             .withFallback(ConfigFactory.parseResources("adn-akka.conf"))

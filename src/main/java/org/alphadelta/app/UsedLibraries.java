@@ -13,22 +13,20 @@ import java.util.regex.Pattern;
  * start.
  */
 final class UsedLibraries extends ClassLoader {
-  private static final String CLUSTER = "akka-(cluster|remote|distributed-data|coordination)";
+  static final ClassLoader OF_NODE = new UsedLibraries();
 
-  static final ClassLoader ALONE = new UsedLibraries(CLUSTER + "|akka-persistence-jdbc|slick");
-  static final ClassLoader WITH_DATABASE = new UsedLibraries(CLUSTER);
+  private static final Pattern HIDDEN =
+      Pattern.compile(
+          "/akka-(cluster|remote|distributed-data|coordination)[^/]*\\.jar!/reference\\.conf$");
 
-  private final Pattern hidden;
-
-  private UsedLibraries(String jars) {
+  private UsedLibraries() {
     super(UsedLibraries.class.getClassLoader());
-    this.hidden = Pattern.compile("/(" + jars + ")[^/]*\\.jar!/reference\\.conf$");
   }
 
   @Override
   public Enumeration<URL> getResources(String name) throws IOException {
     List<URL> found = Collections.list(super.getResources(name));
-    found.removeIf(url -> hidden.matcher(url.toString()).find());
+    found.removeIf(url -> HIDDEN.matcher(url.toString()).find());
     return Collections.enumeration(found);
   }
 }

@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
@@ -17,6 +19,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A clustered validator's PostgreSQL database. It provides the operations that read, take and move
@@ -59,6 +62,11 @@ public final class Database {
 
   /** The claim of the last seat that this process has lost. */
   private volatile String abandoned = "";
+
+  /** The session for the next claim, so that a takeover needs no login. */
+  private final AtomicReference<@Nullable Connection> spare = new AtomicReference<>();
+
+  private final AtomicBoolean isPreparing = new AtomicBoolean();
 
   public Database(ClusterSettings settings) {
     this.settings = settings;
@@ -155,7 +163,44 @@ public final class Database {
    * session cannot write the validator's files or journal.
    */
   public Connection watch() throws SQLException {
-    return sessions.open(Optional.empty());
+    return sessions.open();
+  }
+
+  /** Opens the session for the next claim in the background, unless there is one. Never fails. */
+  public void prepare() {
+    if (spare.get() == null && isPreparing.compareAndSet(false, true)) {
+      Thread.ofPlatform().daemon().name("spare-session").start(this::openSpare);
+    }
+  }
+
+  private void openSpare() {
+    try {
+      replaceSpare(watch());
+    } catch (SQLException e) {
+      // The claim logs in by itself, and reports its failure.
+    } finally {
+      isPreparing.set(false);
+    }
+  }
+
+  /** Closes the spare session, which may lead to a former server. */
+  void dropSpare() {
+    replaceSpare(null);
+  }
+
+  private void replaceSpare(@Nullable Connection next) {
+    Optional.ofNullable(spare.getAndSet(next)).ifPresent(Database::close);
+  }
+
+  private Connection spareOrNew() throws SQLException {
+    Connection idle = spare.getAndSet(null);
+    if (idle != null) {
+      if (sessions.isStillUsable(idle)) {
+        return idle;
+      }
+      close(idle);
+    }
+    return watch();
   }
 
   /**
@@ -195,26 +240,37 @@ public final class Database {
   private HeldSeat take(ValidatorId validator, SeatPoll seen, Optional<SeatWatch.Free> claim)
       throws SQLException {
     long epoch = seen.seat().epoch();
-    try (Connection connection = watch()) {
-      if (!SeatPoll.at(connection).server().equals(seen.server())) {
+    Connection connection = spareOrNew();
+    try {
+      String query = "SELECT " + Seat.COLUMNS + " FROM seat WHERE server_id() = ?";
+      List<Seat> now = Sql.rows(connection, query, Seat::of, seen.server());
+      if (now.isEmpty()) {
         throw new SQLException("the database server has changed since the last poll");
       }
-      requireOwn(seat(connection), validator.hex());
+      requireOwn(now.getFirst(), validator.hex());
       Optional<String> missing = Sessions.missingPrivilege(connection);
       if (missing.isPresent()) {
         throw DatabaseFailures.unsuitable(missing.get());
       }
       endSessions(connection, epoch);
-      Seat taken = raise(connection, epoch, validator.hex(), settings.machine(), claim);
-      try {
-        HeldSeat held = new HeldSeat(sessions.open(Optional.of(taken)), taken);
-        held.lost().thenRun(() -> abandon(taken));
-        return held;
-      } catch (SQLException e) {
-        abandon(taken);
-        throw e;
-      }
+      return hold(connection, raise(connection, epoch, validator.hex(), machine(), claim));
+    } catch (SQLException | RuntimeException e) {
+      close(connection);
+      throw e;
     }
+  }
+
+  /** Makes the session that has won the seat its holder. It never serves another epoch. */
+  private HeldSeat hold(Connection connection, Seat taken) throws SQLException {
+    try {
+      Sessions.prove(connection, taken);
+    } catch (SQLException e) {
+      abandon(taken);
+      throw e;
+    }
+    HeldSeat held = new HeldSeat(connection, taken);
+    held.lost().thenRun(() -> abandon(taken));
+    return held;
   }
 
   /** Records that no process of this machine uses a seat any more. */
@@ -368,7 +424,7 @@ public final class Database {
       Seat seen = seat(connection);
       requireEmpty(seen);
       Seat taken = raise(connection, seen.epoch(), "", settings.machine(), Optional.empty());
-      try (HeldSeat seat = new HeldSeat(sessions.open(Optional.of(taken)), taken)) {
+      try (HeldSeat seat = hold(connection, taken)) {
         // The session is idle while the local files are read.
         seat.execute("SET idle_in_transaction_session_timeout = '60s'");
         seat.execute("BEGIN");

@@ -3,6 +3,7 @@ package org.alphadelta.cluster;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -46,14 +47,13 @@ public final class DatabaseRecords {
    */
   public static void copySigning(NodeConfig config, HomeLayout to) {
     try (HeldSeat reader = reader(config)) {
-      SharedStore files = new SharedStore(reader);
-      files
-          .entries()
+      new SharedStore(reader)
+          .readDiffering(Map.of())
           .forEach(
-              (name, entry) -> {
+              (name, content) -> {
                 Path copy = to.records().resolve(name);
                 if (copy.startsWith(to.signing())) {
-                  new AtomicFile(new FileDisk(), copy).replace(files.read(name, entry));
+                  new AtomicFile(new FileDisk(), copy).replace(content);
                 }
               });
     }

@@ -139,7 +139,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private volatile List<Listed> listed = List.of();
   private volatile List<MachineView> others = List.of();
   private volatile long polls;
-  private volatile boolean warm;
+
   private volatile boolean leaving;
 
   /**
@@ -222,11 +222,6 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     diskFailure = Optional.of("a disk failed in its last takeover; see its log, and restart it");
   }
 
-  /** Records that this process has loaded the database libraries that it needs for signing. */
-  public void warmedUp() {
-    warm = true;
-  }
-
   /** Records that this process is stopping, so that the seat is not handed to it. */
   public void stopping() {
     leaving = true;
@@ -255,7 +250,6 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     Optional<String> why =
         whyUnfit()
             .or(() -> diskFailure)
-            .or(() -> Optional.of("it is warming up").filter(any -> !warm))
             .or(
                 () ->
                     lack.filter(last -> last.heights().equals(heights.heights())).map(Lack::reason))
@@ -391,7 +385,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
       database.requireOwn(seen.look().seat(), identity.validator().hex());
       ClusterKey.require(seen.look().seat(), home, identity.cluster());
       database.endAbandoned(session.open(), seen.look());
-      server = Optional.of(seen.look().server());
+      noteServer(seen.look().server());
       polls = count;
       boolean contradicted = secondPrimary().isPresent();
       agreed = contradicted ? agreed : asked;
@@ -418,9 +412,29 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
       }
       found(
           nextCall(seen, trouble.isEmpty()).filter(any -> own && !contradicted), Optional.empty());
+      awaitNextPoll(session, seen.look());
+    }
+    database.dropSpare();
+    session.leave();
+  }
+
+  private void noteServer(String now) {
+    if (!server.equals(Optional.of(now))) {
+      database.dropSpare();
+    }
+    server = Optional.of(now);
+  }
+
+  private void awaitNextPoll(MachineSession session, SeatPoll poll) throws SQLException {
+    if (isHeldByOther(poll)) {
+      session.awaitChangeOrEnd(poll.seat().epoch(), POLL_INTERVAL);
+    } else {
       session.awaitChange(POLL_INTERVAL);
     }
-    session.leave();
+  }
+
+  private boolean isHeldByOther(SeatPoll poll) {
+    return poll.connected() && !poll.seat().holder().equals(name);
   }
 
   private Optional<SeatWatch.Call> nextCall(SeatWatch.Seen seen, boolean ready) {
@@ -627,6 +641,8 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     }
     if (status.held()) {
       session.forgetStoredBlocks(heartbeats.silentFor(ABSENCE));
+    } else if (isHeldByOther(poll)) {
+      database.prepare();
     }
   }
 

@@ -26,6 +26,8 @@ import org.postgresql.PGConnection;
  *     session
  */
 public record MachineSession(Connection open, String name, String process) {
+  private static final Duration PROBE_INTERVAL = Duration.ofMillis(50);
+
   private static final String SEEN =
       """
       INSERT INTO machine (name, process, node_key, host, port, joined, heights, trouble, votes, progress,
@@ -211,6 +213,18 @@ public record MachineSession(Connection open, String name, String process) {
   /** Waits for a change of the seat (the right to sign). Returns false on timeout. */
   public boolean awaitChange(Duration atMost) throws SQLException {
     return open.unwrap(PGConnection.class).getNotifications((int) atMost.toMillis()).length > 0;
+  }
+
+  /**
+   * Like {@link #awaitChange}, but also ends with the session of an epoch's holder, which
+   * PostgreSQL does not announce.
+   */
+  public void awaitChangeOrEnd(long epoch, Duration atMost) throws SQLException {
+    long end = System.nanoTime() + atMost.minus(PROBE_INTERVAL.dividedBy(2)).toNanos();
+    boolean connected = true;
+    while (connected && !awaitChange(PROBE_INTERVAL) && System.nanoTime() - end < 0) {
+      connected = Sql.row(open, "SELECT seat_connected(?)", row -> row.getBoolean(1), epoch);
+    }
   }
 
   /**

@@ -3,6 +3,7 @@ package org.alphadelta.cluster;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.core.Bytes;
@@ -235,7 +236,7 @@ public final class Migration {
   private void fetch(HeldSeat seat) throws IOException {
     SharedHome shared = new SharedHome(disk, home, seat);
     shared.copyHere();
-    if (!shared.hasBlocks(false)) {
+    if (!shared.hasBlocks(Map.of(), false)) {
       seat.giveUp();
       throw OperatorError.no(
           home.root()

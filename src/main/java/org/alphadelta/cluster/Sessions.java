@@ -23,6 +23,8 @@ import org.postgresql.PGConnection;
  * behind an address may have changed.
  */
 record Sessions(ClusterSettings settings) {
+  private static final int IDLE_ANSWER_MILLIS = 500;
+
   private static final String UNSAFE =
       """
       SELECT format('%s: found %s, expected on', name, current_setting(name))
@@ -53,25 +55,25 @@ record Sessions(ClusterSettings settings) {
   }
 
   /**
-   * Returns the PostgreSQL application name for the sessions of one epoch (one period in which a
-   * machine signs). The next signing machine uses it to find and terminate them.
+   * Lets a session write the validator's files and journal under this seat. It also gets the name
+   * by which other machines find and end it.
    */
-  static String name(long epoch) {
-    return "adn seat " + epoch;
+  static void prove(Connection session, Seat seat) throws SQLException {
+    Sql.execute(
+        session,
+        "SELECT set_config('adn.seat', ?, false), set_config('application_name', ?, false)",
+        seat.claim(),
+        "adn seat " + seat.epoch());
   }
 
-  /**
-   * Opens a database session and checks the server's durability settings and schema version. The
-   * session can write the validator's files and journal only if {@code seat}, the proof of this
-   * machine's right to sign, is given.
-   */
-  Connection open(Optional<Seat> seat) throws SQLException {
+  /** Opens a database session and checks the server's durability settings and schema version. */
+  Connection open() throws SQLException {
     Path password = settings.passwordFile();
     if (Files.exists(password) && !Files.isReadable(password)) {
       throw DatabaseFailures.unsuitable(
           "cannot read the database password from " + password + ". Check the file's permissions.");
     }
-    Connection connection = DriverManager.getConnection(url(), properties(seat));
+    Connection connection = DriverManager.getConnection(url(), properties());
     try {
       requireDirect(connection);
       requireDurable(connection);
@@ -80,6 +82,20 @@ record Sessions(ClusterSettings settings) {
     } catch (SQLException | RuntimeException e) {
       connection.close();
       throw e;
+    }
+  }
+
+  /** Repeats the checks on a session that has been idle, and gives up soon if it is dead. */
+  boolean isStillUsable(Connection idle) {
+    try {
+      int usual = idle.getNetworkTimeout();
+      idle.setNetworkTimeout(Runnable::run, IDLE_ANSWER_MILLIS);
+      requireDurable(idle);
+      requireSchema(idle);
+      idle.setNetworkTimeout(Runnable::run, usual);
+      return true;
+    } catch (SQLException e) {
+      return false;
     }
   }
 
@@ -101,7 +117,7 @@ record Sessions(ClusterSettings settings) {
     }
     all.setProperty("targetServerType", "primary");
     // By default the driver waits for a dead server again every ten seconds, which takes as long as
-    // a new holder has to open its session. It still tries all servers once the primary has failed.
+    // an offer of the seat lasts. It still tries all servers once the primary has failed.
     all.setProperty("hostRecheckSeconds", "86400");
     all.setProperty("currentSchema", Schema.NAME);
     all.setProperty("connectTimeout", "3");
@@ -111,10 +127,10 @@ record Sessions(ClusterSettings settings) {
   }
 
   /** Returns all connection properties for a node's session. */
-  Properties properties(Optional<Seat> seat) {
+  private Properties properties() {
     Properties all = login();
     all.setProperty("socketTimeout", "5");
-    all.setProperty("ApplicationName", seat.map(s -> name(s.epoch())).orElse("adn"));
+    all.setProperty("ApplicationName", "adn");
     all.setProperty(
         "options",
         // A higher client_min_messages would hide the warning that a commit was not replicated.
@@ -122,8 +138,7 @@ record Sessions(ClusterSettings settings) {
             + " -c lock_timeout=2s -c idle_in_transaction_session_timeout=1s"
             // The planner overrates the status query, and would compile it for a second each time.
             + " -c jit=off"
-            + " -c tcp_keepalives_idle=2 -c tcp_keepalives_interval=1 -c tcp_keepalives_count=3"
-            + seat.map(s -> " -c adn.seat=" + s.claim()).orElse(""));
+            + " -c tcp_keepalives_idle=2 -c tcp_keepalives_interval=1 -c tcp_keepalives_count=3");
     return all;
   }
 

@@ -14,6 +14,8 @@ import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Sha256;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -97,7 +99,7 @@ public final class SharedHome {
    * this machine lacks.
    */
   public boolean copyUnlessTooLate() {
-    Map<String, SharedStore.Entry> unseen = copyKnown();
+    Map<String, Bytes> unseen = copyKnown();
     boolean tooLate =
         new ChainPointer(local, home)
             .read()
@@ -117,7 +119,7 @@ public final class SharedHome {
    * @return the skipped logs that may still be needed, which excludes those of chains that the
    *     validator has left in an upgrade
    */
-  private Map<String, SharedStore.Entry> copyKnown() {
+  private Map<String, Bytes> copyKnown() {
     SortedMap<String, SharedStore.Entry> entries = store.entries();
     for (Path copy : copies.signStates()) {
       if (isAhead(copy, entries)) {
@@ -132,37 +134,58 @@ public final class SharedHome {
     copies.all().stream()
         .filter(copy -> !entries.containsKey(copies.name(copy)))
         .forEach(this::upload);
-    copies.signStates().forEach(copy -> keepTerminalMark(copy, entries));
-    Map<String, SharedStore.Entry> unseen = new TreeMap<>(entries);
+    SortedMap<String, Bytes> differing = differing();
+    for (Path copy : copies.signStates()) {
+      Bytes shared = differing.get(copies.name(copy));
+      if (shared != null && restoreTerminalMark(copy, shared)) {
+        differing = differing();
+      }
+    }
+    Map<String, Bytes> unseen = new TreeMap<>(differing);
     unseen.keySet().removeIf(name -> !copies.isOfUnseenPair(name));
-    entries.keySet().removeAll(unseen.keySet());
-    entries.forEach(this::download);
+    differing.keySet().removeAll(unseen.keySet());
+    differing.forEach(this::download);
     // A machine that was added after an upgrade does not need the chains that the validator has
     // left.
     unseen.keySet().removeIf(copies::isOfLeftPair);
     // Nor does it need those that the validator has only followed, which get no terminal mark.
-    unseen.entrySet().removeIf(log -> height(store.read(log.getKey(), log.getValue())) == 0);
+    unseen.values().removeIf(log -> height(log) == 0);
     return unseen;
   }
 
-  /** A rollback can lose a terminal mark without any signature, so no position shows the loss. */
-  private void keepTerminalMark(Path signState, Map<String, SharedStore.Entry> entries) {
-    Optional<Long> mark = copies.record(signState).lastHeight();
-    SharedStore.Entry entry = entries.get(copies.name(signState));
-    if (mark.isEmpty() || entry == null) {
-      return;
-    }
-    Bytes content = store.read(copies.name(signState), entry);
-    if (!local.read(signState, LIMIT).equals(Optional.of(content))) {
-      SignRecord shared = inspect(content, copies::record);
-      if (shared.lastHeight().isEmpty()) {
-        FileSignState.overwrite(disk, home, shared.stoppedAfter(mark.get()));
+  /** Returns the database's files that this machine lacks, or has with other content. */
+  private SortedMap<String, Bytes> differing() {
+    Map<String, Hash> hashes = new TreeMap<>();
+    for (Path copy : copies.all()) {
+      try {
+        local
+            .read(copy, LIMIT)
+            .ifPresent(bytes -> hashes.put(copies.name(copy), Sha256.plain(bytes)));
+      } catch (DiskFailure unreadable) {
+        // The download replaces it.
       }
     }
+    return store.readDiffering(hashes);
   }
 
-  private void download(String name, SharedStore.Entry entry) {
-    new AtomicFile(local, home.root().resolve(name)).replace(store.read(name, entry));
+  /**
+   * A rollback can lose a terminal mark without any signature, so no position shows the loss.
+   * Returns whether it had.
+   */
+  private boolean restoreTerminalMark(Path signState, Bytes content) {
+    Optional<Long> mark = copies.record(signState).lastHeight();
+    if (mark.isEmpty()) {
+      return false;
+    }
+    SignRecord shared = inspect(content, copies::record);
+    if (shared.lastHeight().isEmpty()) {
+      FileSignState.overwrite(disk, home, shared.stoppedAfter(mark.get()));
+    }
+    return shared.lastHeight().isEmpty();
+  }
+
+  private void download(String name, Bytes content) {
+    new AtomicFile(local, home.root().resolve(name)).replace(content);
   }
 
   private boolean isAhead(Path signState, Map<String, SharedStore.Entry> entries) {
@@ -197,10 +220,11 @@ public final class SharedHome {
    * locked block itself is only in the consensus log, and no peer may have it.
    */
   public void resumeWithSigner() {
-    SortedMap<String, SharedStore.Entry> entries = store.entries();
+    store.entries();
+    Map<String, Bytes> differing = differing();
     for (Path log : undecidedLogs(copies)) {
-      SharedStore.Entry entry = entries.get(copies.name(log));
-      if (entry != null && isNewer(log, store.read(copies.name(log), entry))) {
+      Bytes shared = differing.get(copies.name(log));
+      if (shared != null && isNewer(log, shared)) {
         upload(log);
       }
     }
@@ -305,11 +329,15 @@ public final class SharedHome {
   /**
    * Returns whether this machine has the blocks that it needs to take over signing. If the
    * validator's consensus has reached height h on a chain, the machine needs that chain's blocks up
-   * to h - 1.
+   * to h - 1. The blocks in the database count. A node may be running.
    *
-   * @param withShared whether blocks in the shared database count as available
+   * @param open the heights of the chains that the node has open
    */
-  public boolean hasBlocks(boolean withShared) {
+  public boolean hasBlocks(Map<ChainId, Long> open) {
+    return hasBlocks(open, true);
+  }
+
+  boolean hasBlocks(Map<ChainId, Long> open, boolean withShared) {
     for (Path copy : copies.signStates()) {
       SignRecord signed = copies.record(copy);
       Optional<Path> log = copies.log(signed.chain());
@@ -318,10 +346,11 @@ public final class SharedHome {
       }
       long needed =
           Math.max(
-                  recover(local, log.get()),
+                  recover(new ReadOnlyDisk(), log.get()),
                   signed.last().isPresent() ? signed.watermark().height() : 0)
               - 1;
-      if (needed > 0 && !reaches(signed, log.get().resolveSibling("blocks"), needed, withShared)) {
+      if (needed > 0
+          && !reaches(signed, log.get().resolveSibling("blocks"), needed, open, withShared)) {
         return false;
       }
     }
@@ -348,12 +377,16 @@ public final class SharedHome {
   }
 
   /** It is safe to call this while a node has the block store open. */
-  private boolean reaches(SignRecord signed, Path blocks, long needed, boolean withShared) {
+  private boolean reaches(
+      SignRecord signed, Path blocks, long needed, Map<ChainId, Long> open, boolean withShared) {
     try {
-      long here = StoredBlocks.height(blocks);
+      long here =
+          Optional.ofNullable(open.get(signed.chain()))
+              .orElseGet(() -> StoredBlocks.height(blocks));
       return here >= needed
           || (withShared && store.hasBlocks(signed.chain(), here, needed))
-          || SigningCheck.needsNoMoreBlocks(List.of(signed), blocks);
+          || (signed.lastHeight().isPresent()
+              && SigningCheck.needsNoMoreBlocks(List.of(signed), blocks));
     } catch (DiskFailure failure) {
       if (failure.getCause() instanceof NoSuchFileException) {
         return false; // the node has just deleted a file; the next poll reads again
@@ -363,10 +396,10 @@ public final class SharedHome {
   }
 
   /**
-   * Prepares a standby machine to take over signing. Moves to the quarantine directory any chains
-   * that this machine has downloaded but for which the validator has no signing state. Otherwise
-   * the node would find blocks without a signing state, conclude that the signing state was lost,
-   * and refuse to start. Call this only while no node is running on this machine.
+   * Prepares a machine to run on its own. Moves to the quarantine directory any chains that this
+   * machine has downloaded but for which the validator has no signing state. Otherwise the node
+   * would find blocks without a signing state, conclude that the signing state was lost, and refuse
+   * to start. Call this only while no node is running on this machine.
    */
   public void putFollowedAside(ValidatorId validator) {
     for (GenesisSummary known : GenesisFiles.read(new ReadOnlyDisk(), home).pairs()) {

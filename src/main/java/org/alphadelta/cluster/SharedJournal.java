@@ -1,11 +1,8 @@
 package org.alphadelta.cluster;
 
+import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Properties;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Decoded;
@@ -16,13 +13,13 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Streams;
 
 /**
- * The validator's journal in the database. Akka Persistence JDBC writes it on the machine that
+ * The validator's journal in the database. {@link SeatJournal} writes it on the machine that
  * currently signs, and this class reads it without actors. It also reads the copies of the
  * machines' own streams.
  */
 public final class SharedJournal implements RecordSource {
   /** The number of records held in memory at a time. */
-  private static final int PAGE = 500;
+  static final int PAGE = 500;
 
   /** Jumps through the primary key from each stream's last row to the next one's. */
   private static final String ENDS =
@@ -32,6 +29,14 @@ public final class SharedJournal implements RecordSource {
         UNION ALL SELECT next.* FROM last, LATERAL
           (SELECT * FROM entry WHERE stream < last.stream ORDER BY 1 DESC, 2 DESC, 3 DESC LIMIT 1) AS next)
       SELECT stream, history, sequence, server_id() || '/' || written FROM last ORDER BY stream COLLATE "C"
+      """;
+
+  private static final String INSERT =
+      """
+      INSERT INTO event_journal (persistence_id, sequence_number, writer, write_timestamp, adapter_manifest,
+        event_ser_id, event_ser_manifest, event_payload)
+      SELECT stream, sequence, ?, millis, '', ?, ?, payload
+      FROM unnest(?, ?, ?, ?) AS record (stream, sequence, millis, payload)
       """;
 
   /** Runs queries, and reports a failure in the way that its user needs. */
@@ -54,36 +59,6 @@ public final class SharedJournal implements RecordSource {
 
   SharedJournal(Session session) {
     this.session = session;
-  }
-
-  /**
-   * Returns the Akka settings for an actor system that keeps its journal in the validator's
-   * database. If {@code seat} (the proof of this machine's right to sign) is empty, the system can
-   * only read the journal.
-   */
-  public static Map<String, Object> settings(Database database, Optional<Seat> seat) {
-    Map<String, Object> values = new LinkedHashMap<>();
-    values.put("akka.persistence.journal.plugin", "jdbc-journal");
-    values.put("jdbc-journal.use-shared-db", "slick");
-    // The driver's timeouts must fire first. Only their errors show that the database is at fault.
-    values.put("jdbc-journal.circuit-breaker.call-timeout", "60s");
-    // Failed reads for HTTP clients must not make the plugin refuse a later write.
-    values.put("jdbc-journal.circuit-breaker.max-failures", Integer.MAX_VALUE);
-    String slick = "akka-persistence-jdbc.shared-databases.slick.";
-    values.put(slick + "profile", "slick.jdbc.PostgresProfile$");
-    String pool = slick + "db.";
-    values.put(pool + "driver", "org.postgresql.Driver");
-    values.put(pool + "url", database.sessions().url());
-    values.put(pool + "connectionTimeout", 5000);
-    // With two threads, Slick can take a task for which it has no connection, and then drops it.
-    values.put(pool + "numThreads", 1);
-    values.put(pool + "maxConnections", 1);
-    values.put(pool + "minConnections", 1);
-    Properties properties = database.sessions().properties(seat);
-    properties
-        .stringPropertyNames()
-        .forEach(name -> values.put(pool + "properties." + name, properties.getProperty(name)));
-    return values;
   }
 
   @Override
@@ -196,6 +171,7 @@ public final class SharedJournal implements RecordSource {
             page.add(recorded.record());
             if (page.size() == PAGE) {
               insert(seat, page);
+              page.clear();
             }
             return true;
           });
@@ -203,18 +179,26 @@ public final class SharedJournal implements RecordSource {
     }
   }
 
-  private static void insert(HeldSeat seat, List<JournalRecord> page) {
-    seat.execute(
-        "INSERT INTO event_journal (persistence_id, sequence_number, writer,"
-            + " write_timestamp, adapter_manifest, event_ser_id, event_ser_manifest, event_payload)"
-            + " SELECT stream, sequence, 'migrated', millis, '', ?, ?, payload"
-            + " FROM unnest(?, ?, ?, ?) AS record (stream, sequence, millis, payload)",
-        JournalFormat.SERIALIZER,
-        JournalFormat.MANIFEST,
-        page.stream().map(JournalRecord::stream).toArray(String[]::new),
-        page.stream().mapToLong(JournalRecord::sequence).toArray(),
-        page.stream().mapToLong(JournalRecord::timeMillis).toArray(),
-        page.stream().map(record -> record.canonical().toArray()).toArray(byte[][]::new));
-    page.clear();
+  /** Appends records in one statement, so that either all or none are stored. */
+  static void insert(HeldSeat seat, List<JournalRecord> records) {
+    seat.run(
+        session -> {
+          try {
+            return Sql.write(
+                session,
+                INSERT,
+                seat.seat().holder(),
+                JournalFormat.SERIALIZER,
+                JournalFormat.MANIFEST,
+                records.stream().map(JournalRecord::stream).toArray(String[]::new),
+                records.stream().mapToLong(JournalRecord::sequence).toArray(),
+                records.stream().mapToLong(JournalRecord::timeMillis).toArray(),
+                records.stream()
+                    .map(record -> record.canonical().toArray())
+                    .toArray(byte[][]::new));
+          } catch (SQLException e) {
+            throw new SQLException("a write of the journal has failed: " + HeldSeat.reason(e), e);
+          }
+        });
   }
 }

@@ -1,6 +1,5 @@
 package org.alphadelta.cluster;
 
-import java.nio.ByteBuffer;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -13,6 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.CommittedBlock;
@@ -30,8 +30,8 @@ final class SharedStore implements SharedBlocks {
   /** The size in bytes of the blocks into which files are split. */
   static final int BLOCK = 8192;
 
-  /** A file's size and, for a signing state, the position of its last signature. */
-  record Entry(long size, Optional<String> position) {}
+  /** For a signing state, the position of its last signature. */
+  record Entry(Optional<String> position) {}
 
   /**
    * A write to a file in the database. Files are stored in fixed-size blocks, and {@code blocks}
@@ -61,6 +61,15 @@ final class SharedStore implements SharedBlocks {
       "UPDATE file SET version = version + 1, size = ?, position = ?, last = coalesce(?, last)"
           + " WHERE name = ? AND version = ? RETURNING version";
 
+  private static final String DIFFERING =
+      """
+      WITH whole AS MATERIALIZED (SELECT name,
+        coalesce((SELECT string_agg(content, '' ORDER BY number) FROM block WHERE name = file.name), '') || last AS content
+        FROM file)
+      SELECT name, content FROM whole LEFT JOIN unnest(?, ?) AS copy (name, hash) USING (name)
+      WHERE hash IS NULL OR hash <> encode(sha256(content), 'hex')
+      """;
+
   private final HeldSeat seat;
   private final Map<String, Long> versions = new LinkedHashMap<>();
 
@@ -76,12 +85,12 @@ final class SharedStore implements SharedBlocks {
     record Stored(String name, long version, Entry entry) {}
     List<Stored> files =
         seat.rows(
-            "SELECT name, version, size, position FROM file",
+            "SELECT name, version, position FROM file",
             row ->
                 new Stored(
                     row.getString(1),
                     row.getLong(2),
-                    new Entry(row.getLong(3), Optional.ofNullable(row.getString(4)))));
+                    new Entry(Optional.ofNullable(row.getString(3)))));
     SortedMap<String, Entry> entries = new TreeMap<>();
     for (Stored file : files) {
       versions.put(file.name(), file.version());
@@ -90,15 +99,21 @@ final class SharedStore implements SharedBlocks {
     return entries;
   }
 
-  Bytes read(String name, Entry entry) {
-    ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(entry.size()));
+  /**
+   * Reads all files in one query, except those of which the caller has an equal copy. Versions
+   * could not show that, because they repeat after a restore.
+   *
+   * @param copies the SHA-256 of each copy, by name
+   */
+  SortedMap<String, Bytes> readDiffering(Map<String, Hash> copies) {
+    SortedMap<String, Bytes> files = new TreeMap<>();
     seat.rows(
-        "SELECT number, content FROM block WHERE name = ? UNION ALL SELECT ?, last FROM file WHERE name = ?",
-        row -> content.put(row.getInt(1) * BLOCK, row.getBytes(2)),
-        name,
-        lastBlock(entry.size()),
-        name);
-    return Bytes.of(content.array());
+            DIFFERING,
+            row -> Map.entry(row.getString(1), Bytes.of(row.getBytes(2))),
+            copies.keySet().toArray(String[]::new),
+            copies.values().stream().map(Hash::hex).toArray(String[]::new))
+        .forEach(file -> files.put(file.getKey(), file.getValue()));
+    return files;
   }
 
   /**
@@ -159,14 +174,7 @@ final class SharedStore implements SharedBlocks {
                     Stream.<Object>of(
                         chain.genesis().hex(), one.block().height(), one.canonical().toArray()))
             .toArray();
-    seat.run(
-        session -> {
-          try (PreparedStatement insert = Sql.prepare(session, sql, values)) {
-            insert.executeUpdate();
-            Replication.requireConfirmed(insert.getWarnings());
-            return true;
-          }
-        });
+    seat.run(session -> Sql.write(session, sql, values));
   }
 
   @Override

@@ -24,6 +24,15 @@ final class Sql {
     }
   }
 
+  /** Like {@link #execute}, but fails if a synchronous standby has not confirmed the commit. */
+  static int write(Connection session, String sql, Object... values) throws SQLException {
+    try (PreparedStatement statement = prepare(session, sql, values)) {
+      int changed = statement.executeUpdate();
+      Replication.requireConfirmed(statement.getWarnings());
+      return changed;
+    }
+  }
+
   static <T> List<T> rows(Connection session, String sql, Row<T> read, Object... values)
       throws SQLException {
     try (PreparedStatement query = prepare(session, sql, values);
@@ -49,7 +58,7 @@ final class Sql {
     return rows(session, sql, row -> row.getString(1), values);
   }
 
-  static PreparedStatement prepare(Connection session, String sql, Object... values)
+  private static PreparedStatement prepare(Connection session, String sql, Object... values)
       throws SQLException {
     PreparedStatement statement = session.prepareStatement(sql);
     for (int i = 0; i < values.length; i++) {

@@ -17,6 +17,7 @@ import org.alphadelta.store.disk.Quarantine;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.leveldb.LevelFiles;
 import org.alphadelta.store.leveldb.OtherPrograms;
+import org.alphadelta.store.signing.SigningCheck;
 
 /**
  * Checks a home before the node opens any file for writing, because LevelDB silently drops data
@@ -57,7 +58,7 @@ public final class StartCheck {
    */
   public static List<String> run(
       Disk disk, HomeLayout home, RecordSource journal, SharedBlocks shared) {
-    return run(disk, home, files -> files.journal(journal), shared);
+    return run(disk, home, files -> ofTerm(disk, home, journal), shared);
   }
 
   private static List<String> run(
@@ -71,16 +72,7 @@ public final class StartCheck {
     FileCheck files = checked(disk, home, journal, shared);
     List<String> lines = new ArrayList<>(files.genesis().restore(disk));
     new LeftChains(disk, home).finish();
-    Quarantine quarantine = new Quarantine(disk, home);
-    for (LevelFiles.Torn torn : files.torn()) {
-      Path kept = quarantine.takeEnd(torn.file(), torn.offset());
-      lines.add(
-          torn.file()
-              + ": removed an incomplete write that a crash left at byte "
-              + torn.offset()
-              + "; the removed bytes are kept in "
-              + kept);
-    }
+    files.torn().forEach(torn -> lines.add(cut(disk, home, torn)));
     for (Path database : databases) {
       if (OtherPrograms.renameTables(disk, database) > 0) {
         lines.add(
@@ -90,6 +82,29 @@ public final class StartCheck {
       }
     }
     return List.copyOf(lines);
+  }
+
+  /**
+   * Checks the signing files and the journal with which a cluster's machine is about to sign. The
+   * node may be running, because this uses no LevelDB. Returns one log line for each repair.
+   */
+  public static List<String> ofTerm(Disk disk, HomeLayout home, RecordSource journal) {
+    Consumer<StoreDamage> stop =
+        damage -> {
+          throw new LeftChains(disk, home).withAdvice(damage);
+        };
+    List<LevelFiles.Torn> torn = SigningCheck.ofTerm(home, stop);
+    FileCheck.sharedJournal(home, journal, stop);
+    return torn.stream().map(one -> cut(disk, home, one)).toList();
+  }
+
+  private static String cut(Disk disk, HomeLayout home, LevelFiles.Torn torn) {
+    Path kept = new Quarantine(disk, home).takeEnd(torn.file(), torn.offset());
+    return torn.file()
+        + ": removed an incomplete write that a crash left at byte "
+        + torn.offset()
+        + "; the removed bytes are kept in "
+        + kept;
   }
 
   private static FileCheck checked(

@@ -607,13 +607,7 @@ class ClusteredValidatorIT extends OnPostgres {
         .noneMatch(
             line ->
                 Stream.of(
-                        "org.postgresql.",
-                        "com.zaxxer.",
-                        "slick.",
-                        "org.flywaydb.",
-                        "akka.cluster.",
-                        "akka.remote.artery.",
-                        "akka.persistence.jdbc.")
+                        "org.postgresql.", "org.flywaydb.", "akka.cluster.", "akka.remote.artery.")
                     .anyMatch(line::contains));
   }
 }

@@ -46,14 +46,14 @@ class SeatHandoffIT extends OnPostgres {
         await().atMost(SoleValidator.PATIENCE).until(() -> node.log().contains("holds the seat"));
         sql(
             "INSERT INTO adn.machine (name, process, trouble) VALUES"
-                + " ('m2', 'p2', 'it is warming up'),"
+                + " ('m2', 'p2', 'it is stopping'),"
                 + " ('m3', 'p3', ''),"
                 + " ('m4', 'p4', '')");
 
         Outcome refused = Adn.run("cluster", "seat", "move", "m2", "--home", home);
 
         assertThat(refused.exitCode()).isEqualTo(ExitCode.NO);
-        assertThat(refused.err()).hasLineCount(1).contains("it is warming up");
+        assertThat(refused.err()).hasLineCount(1).contains("it is stopping");
         assertThat(sql("SELECT count(follows) FROM adn.machine")).isEqualTo("0");
       }
     }

@@ -94,7 +94,8 @@ class SeatFailoverIT extends OnSimulatedCluster {
     database.query("ALTER TABLE adn.file ADD CONSTRAINT no_space CHECK (false) NOT VALID");
     outlive(() -> database.query("ALTER TABLE adn.file DROP CONSTRAINT no_space"));
     Runnable journal =
-        disturb(Mishap.LOST_REQUEST, 0, request -> request.sql().contains("insert into"));
+        disturb(
+            Mishap.LOST_REQUEST, 0, request -> request.sql().contains("INSERT INTO event_journal"));
     assertThat(
             OperatorCommands.succeeds(
                 "validator propose parameters --transfer-fee 2 --home %s", m1.home()))
@@ -102,7 +103,7 @@ class SeatFailoverIT extends OnSimulatedCluster {
     outlive(journal);
     assertThat(Files.readString(network.log(m1)) + Files.readString(network.log(m2)))
         .contains("a write of the journal has failed")
-        .doesNotContain("library.message", "insert into");
+        .doesNotContain("library.message", "INSERT INTO event_journal");
   }
 
   private void outlive(Runnable endOfFault) {

@@ -290,7 +290,7 @@ class SeatIT extends OnPostgres {
     log.sync();
     FileSignState signer = one.firstSigns(one.take());
     signer.change(record -> record.stoppedAfter(5));
-    assertThat(two.shares(two.take()).hasBlocks(true)).isTrue();
+    assertThat(two.shares(two.take()).hasBlocks(Map.of())).isTrue();
     assertThat(two.home().chains()).doesNotExist();
   }
 
@@ -312,7 +312,7 @@ class SeatIT extends OnPostgres {
     one.signs(one.take()).change(record -> record.stoppedAfter(5));
     SharedHome later = two.beside(two.take());
     assertThat(later.copyUnlessTooLate()).isTrue();
-    assertThat(later.hasBlocks(true)).isTrue();
+    assertThat(later.hasBlocks(Map.of())).isTrue();
   }
 
   @Test
@@ -321,7 +321,7 @@ class SeatIT extends OnPostgres {
     log.startHeight(5);
     log.sync();
     one.signs(one.take()).create();
-    assertThat(one.shares(one.take()).hasBlocks(true)).isFalse();
+    assertThat(one.shares(one.take()).hasBlocks(Map.of())).isFalse();
     GenesisPairId next =
         new GenesisPairId(
             Machine.CHAIN.network(),
@@ -333,7 +333,7 @@ class SeatIT extends OnPostgres {
     one.shares(one.take())
         .recover(validator, new Recovery(Map.of(next.chain(ChainKind.ALPHA), Position.NONE), 0));
 
-    assertThat(one.shares(one.take()).hasBlocks(true)).isTrue();
+    assertThat(one.shares(one.take()).hasBlocks(Map.of())).isTrue();
     new ChainPointer(new FileDisk(), two.home()).pointAt(next);
     assertThat(two.beside(two.take()).copyUnlessTooLate()).isTrue();
   }
@@ -425,11 +425,8 @@ class SeatIT extends OnPostgres {
           .atMost(PATIENCE)
           .until(() -> !standby.sql("adn", "-c", "SELECT to_regclass('adn.busy')").isEmpty());
       standby.promote();
-      try (Connection again =
-          new Machine(directory, "m1", standby.port())
-              .database()
-              .sessions()
-              .open(Optional.of(seat.seat()))) {
+      try (Connection again = new Machine(directory, "m1", standby.port()).watch()) {
+        Sessions.prove(again, seat.seat());
         assertThatThrownBy(() -> again.createStatement().execute("UPDATE file SET version = 9"))
             .hasMessageContaining("another timeline");
       }
@@ -501,6 +498,77 @@ class SeatIT extends OnPostgres {
     assertThat(second.hasGenesis(Machine.VALIDATOR)).isFalse();
     new AtomicFile(new FileDisk(), two.home().genesis(pair)).replace(Bytes.utf8("fetched"));
     assertThat(second.hasGenesis(Machine.VALIDATOR)).isTrue();
+  }
+
+  /** Returns the server's process id of a new spare session. */
+  private static String spareOf(Machine machine) {
+    String query =
+        "SELECT pid FROM pg_stat_activity WHERE usename = 'adn' AND state = 'idle' AND query LIKE '%flyway%'";
+    machine.database().prepare();
+    await().atMost(PATIENCE).until(() -> !server().query(query).isEmpty());
+    return server().query(query);
+  }
+
+  @Test
+  void aClaimUsesTheSpareSessionOnceAndReplacesADeadOne() throws Exception {
+    String spare = spareOf(one);
+    HeldSeat first = one.take();
+    assertThat(first.rows("SELECT pg_backend_pid()", row -> row.getString(1)))
+        .containsExactly(spare);
+    server().query("SELECT pg_terminate_backend(" + spareOf(one) + ", 5000)");
+    sign(one.firstSigns(one.take()), 1);
+    assertThatThrownBy(first::check).isInstanceOf(SeatLost.class);
+  }
+
+  @Test
+  void aSpareSessionClaimsNothingAfterAMigration() throws Exception {
+    SeatPoll seen = one.look();
+    spareOf(one);
+    server().query("UPDATE adn.flyway_schema_history SET version = '99'");
+    assertThatThrownBy(() -> one.database().take(Machine.VALIDATOR, seen))
+        .hasMessageContaining("version 99");
+  }
+
+  @Test
+  void theEndOfTheHoldersSessionEndsTheWaitForTheNextPoll() throws Exception {
+    HeldSeat seat = one.take();
+    try (Connection open = two.watch()) {
+      MachineSession session = new MachineSession(open, "m2", "m2");
+      session.awaitChangeOrEnd(seat.seat().epoch(), Duration.ofMillis(150));
+      seat.close();
+      long start = System.nanoTime();
+      session.awaitChangeOrEnd(seat.seat().epoch(), PATIENCE.multipliedBy(2));
+      assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(PATIENCE);
+    }
+  }
+
+  @Test
+  void onlyFilesWithOtherBytesAreDownloaded() throws Exception {
+    HeldSeat seat = one.take();
+    byte[] random = new byte[3 * SharedStore.BLOCK + 1];
+    new Random(SEED).nextBytes(random);
+    Bytes content = Bytes.of(random);
+    SharedStore store = new SharedStore(seat);
+    List.of("equal", "other", "new")
+        .forEach(name -> store.write(name, SharedStore.Change.whole(content, Optional.empty())));
+    assertThat(
+            store.readDiffering(
+                Map.of("equal", Sha256.plain(content), "other", Sha256.plain(Bytes.EMPTY))))
+        .isEqualTo(Map.of("other", content, "new", content));
+  }
+
+  @Test
+  void theBlocksOfAnOpenChainCountWithThoseInTheDatabase() throws Exception {
+    HeldSeat seat = one.take();
+    one.signs(seat).create();
+    SharedHome shared = one.shares(seat);
+    FileConsensusLog log = one.log(shared);
+    log.startHeight(5);
+    log.sync();
+    assertThat(shared.hasBlocks(Map.of(Machine.CHAIN, 4L))).isTrue();
+    assertThat(shared.hasBlocks(Map.of(Machine.CHAIN, 3L))).isFalse();
+    seat.execute("INSERT INTO decided VALUES (?, 4, '')", Machine.CHAIN.genesis().hex());
+    assertThat(shared.hasBlocks(Map.of(Machine.CHAIN, 3L))).isTrue();
   }
 
   private static void execute(HeldSeat seat, String sql) {

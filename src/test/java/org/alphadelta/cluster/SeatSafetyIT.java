@@ -62,16 +62,12 @@ class SeatSafetyIT extends OnSimulatedCluster {
     start(1, NO_LINK);
     CompletableFuture<Boolean> proposed =
         inBackground("validator propose parameters --transfer-fee 2");
-    Runnable late = holdBack("m1", sql -> sql.startsWith("BEGIN"));
-    // Its other session would tell m1 that the seat is lost.
-    Runnable news =
-        holdBack("m1", sql -> writesFile(sql) || sql.matches(".*(INTO decided|FROM seat).*"));
+    Runnable late = holdBack("m1", sql -> sql.startsWith("INSERT INTO event_journal"));
     adn(m2, "cluster seat release");
     awaitSigning(3);
 
     isRefused(late, "SELECT count(*) FROM adn.event_journal WHERE persistence_id = 'validators'");
 
-    news.run();
     assertThat(proposed.join()).isFalse();
   }
 

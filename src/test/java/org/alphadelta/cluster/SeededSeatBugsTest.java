@@ -79,9 +79,7 @@ class SeededSeatBugsTest {
   enum Bug {
     FILES_UNFENCED(Story.LATE_SIGNATURE, SeatSafetyIT.REFUSED, "DROP TRIGGER seat ON adn.file"),
     JOURNAL_UNFENCED(
-        Story.LATE_DECISION,
-        SeatSafetyIT.REFUSED,
-        "DROP TRIGGER seat ON adn.event_journal; DROP TRIGGER seat ON adn.event_tag"),
+        Story.LATE_DECISION, SeatSafetyIT.REFUSED, "DROP TRIGGER seat ON adn.event_journal"),
     NO_TOKEN(
         Story.REPEATED_EPOCH,
         SeatSafetyIT.REFUSED,

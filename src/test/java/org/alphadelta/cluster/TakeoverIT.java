@@ -95,7 +95,8 @@ class TakeoverIT extends OnPostgres {
     HeldSeat seat = one.take();
     server().saveDump();
     server().restoreDump();
-    try (Connection again = one.database().sessions().open(Optional.of(seat.seat()))) {
+    try (Connection again = one.watch()) {
+      Sessions.prove(again, seat.seat());
       assertThatThrownBy(() -> Sql.execute(again, "UPDATE file SET version = 9"))
           .hasMessageContaining("restored");
       Machine.beat(new MachineSession(again, "m1", "m1"), Map.of());

@@ -36,7 +36,7 @@ public final class SimulatedDatabase implements ClusterDatabase {
    * What a client sends before it waits for an answer.
    *
    * @param machine the name that was given to {@link #port(String)}, or empty
-   * @param hasSeat whether the session was opened with a claim to the seat
+   * @param hasSeat whether the session has won the seat, which it may have lost since
    * @param sql the statements, without the values of their parameters
    * @param commits whether it is a write outside a transaction, or a transaction's commit
    */

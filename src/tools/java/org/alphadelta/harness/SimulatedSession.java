@@ -41,11 +41,15 @@ final class SimulatedSession {
   private static final String IDLE_TIMEOUT = "idle_in_transaction_session_timeout";
   private static final Pattern TIMEOUT = Pattern.compile("(\\w+_timeout) ?= ?'?(\\d+)s");
   private static final List<String> WRITES =
-      List.of("INSERT ", "insert ", "UPDATE ", "DELETE ", "write_file(", "forget_stored_blocks(");
+      List.of("INSERT ", "UPDATE ", "DELETE ", "write_file(", "forget_stored_blocks(");
 
   /** No real lock is released while a request runs, so a real wait can only time out. */
   private static final String PREPARATION =
       "SET lock_timeout = 200; SET " + IDLE_TIMEOUT + " = 0; LISTEN seat; LISTEN terminate";
+
+  /** Takes the place of the standbys' probes. Its first four bytes are a process id. */
+  private static final PostgresMessage SEAT_ENDED =
+      PostgresMessage.of(PostgresMessage.NOTIFICATION, "\0\0\0\0seat", "");
 
   private final SimulatedDatabase server;
   private final Socket client;
@@ -93,9 +97,7 @@ final class SimulatedSession {
   }
 
   private void logIn(Map<String, String> parameters) throws IOException {
-    String options = parameters.getOrDefault("options", "");
-    hasSeat = options.contains("adn.seat=");
-    noteTimeouts(options);
+    noteTimeouts(parameters.getOrDefault("options", ""));
     RealDatabase.Backend real = server.real.connect(parameters);
     backend = Optional.of(real);
     send(real.greeting());
@@ -140,6 +142,7 @@ final class SimulatedSession {
     } else if (sql.startsWith("SET ")) {
       noteTimeouts(sql);
     }
+    hasSeat |= sql.contains("set_config('adn.seat'");
     listens |= sql.startsWith("LISTEN ");
     suffer(fate, Mishap.LATE_ANSWER, Mishap.LOST_ANSWER);
     send(answer);
@@ -248,5 +251,9 @@ final class SimulatedSession {
     backend.ifPresent(RealDatabase.Backend::close);
     backend = Optional.empty();
     Relay.close(client);
+    if (hasSeat) {
+      hasSeat = false;
+      List.copyOf(server.sessions).forEach(session -> session.receive(SEAT_ENDED));
+    }
   }
 }

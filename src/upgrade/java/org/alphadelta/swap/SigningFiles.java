@@ -15,7 +15,6 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
-import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.signing.AttestationSlot;
@@ -66,10 +65,10 @@ record SigningFiles(NodeEnvironment environment) {
 
   /** Returns a reason to block the upgrade if the last recovery has barred the new chains. */
   Optional<Obstacle> makeSignStates(Upgrade upgrade, ValidatorId validator) {
-    if (new ChainDirectory(environment.disk(), environment.home(), upgrade.target()).exists()) {
+    var origin = new SigningOrigin(environment.disk(), environment.home(), validator);
+    if (origin.mustHaveStates(upgrade.target())) {
       requireSignStates(upgrade, validator);
     }
-    var origin = new SigningOrigin(environment.disk(), environment.home(), validator);
     if (!origin.startNode(upgrade.target(), environment.keys().orElseThrow().areRemote())) {
       if (origin.sinceMillis() > 0) {
         return Optional.of(Obstacle.barred(upgrade.target()));

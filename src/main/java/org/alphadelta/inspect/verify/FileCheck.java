@@ -130,7 +130,8 @@ public final class FileCheck {
    * saved in {@code signing/journal.anchor}. This detects a shortened or rewritten journal. The
    * full hash chain is verified later, when the actors replay the journal.
    */
-  public void journal(RecordSource records) {
+  public static void sharedJournal(
+      HomeLayout home, RecordSource records, Consumer<StoreDamage> found) {
     AnchorFindings.begin(home).with(records).stream()
         .map(finding -> new StoreDamage(home.journalAnchor(), 0, finding.sentence()))
         .forEach(found);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import org.alphadelta.consensus.engine.ConsensusLog;
@@ -16,6 +17,7 @@ import org.alphadelta.consensus.engine.LogEntry;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
@@ -48,6 +50,7 @@ public final class SigningCheck {
   /** The keys in the home, oldest first. */
   private final List<PublicKey> held;
 
+  private final List<String> origin = new ArrayList<>();
   private final List<LevelFiles.Torn> torn = new ArrayList<>();
 
   private SigningCheck(HomeLayout home, Consumer<StoreDamage> found) {
@@ -80,10 +83,77 @@ public final class SigningCheck {
     new SigningCheck(home, found).running(genesis);
   }
 
+  /**
+   * Like {@link #run}, for a cluster's machine that takes the seat while its node runs. It reads no
+   * block store, so the engines must compare these files with the blocks. It ignores chains without
+   * signing states.
+   */
+  public static List<LevelFiles.Torn> ofTerm(HomeLayout home, Consumer<StoreDamage> found) {
+    SigningCheck check = new SigningCheck(home, found);
+    List<SignRecord> all = check.states();
+    // A genesis can be large, and is needed only to tell whether this validator is a governor.
+    if (all.stream().anyMatch(check::mayLackAttestation)) {
+      GenesisFiles genesis = GenesisFiles.read(check.disk, home);
+      genesis.current().ifPresent(current -> check.attestations(current, genesis, all));
+    }
+    List<SignRecord> records = check.inUse(all);
+    for (SignRecord alpha : records) {
+      ChainId chain = alpha.chain();
+      for (SignRecord delta : records) {
+        if (chain.kind() == ChainKind.ALPHA
+            && delta.chain().kind() == ChainKind.DELTA
+            && chain.network() == delta.chain().network()
+            && chain.generation() == delta.chain().generation()) {
+          check.logsOfTerm(
+              new GenesisPairId(
+                  chain.network(), chain.generation(), chain.genesis(), delta.chain().genesis()),
+              List.of(alpha, delta));
+        }
+      }
+    }
+    return List.copyOf(check.torn);
+  }
+
+  private boolean mayLackAttestation(SignRecord record) {
+    ChainId chain = record.chain();
+    return chain.kind() == ChainKind.ALPHA
+        && mustHaveAttested(record)
+        && keysOf(record).stream()
+            .map(key -> home.attestation(chain.network().number(), chain.generation(), key))
+            .noneMatch(disk::exists);
+  }
+
+  private void logsOfTerm(GenesisPairId pair, List<SignRecord> states) {
+    // The log of a left pair is copied only if its directory exists, which may have come later.
+    boolean isLeft = states.stream().anyMatch(state -> state.lastHeight().isPresent());
+    for (SignRecord state : states) {
+      Path log = home.consensusLog(pair, state.chain().kind());
+      if (disk.exists(isLeft ? log : home.genesis(pair)) && !disk.exists(home.dropped(pair))) {
+        guarded(() -> log(log, List.of(state), (height, count) -> {}));
+      }
+    }
+  }
+
   private List<SignRecord> running(GenesisFiles genesis) {
-    SigningFolder folder = new SigningFolder(home);
+    List<SignRecord> records = states();
+    genesis.pairs().stream()
+        .map(GenesisSummary::pair)
+        .filter(pair -> !isOnlyFollowed(pair))
+        .flatMap(pair -> new SigningFolder(home).lacking(pair).stream())
+        .forEach(lacking -> found.accept(lacking.damage()));
+    genesis.current().ifPresent(current -> attestations(current, genesis, records));
+    return inUse(records);
+  }
+
+  private boolean isOnlyFollowed(GenesisPairId pair) {
+    return disk.exists(home.clusterKey())
+        && !origin.contains(SigningOrigin.started(pair.chain(ChainKind.DELTA)));
+  }
+
+  /** Checks each file of {@code signing/} by itself, and returns the signing states. */
+  private List<SignRecord> states() {
     List<SignRecord> records = new ArrayList<>();
-    for (SigningFolder.Entry entry : folder.entries()) {
+    for (SigningFolder.Entry entry : new SigningFolder(home).entries()) {
       switch (entry) {
         case SigningFolder.State state -> records.add(state.record());
         case SigningFolder.Attested attested -> {}
@@ -91,11 +161,11 @@ public final class SigningCheck {
       }
     }
     guarded(() -> new CertificateStore(disk, home).all());
-    guarded(() -> SigningOrigin.read(disk, home));
-    genesis.pairs().stream()
-        .flatMap(pair -> folder.lacking(pair.pair()).stream())
-        .forEach(lacking -> found.accept(lacking.damage()));
-    genesis.current().ifPresent(current -> attestations(current, genesis, records));
+    guarded(() -> origin.addAll(SigningOrigin.read(disk, home)));
+    return records;
+  }
+
+  private List<SignRecord> inUse(List<SignRecord> records) {
     return records.stream().filter(record -> !isGivenUp(record, records)).toList();
   }
 
@@ -182,7 +252,7 @@ public final class SigningCheck {
       guarded(() -> requireCertified(blocks, own));
       guarded(
           () ->
-              log(
+              logAndBlocks(
                   home.consensusLog(pair, kind),
                   blocks,
                   own,
@@ -252,8 +322,37 @@ public final class SigningCheck {
         && StoredBlocks.split(blocks).isPresent();
   }
 
-  private void log(Path path, Path blocks, List<SignRecord> states, LongPredicate isShared) {
-    List<SignRecord> signed = states.stream().filter(record -> record.last().isPresent()).toList();
+  private void logAndBlocks(
+      Path path, Path blocks, List<SignRecord> states, LongPredicate isShared) {
+    log(
+        path,
+        states,
+        (height, count) -> {
+          long begun =
+              signed(states).stream()
+                  .map(record -> record.watermark().height())
+                  .reduce(height, Math::max);
+          long stored = begun > 1 ? reach(blocks, isShared) : 0;
+          if (begun > stored + 1 && needsNoMoreBlocks(states, blocks)) {
+            return;
+          }
+          requireBlocks(blocks, stored, begun);
+          signed(states).stream()
+              .filter(record -> record.watermark().height() > stored)
+              .forEach(record -> requireAll(path, record, height, count));
+        });
+  }
+
+  private static List<SignRecord> signed(List<SignRecord> states) {
+    return states.stream().filter(record -> record.last().isPresent()).toList();
+  }
+
+  /**
+   * Compares a log with the signing states. {@code then} gets its height and its number of own
+   * messages.
+   */
+  private void log(Path path, List<SignRecord> states, BiConsumer<Long, Long> then) {
+    List<SignRecord> signed = signed(states);
     if (isEmpty(path)) {
       signed.forEach(record -> found.accept(forgotten(path, record)));
       return;
@@ -265,18 +364,7 @@ public final class SigningCheck {
       long count = readOwn(log, own);
       signed.forEach(record -> requireOwn(path, record, own));
       signed.forEach(record -> requireNewest(record, own));
-      long begun =
-          signed.stream()
-              .map(record -> record.watermark().height())
-              .reduce(log.height(), Math::max);
-      long stored = begun > 1 ? reach(blocks, isShared) : 0;
-      if (begun > stored + 1 && needsNoMoreBlocks(states, blocks)) {
-        return;
-      }
-      requireBlocks(blocks, stored, begun);
-      signed.stream()
-          .filter(record -> record.watermark().height() > stored)
-          .forEach(record -> requireAll(path, record, log.height(), count));
+      then.accept(log.height(), count);
     } catch (IOException e) {
       throw new StoreDamage(path, 0, String.valueOf(e.getMessage()));
     } finally {

@@ -251,8 +251,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
   public boolean startNode(GenesisPairId pair, boolean hasSigner) {
     if (!hasSigner) {
       barIfLeft(pair);
-      // An old copy of signing/ does not list the chains that the home has run since.
-      return (hasStates(pair) || !new ChainDirectory(disk, home, pair).exists()) && start(pair);
+      return (hasStates(pair) || !mustHaveStates(pair)) && start(pair);
     }
     for (ChainKind kind : ChainKind.values()) {
       if (!disk.exists(home.signState(pair.chain(kind), validator))) {
@@ -281,6 +280,15 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
   /** Returns whether the last recovery was on later chains than this one. */
   public boolean isRecoveredBeyond(ChainId chain) {
     return recovered().filter(last -> last.chain().isLaterThan(chain)).isPresent();
+  }
+
+  /**
+   * Returns whether the home's chains show that a pair has had signing states, which an old copy of
+   * {@code signing/} would not list. They show nothing in a cluster, whose machines also follow
+   * chains without signing.
+   */
+  public boolean mustHaveStates(GenesisPairId pair) {
+    return !disk.exists(home.clusterKey()) && new ChainDirectory(disk, home, pair).exists();
   }
 
   public boolean hasStates(GenesisPairId pair) {
@@ -344,7 +352,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
     return "validator " + validator.hex();
   }
 
-  private static String started(ChainId chain) {
+  static String started(ChainId chain) {
     return "started " + chain.genesis().hex();
   }
 }

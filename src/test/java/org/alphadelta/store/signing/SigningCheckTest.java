@@ -36,6 +36,7 @@ import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.genesis.GenesisFiles;
@@ -115,6 +116,41 @@ class SigningCheckTest {
     }
     log.sync();
     log.close();
+  }
+
+  private List<Path> damagedInTerm() {
+    List<Path> found = new ArrayList<>();
+    SigningCheck.ofTerm(home, damage -> found.add(damage.file()));
+    return found;
+  }
+
+  @Test
+  void aTermChecksItsSigningFilesButNotTheBlocks() throws IOException {
+    OwnMessage later = vote(VoteType.PREVOTE, 9, Optional.empty());
+    logs(9, later);
+    assertThat(damagedInTerm()).containsExactly(home.signState(ALPHA, new ValidatorId(KEY)));
+    hasSigned(later);
+    assertThat(damagedInTerm()).isEmpty();
+    Path slot = home.attestation(NetworkId.DEVNET.number(), 0, KEY);
+    Path log = home.consensusLog(PAIR.id(), ChainKind.ALPHA);
+    Files.delete(slot);
+    Files.delete(log);
+    assertThat(damagedInTerm()).containsExactly(slot, log);
+  }
+
+  @Test
+  void chainsShowALostSigningStateInAClusterOnlyIfTheOriginListsThem() throws IOException {
+    new FileTree(disk, home.signing()).delete();
+    SigningOrigin origin = new SigningOrigin(disk, home, new ValidatorId(KEY));
+    origin.declareNew();
+    assertThat(origin.startNode(PAIR.id(), false)).isFalse();
+    Files.write(home.clusterKey(), new byte[1]);
+    assertThat(damages()).isEmpty();
+    assertThat(damagedInTerm()).isEmpty();
+    assertThat(origin.startNode(PAIR.id(), false)).isTrue();
+    Files.delete(home.signState(ALPHA, new ValidatorId(KEY)));
+    assertThat(origin.startNode(PAIR.id(), false)).isFalse();
+    assertThat(damages()).hasSize(1);
   }
 
   private List<String> damages() {

@@ -4,12 +4,14 @@ import akka.actor.setup.ActorSystemSetup;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Properties;
 import org.alphadelta.actor.machine.MachineLink;
 import org.alphadelta.actor.machine.MachinePort;
 import org.alphadelta.actor.machine.Membership;
 import org.alphadelta.actor.machine.MembershipSettings;
+import org.alphadelta.cluster.MachineSession;
 import org.postgresql.Driver;
 import org.postgresql.hostchooser.GlobalHostStatusTracker;
 import org.postgresql.hostchooser.HostStatus;
@@ -24,6 +26,15 @@ public final class ClusterCalls {
   public static MachineLink link(
       MembershipSettings settings, ActorSystemSetup setup, MachinePort machine) {
     return new SimulatedLink(settings, machine);
+  }
+
+  /**
+   * The simulated server announces the end of a holder's session, which spares a run the probes.
+   */
+  @Replaces(MachineSession.class)
+  public static void awaitChangeOrEnd(MachineSession self, long epoch, Duration atMost)
+      throws SQLException {
+    self.awaitChange(atMost);
   }
 
   /** The JDK would not find the sandbox's copy of the driver. */

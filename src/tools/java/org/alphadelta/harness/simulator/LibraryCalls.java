@@ -43,9 +43,6 @@ public final class LibraryCalls {
     LoggerContext loggers = loggers();
     loggers.setMDCAdapter(new LogbackMDCAdapter());
     loggers.getLogger("akka").setLevel(Level.WARN);
-    // Their loggers are static, and would write to the first process that has used them.
-    List.of("slick", "com.zaxxer.hikari", "akka.persistence.jdbc")
-        .forEach(name -> loggers.getLogger(name).setLevel(Level.OFF));
     List.of("adn.node.listening", "adn.node.stopped", "adn.seat")
         .forEach(name -> loggers.getLogger(name).setLevel(Level.INFO));
     LogAppender appender = new LogAppender();

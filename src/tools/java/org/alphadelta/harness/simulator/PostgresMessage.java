@@ -35,7 +35,7 @@ public record PostgresMessage(char type, byte[] body) {
   private static final String VERSION = "\0\3\0\0";
 
   /** Returns a message of zero-terminated texts. */
-  static PostgresMessage of(char type, String... texts) {
+  public static PostgresMessage of(char type, String... texts) {
     return new PostgresMessage(type, (String.join("\0", texts) + "\0").getBytes(UTF_8));
   }
 

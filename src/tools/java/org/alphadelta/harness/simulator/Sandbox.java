@@ -48,8 +48,6 @@ public final class Sandbox extends URLClassLoader {
           "org.alphadelta.",
           "akka.",
           "scala.",
-          "slick.",
-          "com.zaxxer.hikari.",
           "org.postgresql.",
           "com.google.common.",
           "com.google.thirdparty.",

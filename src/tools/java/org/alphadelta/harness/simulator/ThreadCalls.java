@@ -8,8 +8,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionHandler;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -127,12 +125,6 @@ public final class ThreadCalls {
       BlockingQueue<Runnable> queue,
       ThreadFactory threads) {
     return new ThreadPoolExecutor(most, most, idle, unit, queue, threads);
-  }
-
-  @Replaces(value = ScheduledThreadPoolExecutor.class, name = Replaces.CONSTRUCTOR)
-  public static ScheduledThreadPoolExecutor newScheduler(
-      int size, ThreadFactory threads, RejectedExecutionHandler handler) {
-    return new SimulatedScheduler();
   }
 
   @Replaces(ThreadPoolExecutor.class)
