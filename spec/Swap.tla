@@ -93,7 +93,7 @@ Sync(v, c) ==
 
 (* A node that is behind need not catch up. The certificate gives it        *)
 (* Alpha's limit, and Delta's accounts prove that Delta no longer needs its *)
-(* vote (PairDeparture.java).                                               *)
+(* vote (PairState.java).                                                   *)
 ClosedElsewhere(v) == node[v].accounts["delta"] # None
 Limit(v, c) ==
     IF HasLeft(v, c) THEN Split(c)

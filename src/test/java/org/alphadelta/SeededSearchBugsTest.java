@@ -75,7 +75,7 @@ class SeededSearchBugsTest {
         bug(
             "SPEC_LEAVES_DELTA_EARLY",
             SWAP,
-            edit("actor.chain.PairDeparture", "closedElsewhere && !closed", "!closed")),
+            edit("actor.chain.PairState", "isClosedElsewhere && !hasLeft()", "!hasLeft()")),
         bug(
             "SPEC_START_BEFORE_MARK",
             SWAP,

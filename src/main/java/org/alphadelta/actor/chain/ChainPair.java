@@ -29,12 +29,10 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.genesis.SignedAttestation;
-import org.alphadelta.genesis.Standing;
 import org.alphadelta.genesis.Standings;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
@@ -177,15 +175,6 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-  /** How long an ended pair still says what became of its pending transactions. */
-  private static final Duration REST_AFTER = Duration.ofMinutes(1);
-
-  /**
-   * A left pair rests before its splits if no peer supplies a block for this long. The next start
-   * tries again.
-   */
-  private static final Duration GIVE_UP_AFTER = Duration.ofMinutes(10);
-
   /**
    * A left pair's store is released when it has not been read for this long, or at most twice that.
    */
@@ -199,7 +188,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private final ChainEnvironment environment;
   private final PairLinks links;
   private final PairChains chains;
-  private final PairDeparture departure = new PairDeparture();
+
   private final ChainViews views = new ChainViews();
 
   /** The chains whose consensus waits for a checkpoint or for the end of a dispute. */
@@ -213,10 +202,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   private Standings standings;
 
-  /** Whether peers and clients can only read these chains. */
-  private boolean isClosed;
-
-  private boolean isResting;
+  private PairState state = PairState.OPENED;
 
   /** The number of polls since the last block. */
   private long quietPolls;
@@ -250,7 +236,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     this.pair = setup.pair();
     this.environment = setup.environment();
     this.links = setup.links();
-    this.advancedMillis = environment.monotonic().millis() - REST_AFTER.toMillis();
+    this.advancedMillis = environment.monotonic().millis() - PairState.REST_AFTER.toMillis();
     this.watermarks = RaisedWatermarks.of(environment.node());
     this.monitor = new PairMonitor(environment);
     this.reports =
@@ -274,7 +260,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
             DispatcherSelector.blocking());
     ActorRef<Command> self = context.getSelf();
     this.chains = new PairChains(opener, kind -> self.tell(new Loaded(kind)));
-    links.serve(pair, chains.open(), isClosed);
+    links.serve(pair, chains.open(), state.isClosed());
     timers.startTimerWithFixedDelay(new PollDue(), POLL_INTERVAL);
     timers.startTimerWithFixedDelay(new ReleaseDue(), RELEASE_AFTER);
     // This comes last, because an actor whose constructor fails gets no PostStop.
@@ -296,7 +282,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     switch (command) {
       case StartDelta start -> chains.wantDelta();
       case AccountsReady ready -> chains.load();
-      case ClosedElsewhere proven -> departure.closedElsewhere();
+      case ClosedElsewhere proven -> state = state.closedElsewhere();
       case Loaded(ChainKind kind) -> loaded(kind);
       case Run(ChainKind kind) -> run(kind);
       case LeaveAlpha(long height) -> leaveAlpha(height);
@@ -307,7 +293,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       }
       case Submit(ChainKind kind, Draft draft, var replyTo) ->
           to(kind)
-              .filter(chain -> !isResting)
+              .filter(chain -> !state.isResting())
               .ifPresentOrElse(
                   chain -> chain.mempool().tell(new Mempool.Submit(draft, replyTo)),
                   () -> replyTo.ifPresent(to -> to.tell(notOpen(kind))));
@@ -335,7 +321,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       }
       case PollDue due -> poll();
       case ReleaseDue due -> {
-        if (isLeft()) {
+        if (rules().isLeft()) {
           chains.open().values().forEach(chain -> chain.store().releaseIfUnused());
         }
       }
@@ -363,60 +349,34 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     if (kind == ChainKind.ALPHA) {
       stopAlpha();
     }
-    links.serve(pair, chains.open(), isClosed);
+    links.serve(pair, chains.open(), state.isClosed());
   }
 
   private void leaveAlpha(long height) {
-    departure.leaveAlpha(height);
+    state = state.leaveAlpha(height);
     stopAlpha();
     endAtSplits();
-    if (isResting) { // nothing can sign any more, and the next start marks the signing states
-      departure.closedElsewhere();
+    if (state
+        .isResting()) { // nothing can sign any more, and the next start marks the signing states
       marked(ChainKind.ALPHA);
       marked(ChainKind.DELTA);
-    } else if (hasSplit(ChainKind.DELTA)) { // a validator that had stayed may get no further block
+    } else if (rules()
+        .hasSplit(ChainKind.DELTA)) { // a validator that had stayed may get no further block
       driveConsensus(ChainKind.DELTA);
     }
   }
 
-  private boolean isLeft() {
-    return standings.of(pair.id()) == Standing.LEFT;
-  }
-
-  private boolean endsAtSplit() {
-    return departure.alphaLimit().isPresent()
-        || views
-            .get(ChainKind.ALPHA)
-            .filter(alpha -> standings.endsAtSplit(pair.id(), alpha.head()))
-            .isPresent();
-  }
-
-  /** Returns whether a chain has reached its split, and this node goes no further. */
-  private boolean hasEnded(ChainKind kind) {
-    return hasSplit(kind) && endsAtSplit();
-  }
-
-  private boolean hasSplit(ChainKind kind) {
-    return views.get(kind).filter(view -> view.head().split().isPresent()).isPresent();
-  }
-
   private void endAtSplits() {
-    if (hasSplit(ChainKind.ALPHA)) {
-      BlockFetcher.Command end = new BlockFetcher.EndAtSplit(endsAtSplit());
+    if (rules().hasSplit(ChainKind.ALPHA)) {
+      BlockFetcher.Command end = new BlockFetcher.EndAtSplit(rules().endsAtSplit());
       chains.open().values().forEach(chain -> chain.peerSide().fetcher().tell(end));
     }
-  }
-
-  /** Returns whether this validator leaves in an upgrade, and has not ended its signing yet. */
-  private boolean isLeaving() {
-    return !departure.isClosed()
-        && (departure.alphaLimit().isPresent() || lifecycle().leavesInUpgrade());
   }
 
   private void stopAlpha() {
     to(ChainKind.ALPHA)
         .ifPresentOrElse(
-            alpha -> departure.alphaLimit().ifPresent(alpha.consensus()::tell),
+            alpha -> state.alphaLimit().ifPresent(alpha.consensus()::tell),
             // Alpha may never get its accounts. If it does, it gets the limit before any height.
             () -> links.node().tell(new AlphaMarked(pair.id())));
   }
@@ -447,18 +407,11 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       case ChainLedger.Postponed(ChainKind kind, CertifiedBlock decided) ->
           chain(kind).peerSide().fetcher().tell(new BlockFetcher.Keep(decided));
       case ChainLedger.Contradicted contradicted ->
-          fault(contradicted.reason(), !stopsAt(contradicted));
-      case ChainLedger.RulesUnknown(String reason) -> fault(reason, isLeft(), RulesUnknown::new);
-      case ChainLedger.Damaged(String reason) -> fault(reason, isLeft() && !isLeaving());
+          fault(contradicted.reason(), !rules().stopsAt(contradicted));
+      case ChainLedger.RulesUnknown(String reason) ->
+          fault(reason, rules().isLeft(), RulesUnknown::new);
+      case ChainLedger.Damaged(String reason) -> fault(reason, rules().isObsolete());
     }
-  }
-
-  private boolean stopsAt(ChainLedger.Contradicted fault) {
-    return views
-        .get(fault.kind())
-        .filter(view -> !fault.isAgainstPin())
-        .map(view -> standings.stopsAtInvalidBlock(pair.id(), view.head()))
-        .orElse(!isLeft());
   }
 
   private void fault(String reason, boolean isHarmless) {
@@ -479,18 +432,18 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private void onConsensus(Consensus.Notification notification) {
     switch (notification) {
       case Consensus.EvidenceFound found ->
-          links.keep(pair.id().chain(found.kind()), found.evidence(), isLeft());
+          links.keep(pair.id().chain(found.kind()), found.evidence(), rules().isLeft());
       case Consensus.Marked mark -> marked(mark.kind());
-      case Consensus.SafetyStop stop -> fault(stop.reason(), isLeft() && !isLeaving());
+      case Consensus.SafetyStop stop -> fault(stop.reason(), rules().isObsolete());
     }
   }
 
   /** Only an upgrade waits for terminal marks. A removed validator goes on as a follower. */
   private void marked(ChainKind kind) {
-    if (departure.alphaLimit().isEmpty() && !lifecycle().leavesInUpgrade()) {
+    if (state.alphaLimit().isEmpty() && !lifecycle().leavesInUpgrade()) {
       return;
     }
-    departure.marked(kind);
+    state = state.marked(kind);
     if (kind == ChainKind.ALPHA) {
       links.node().tell(new AlphaMarked(pair.id()));
     }
@@ -551,10 +504,12 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       unproven.add(kind);
     } else {
       unproven.remove(kind);
-      now.next(kind)
-          .filter(command -> !(command instanceof Consensus.Start && hasEnded(kind)))
-          .ifPresent(command -> chain(kind).consensus().tell(command));
+      rules().next(kind).ifPresent(command -> chain(kind).consensus().tell(command));
     }
+  }
+
+  private PairRules rules() {
+    return new PairRules(pair.id(), state, standings, lifecycle());
   }
 
   private PairLifecycle lifecycle() {
@@ -562,45 +517,34 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
         environment.node().keys(),
         views.get(ChainKind.ALPHA).map(ChainLedger.View::head),
         views.get(ChainKind.DELTA).map(ChainLedger.View::head),
-        departure.isClosed(),
-        departure.alphaLimit().isPresent());
+        state.hasLeft(),
+        state.alphaLimit().isPresent());
   }
 
-  /** Chains that a certificate proves to be further on are not stalled, even if this node is. */
   private Committee awaited(ChainKind kind) {
-    long height = views.get(ChainKind.ALPHA).map(ChainLedger.View::height).orElse(0L);
-    return departure.isBeyond(height)
-            || unproven.contains(kind)
-            || hasEnded(kind)
-            || (isLeft() && !isLeaving())
-        ? Committee.EMPTY
-        : lifecycle().awaited(kind);
+    return unproven.contains(kind) ? Committee.EMPTY : rules().awaited(kind);
   }
 
   private void closeIfOver() {
-    boolean hasLeft = departure.closes(lifecycle().over());
-    // An archive has no other chains, and goes on dialling the peers of these.
-    boolean hasFollowed =
-        !standings.rule().isArchive() && !isLeaving() && hasEnded(ChainKind.DELTA);
-    if (hasLeft || (!isClosed && hasFollowed)) {
-      close();
-    }
+    become(state.closeIfOver(rules().facts()));
   }
 
-  private void close() {
-    isClosed = true;
-    if (!isResting) {
-      links.serve(pair, chains.open(), isClosed);
+  private void become(PairState next) {
+    PairState before = state;
+    state = next;
+    if (!next.equals(before)) {
+      if (!before.isResting()) {
+        links.serve(pair, chains.open(), true);
+      }
+      links.node().tell(new Closed(pair.id()));
+      progress(ChainKind.ALPHA);
+      progress(ChainKind.DELTA);
     }
-    links.node().tell(new Closed(pair.id()));
-    progress(ChainKind.ALPHA);
-    progress(ChainKind.DELTA);
   }
 
   /** Stops everything but the block servers. The node keeps the last status of each chain. */
   private void rest() {
-    close();
-    isResting = true;
+
     timers.cancel(new PollDue());
     chains
         .open()
@@ -612,23 +556,15 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     links.rest(pair.id(), chains.open());
   }
 
-  private boolean mayRest() {
-    Duration quiet = Duration.ofMillis(environment.monotonic().millis() - advancedMillis);
-    return isLeft()
-        && views.get(ChainKind.ALPHA).isPresent()
-        && views.get(ChainKind.DELTA).isPresent()
-        && (isClosed
-            ? !isLeaving() && quiet.compareTo(REST_AFTER) >= 0
-            : !hasSplit(ChainKind.ALPHA) && quiet.compareTo(GIVE_UP_AFTER) >= 0);
-  }
-
   private void poll() {
-    if (mayRest()) {
+    Duration quiet = Duration.ofMillis(environment.monotonic().millis() - advancedMillis);
+    become(state.restIfQuiet(rules().facts(), quiet));
+    if (state.isResting()) {
       rest();
       return;
     }
     leaveIfBarred();
-    if (departure.alphaLimit().isEmpty()) {
+    if (state.alphaLimit().isEmpty()) {
       watermarks.lastHeight(pair.id().chain(ChainKind.ALPHA)).ifPresent(this::leaveIfChosen);
     }
     List.copyOf(unproven).forEach(this::driveConsensus);
@@ -641,7 +577,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
                     key.brief()));
     views
         .get(ChainKind.DELTA)
-        .flatMap(view -> departure.deltaLimit(view.head()))
+        .flatMap(view -> state.deltaLimit(view.head()))
         .ifPresent(limit -> chain(ChainKind.DELTA).consensus().tell(limit));
     chains
         .open()
@@ -672,11 +608,11 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       if (UpgradeCertificates.source(upgrade).equals(pair.id())
           && standings.leavesWhenBarred(upgrade)) {
         // At the split, a Yes voter is already on its way.
-        if (isStuck || (hasSplit(ChainKind.ALPHA) && !endsAtSplit())) {
+        if (isStuck || (rules().hasSplit(ChainKind.ALPHA) && !rules().endsAtSplit())) {
           follow(upgrade);
         }
         if (isStuck) {
-          departure.closedElsewhere();
+          state = state.closedElsewhere();
           if (views.get(ChainKind.DELTA).isEmpty()) { // it may never get its inherited accounts
             reports.skipDelta();
           }
@@ -698,15 +634,6 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
         .ifPresent(to -> to.tell(new UpgradeProtocol.Activate(pair.id(), upgrade, true)));
   }
 
-  private Activity activity(ChainHead head) {
-    if (isClosed) {
-      return Activity.ARCHIVED;
-    }
-    Activity activity =
-        hasEnded(head.kind()) ? Activity.STOPPED : lifecycle().activity(head.kind());
-    return lifecycle().isMember(head) ? watermarks.activity(activity, head) : activity;
-  }
-
   private void progress(ChainKind kind) {
     views
         .get(kind)
@@ -718,18 +645,19 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
                       kind,
                       view,
                       monitor.round(kind),
-                      activity(view.head()),
+                      rules().activity(view.head(), watermarks),
                       monitor.votedHeight(kind),
                       watermarks.withheldHeight(view.head().chain()),
                       watermarks.bar(view.head().chain()),
-                      isClosed ? Liveness.IDLE : monitor.liveness(kind),
-                      monitor.freshness(view, awaited(kind), hasEnded(kind)),
+                      state.isClosed() ? Liveness.IDLE : monitor.liveness(kind),
+                      monitor.freshness(view, awaited(kind), rules().hasEnded(kind)),
                       monitor.clockAheadMillis(),
                       monitor.trouble(kind)),
                   environment.monotonic().millis());
-              reports.progress(kind, view, departure.isClosed());
+              reports.progress(kind, view, state.hasLeft());
               if (environment.settings().clustered()) {
-                monitor.reportDuty(view.head(), activity(view.head()), awaited(kind));
+                monitor.reportDuty(
+                    view.head(), rules().activity(view.head(), watermarks), awaited(kind));
               }
             });
   }

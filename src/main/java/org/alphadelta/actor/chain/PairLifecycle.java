@@ -200,7 +200,7 @@ record PairLifecycle(
         || keys.flatMap(held -> head.filter(h -> h.leftInUpgrade(held::holds))).isPresent();
   }
 
-  private Optional<ChainHead> head(ChainKind kind) {
+  Optional<ChainHead> head(ChainKind kind) {
     return switch (kind) {
       case ALPHA -> alpha;
       case DELTA -> delta;

@@ -2,6 +2,7 @@ package org.alphadelta.actor.chain;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.core.chain.ChainKind;
@@ -9,11 +10,10 @@ import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.ledger.ChainHead;
 
 /**
- * Connects {@link PairLifecycle} and {@link PairDeparture} as {@link ChainPair} does, without
- * actors.
+ * Connects {@link PairLifecycle} and {@link PairState} as {@link ChainPair} does, without actors.
  */
 public final class ReplayedPair {
-  private final PairDeparture departure = new PairDeparture();
+  private PairState state = PairState.OPENED;
   private final ValidatorKeys keys;
   private final Function<ChainKind, ChainHead> heads;
 
@@ -23,19 +23,20 @@ public final class ReplayedPair {
   }
 
   public void leaveAlpha(long height) {
-    departure.leaveAlpha(height);
+    state = state.leaveAlpha(height);
   }
 
   public void closedElsewhere() {
-    departure.closedElsewhere();
+    state = state.closedElsewhere();
   }
 
   public void marked(ChainKind kind) {
-    departure.marked(kind);
+    state = state.marked(kind);
   }
 
   public boolean isClosed() {
-    return departure.closes(lifecycle().over()) || departure.isClosed();
+    state = state.closeIfOver(lifecycle().over() ? Set.of(PairState.Fact.BOTH_DEPARTED) : Set.of());
+    return state.hasLeft();
   }
 
   /** Returns whether consensus is told to start the chain's next height. */
@@ -46,7 +47,7 @@ public final class ReplayedPair {
   /** Returns the heights after which consensus is told to stop. */
   public List<Long> limits(ChainKind kind) {
     Optional<Consensus.StopAfter> early =
-        kind == ChainKind.ALPHA ? departure.alphaLimit() : departure.deltaLimit(heads.apply(kind));
+        kind == ChainKind.ALPHA ? state.alphaLimit() : state.deltaLimit(heads.apply(kind));
     return Stream.concat(lifecycle().next(kind).stream(), early.stream())
         .filter(Consensus.StopAfter.class::isInstance)
         .map(stop -> ((Consensus.StopAfter) stop).height())
@@ -58,7 +59,7 @@ public final class ReplayedPair {
         Optional.of(keys),
         Optional.of(heads.apply(ChainKind.ALPHA)),
         Optional.of(heads.apply(ChainKind.DELTA)),
-        departure.isClosed(),
-        departure.alphaLimit().isPresent());
+        state.hasLeft(),
+        state.alphaLimit().isPresent());
   }
 }
