@@ -531,8 +531,7 @@ final class NodeProcess {
             nodeKey.publicKey(),
             clock,
             MonotonicClock.system(),
-            storage.others().heights(),
-            storage.others().blocks()),
+            storage.others().heights()),
         journaling,
         new Term(
             environment,

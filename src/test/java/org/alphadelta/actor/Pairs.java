@@ -49,7 +49,6 @@ import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.GovernanceSnapshots;
 import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.chain.Retention;
@@ -163,8 +162,7 @@ public final class Pairs {
         nodeKey,
         wallClock,
         clock,
-        new MemberHeights(MonotonicClock.system()),
-        SharedBlocks.NONE);
+        new MemberHeights(MonotonicClock.system()));
   }
 
   public static ProposalTerms terms(GenesisPair source, GenesisPair target, long activation) {

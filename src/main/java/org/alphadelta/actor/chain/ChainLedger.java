@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.Stop;
 import org.alphadelta.actor.WithTimers;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.SignedVote;
@@ -94,6 +95,15 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   /** The chain head after a {@link Take}. It is unchanged if the batch cannot be applied yet. */
   record Taken(ChainHead head) implements LocalMessage {}
 
+  /**
+   * Applies the blocks that a cluster's other machines have shared, and shares the head and all
+   * later blocks. {@link CaughtUp} follows the last {@link Advanced}.
+   */
+  record CatchUp(SharedBlocks blocks) implements Command {}
+
+  /** Ends the sharing, and runs {@code then}. */
+  record StopSharing(Runnable then) implements Command {}
+
   private record RetryDue() implements Command {}
 
   /** Continues verifying the transaction signatures of a proposed block. */
@@ -149,6 +159,13 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   /** This build lacks the version of the rules for the next block. The chain cannot go on. */
   record RulesUnknown(String reason) implements Notification {}
 
+  record CaughtUp(ChainKind kind) implements Notification {}
+
+  /**
+   * The ledger goes on without sharing. It says so before it reports a block that is not shared.
+   */
+  record SharingFailed(Stop why) implements Notification {}
+
   /** A reader on any thread has found damage in the block store. The node must stop. */
   record Damaged(String reason) implements Notification {}
 
@@ -168,7 +185,6 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   private final NodeMetrics metrics;
   private final Genesis genesis;
   private final BlockStore store;
-  private final SharedBlocks shared;
   private final AlphaView alpha;
   private final ActorRef<Notification> pair;
   private final Function<Committee, Optional<PublicKey>> selfIn;
@@ -181,6 +197,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   /** The consensus actor, which receives the results of validation. */
   private Optional<ActorRef<Answer>> consensus = Optional.empty();
 
+  private SharedBlocks shared = SharedBlocks.NONE;
   private ChainHead head;
   private long signedHeight;
 
@@ -209,7 +226,6 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     this.genesis = chain.genesis();
     this.head = chain.head();
     this.store = chain.store();
-    this.shared = environment.settings().shared();
     this.alpha = chain.alpha();
     this.pair = pair;
     this.selfIn = environment::selfIn;
@@ -225,10 +241,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     this.signedHeight = own.newest(store, head.height());
     recordHistory();
     timers.startTimerWithFixedDelay(new RetryDue(), RETRY_EVERY);
-    tell(
-        List.of(),
-        store.certified(signedHeight).map(newest -> own.in(newest.certificate())).orElse(List.of()),
-        List.of());
+    tell(List.of(), List.of(), List.of());
   }
 
   @Override
@@ -245,6 +258,11 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
       case Take(BlockBatch batch, ActorRef<Taken> replyTo) -> {
         take(batch);
         replyTo.tell(new Taken(head));
+      }
+      case CatchUp(SharedBlocks blocks) -> catchUp(blocks);
+      case StopSharing(Runnable then) -> {
+        shared = SharedBlocks.NONE;
+        then.run();
       }
       case AlphaAdvanced advanced -> validateHeld();
       case ClockCompared compared -> pair.tell(compared);
@@ -359,6 +377,45 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     }
   }
 
+  /** Shared blocks are validated like those of a peer. */
+  private void catchUp(SharedBlocks blocks) {
+    for (long before = -1; head.height() > before; ) {
+      before = head.height();
+      if (lacksRules()) {
+        return;
+      }
+      Optional<BlockBatch> next;
+      try {
+        next = blocks.batch(head.chain(), head.nextHeight());
+      } catch (RuntimeException failure) {
+        sharingFailed(failure);
+        return;
+      }
+      if (next.isPresent()
+          && Ledger.apply(head, next.get(), alpha, verifier)
+              instanceof LedgerStep.Applied applied) {
+        advance(applied, List.of());
+      }
+    }
+    shared = blocks;
+    // This machine may have the only copy, and must not sign on top of it and then fail.
+    store.certified(head.height()).map(BlockBatch::of).ifPresent(this::share);
+    pair.tell(new CaughtUp(kind()));
+  }
+
+  private void share(BlockBatch batch) {
+    try {
+      shared.share(head.chain(), batch);
+    } catch (RuntimeException failure) {
+      sharingFailed(failure);
+    }
+  }
+
+  private void sharingFailed(RuntimeException failure) {
+    shared = SharedBlocks.NONE;
+    pair.tell(new SharingFailed(Stop.of("ledger-" + kind().label(), failure)));
+  }
+
   private void advance(LedgerStep.Applied applied, List<SignedVote> shown) {
     BlockBatch batch = applied.batch();
     for (Block block : batch.blocks()) {
@@ -367,7 +424,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
       }
     }
     List<PublicKey> signers = Attendance.signers(batch, head.committee());
-    shared.share(head.chain(), batch);
+    share(batch);
     store(applied);
     if (batch.last().block().header().endsEpoch() || batch.height() == 1) {
       recordHistory();

@@ -1,14 +1,17 @@
 package org.alphadelta.actor.chain;
 
+import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.PostStop;
+import akka.actor.typed.Scheduler;
 import akka.actor.typed.Signal;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +21,8 @@ import org.alphadelta.actor.ChildFailures;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.Replies;
-import org.alphadelta.actor.UpgradeProtocol;
+import org.alphadelta.actor.Stop;
+import org.alphadelta.actor.Term;
 import org.alphadelta.actor.Watchdog;
 import org.alphadelta.actor.WithTimers;
 import org.alphadelta.consensus.signing.Bar;
@@ -26,22 +30,21 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.Standings;
 import org.alphadelta.genesis.UpgradeCertificate;
-import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.log.LogCode;
 
 /**
  * Runs an Alpha chain and its Delta chain. This actor opens their stores and starts their actors.
- * After each block it starts consensus on the next height, if one of this validator's keys is in
- * the committee. A node that the committee does not name, or no longer names, follows the chains.
+ * While a term is attached ({@link PairTerm}), it starts consensus on each height whose committee
+ * has one of the term's keys. Otherwise it follows the chains.
  *
  * <p>A validator that voted for an approved upgrade leaves these chains. It stops signing on Alpha
  * at the upgrade's activation height, and on Delta after the Delta block that refers to that Alpha
@@ -49,19 +52,31 @@ import org.alphadelta.log.LogCode;
  * ends the chains at the same two splits ({@link Standings#endsAtSplit}).
  *
  * <p>Once the node runs later chains, a pair that has ended comes to rest. Only its block servers
- * remain, and its stores are open only while somebody reads them.
+ * remain, and its stores are open only while somebody reads them. {@link PairState} lists these
+ * transitions.
  */
 public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command> {
 
   public sealed interface Command extends LocalMessage {}
 
-  /** Starts the Delta chain in addition to Alpha. */
+  /**
+   * Lets a term work on Alpha, and perhaps on Delta. A repeat changes nothing, but may add Delta.
+   */
+  public record Attach(Term term, TermLinks links, boolean withDelta) implements Command {}
+
+  /**
+   * Ends the work of the term, if any. After the reply, nothing signs, shares or has its files
+   * open.
+   */
+  public record Detach(ActorRef<Done> replyTo) implements Command {}
+
+  /** Opens the Delta chain in addition to Alpha. */
   public record StartDelta() implements Command {}
 
   /**
    * Makes this validator leave Alpha because of an upgrade. {@code height} is stored on disk as the
    * last Alpha height at which the validator may sign, even if this node has not reached that
-   * height yet. {@link AlphaMarked} confirms the write.
+   * height yet. {@link AlphaMarked} confirms the write, in this term and in each later one.
    */
   public record LeaveAlpha(long height) implements Command {}
 
@@ -120,7 +135,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   /** A remote signer has named its keys, which a stalled chain may be waiting for. */
   private record KeysChanged() implements Command {}
 
-  private record ConsensusStopped(ChainKind kind) implements Command {}
+  private record Released(ActorRef<?> actor) implements Command {}
 
   private record Polled(ChainKind kind, Optional<Consensus.Progress> standing) implements Command {}
 
@@ -132,10 +147,11 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   /**
    * The status of a chain. Sent when the chain opens, after every block and once a second.
    *
-   * @param votedHeight the newest height at which this process has sent a vote, or 0
+   * @param votedHeight the newest height at which this term has sent a vote, or 0
    * @param withheldHeight the last height at which a raised watermark forbids signing, or 0
    * @param bar why the validator never signs on this chain again, if so
    * @param clockAheadMillis this machine's clock minus the members' clocks; 0 if unknown
+   * @param isAttached whether a term works on the chain, and has caught up
    */
   public record Advanced(
       GenesisPairId pair,
@@ -149,7 +165,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       Liveness liveness,
       Freshness freshness,
       long clockAheadMillis,
-      ChainTrouble trouble)
+      ChainTrouble trouble,
+      boolean isAttached)
       implements Notification {}
 
   /**
@@ -180,8 +197,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
    */
   private static final Duration RELEASE_AFTER = Duration.ofSeconds(10);
 
-  /** A node leaves barred chains without their last blocks if none arrives in this many polls. */
-  private static final int BARRED_PATIENCE_POLLS = 15;
+  /** The most evidence that waits for the next term. */
+  private static final int MAX_UNKEPT = 64;
 
   private final TimerScheduler<Command> timers;
   private final GenesisPair pair;
@@ -195,8 +212,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private final Set<ChainKind> unproven = EnumSet.noneOf(ChainKind.class);
 
   private final PairMonitor monitor;
-  private final RaisedWatermarks watermarks;
-  private final PairReports reports;
+  private final TermRelease release = new TermRelease();
+  private final List<Consensus.EvidenceFound> unkept = new ArrayList<>();
   private final Runnable unsubscribe;
   private final ActorRef<SnapshotWriter.Command> snapshots;
 
@@ -204,8 +221,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   private PairState state = PairState.OPENED;
 
-  /** The number of polls since the last block. */
-  private long quietPolls;
+  /** The term is kept until it is released, because its last failures may still arrive. */
+  private Optional<PairTerm> term = Optional.empty();
 
   /**
    * The monotonic time of the last new block. A pair that has ended before this start rests at
@@ -237,14 +254,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     this.environment = setup.environment();
     this.links = setup.links();
     this.advancedMillis = environment.monotonic().millis() - PairState.REST_AFTER.toMillis();
-    this.watermarks = RaisedWatermarks.of(environment.node());
-    this.monitor = new PairMonitor(environment);
-    this.reports =
-        new PairReports(
-            pair.id(),
-            links,
-            context.messageAdapter(
-                Submission.class, s -> new Submit(ChainKind.ALPHA, s.payload(), s.replyTo())));
+    this.monitor = new PairMonitor(environment, links);
     OpenChain.Opener opener =
         new OpenChain.Opener(
             context,
@@ -280,6 +290,9 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   @Override
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
+      case Attach attach -> attach(attach);
+      case Detach(ActorRef<Done> replyTo) -> detach(replyTo);
+      case Released(ActorRef<?> actor) -> release.released(actor);
       case StartDelta start -> chains.wantDelta();
       case AccountsReady ready -> chains.load();
       case ClosedElsewhere proven -> state = state.closedElsewhere();
@@ -291,29 +304,12 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
         endAtSplits();
         closeIfOver();
       }
-      case Submit(ChainKind kind, Draft draft, var replyTo) ->
-          to(kind)
-              .filter(chain -> !state.isResting())
-              .ifPresentOrElse(
-                  chain -> chain.mempool().tell(new Mempool.Submit(draft, replyTo)),
-                  () -> replyTo.ifPresent(to -> to.tell(notOpen(kind))));
-      case Broadcast(SignedTransaction transaction, boolean isLocal, var replyTo) ->
-          to(transaction.transaction().chain().kind())
-              .ifPresentOrElse(
-                  chain -> chain.broadcast(transaction, isLocal, replyTo),
-                  () -> replyTo.tell(notOpen(transaction.transaction().chain().kind())));
+      case Submit submit -> chains.submit(submit, state.isResting());
+      case Broadcast broadcast -> chains.broadcast(broadcast);
       case AskView poll -> views.answer(poll, chains.isStarted(poll.kind()));
-      case Certify(Hash proposal, List<SignedAttestation> attestations, var replyTo) ->
-          replyTo.tell(
-              views
-                  .get(ChainKind.ALPHA)
-                  .flatMap(
-                      alpha ->
-                          UpgradeCertificates.ofChain(
-                              alpha.head(), alpha.store(), proposal, attestations)));
+      case Certify certify -> views.answer(certify);
       case FromLedger ledgers -> onLedger(ledgers.notification());
       case FromConsensus from -> onConsensus(from.notification());
-      case ConsensusStopped(ChainKind kind) -> chain(kind).closeSigning().run();
       case KeysChanged changed -> {
         followKeys();
         endAtSplits();
@@ -325,15 +321,68 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
           chains.open().values().forEach(chain -> chain.store().releaseIfUnused());
         }
       }
-      case Polled polled -> {
-        monitor.polled(polled.standing(), views.get(polled.kind()), awaited(polled.kind()));
-        if (polled.kind() == ChainKind.ALPHA) {
-          views.get(ChainKind.ALPHA).ifPresent(reports::alphaPolled);
-        }
-        progress(polled.kind());
-      }
+      case Polled polled -> views.get(polled.kind()).ifPresent(view -> polled(polled, view));
     }
     return this;
+  }
+
+  private void attach(Attach attach) {
+    boolean isNew = term.isEmpty();
+    if (isNew) {
+      ActorRef<Submission> submissions =
+          getContext()
+              .messageAdapter(
+                  Submission.class, s -> new Submit(ChainKind.ALPHA, s.payload(), s.replyTo()));
+      PairReports reports = new PairReports(pair.id(), attach.links(), submissions);
+      term = Optional.of(new PairTerm(attach.term(), reports, chains, views));
+      state = state.attached();
+      keepEvidence();
+    }
+    PairTerm now = attached().filter(same -> same.term().equals(attach.term())).orElseThrow();
+    if ((attach.withDelta() && now.grantDelta()) || isNew) {
+      resumeTerm();
+    }
+  }
+
+  private void resumeTerm() {
+    term.orElseThrow().proceed(state);
+    mark();
+    chains.open().keySet().forEach(this::resume);
+  }
+
+  private void detach(ActorRef<Done> replyTo) {
+    if (state.isAttached() && !state.isResting()) {
+      ActorRef<Command> self = getContext().getSelf();
+      for (OpenChain chain : chains.open().values()) {
+        release.await(chain);
+        chain.release(actor -> self.tell(new Released(actor)));
+      }
+    }
+    state = state.detached();
+    monitor.termEnded();
+    release.then(() -> term = Optional.empty());
+    release.then(() -> replyTo.tell(Done.done()));
+  }
+
+  private Optional<PairTerm> attached() {
+    return term.filter(any -> state.isAttached());
+  }
+
+  private Optional<PairTerm> granted(ChainKind kind) {
+    return attached().filter(now -> now.isGranted(kind));
+  }
+
+  private Optional<PairTerm> ready(ChainKind kind) {
+    return attached().filter(now -> now.isReady(kind));
+  }
+
+  /** Goes on from a chain's head, which is new or new to the term. */
+  private void resume(ChainKind kind) {
+    driveConsensus(kind);
+    if (kind == ChainKind.ALPHA) {
+      ready(kind).ifPresent(now -> views.get(kind).ifPresent(now.reports()::alphaAdvanced));
+    }
+    progress(kind);
   }
 
   private void loaded(ChainKind kind) {
@@ -346,23 +395,17 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   private void run(ChainKind kind) {
     chains.run(kind);
-    if (kind == ChainKind.ALPHA) {
-      stopAlpha();
-    }
+    attached().ifPresent(now -> now.proceed(state));
+    mark();
     links.serve(pair, chains.open(), state.isClosed());
   }
 
   private void leaveAlpha(long height) {
     state = state.leaveAlpha(height);
-    stopAlpha();
+    mark();
     endAtSplits();
-    if (state
-        .isResting()) { // nothing can sign any more, and the next start marks the signing states
-      marked(ChainKind.ALPHA);
-      marked(ChainKind.DELTA);
-    } else if (rules()
-        .hasSplit(ChainKind.DELTA)) { // a validator that had stayed may get no further block
-      driveConsensus(ChainKind.DELTA);
+    if (state.isResting() || rules().hasSplit(ChainKind.DELTA)) { // no further block may come
+      resume(ChainKind.DELTA);
     }
   }
 
@@ -373,26 +416,13 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     }
   }
 
-  private void stopAlpha() {
-    to(ChainKind.ALPHA)
-        .ifPresentOrElse(
-            alpha -> state.alphaLimit().ifPresent(alpha.consensus()::tell),
-            // Alpha may never get its accounts. If it does, it gets the limit before any height.
-            () -> links.node().tell(new AlphaMarked(pair.id())));
-  }
-
-  private Optional<OpenChain> to(ChainKind kind) {
-    return Optional.ofNullable(chains.open().get(kind));
-  }
-
-  private OpenChain chain(ChainKind kind) {
-    return to(kind)
-        .orElseThrow(() -> new IllegalStateException(kind + " of " + pair.id() + " is not open"));
-  }
-
-  private static CommandResult notOpen(ChainKind kind) {
-    return CommandResult.notReady(
-        "The " + kind + " chain is not open on this node yet. Try again later.");
+  private void mark() {
+    if (!chains.open().isEmpty()) { // a resting pair's engines must have closed their files
+      release.then(() -> attached().ifPresent(now -> now.mark(rules())));
+    } else if (state.isAttached() && state.alphaLimit().isPresent()) {
+      // Alpha may never get its accounts. If it does, it gets the limit before any height.
+      links.node().tell(new AlphaMarked(pair.id()));
+    }
   }
 
   private void onLedger(ChainLedger.Notification notification) {
@@ -400,30 +430,30 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       case ChainLedger.Advanced advanced -> advanced(advanced);
       case ChainLedger.ClockCompared(long aheadMillis) -> {
         monitor.clockCompared(aheadMillis);
-        reports.clock(aheadMillis);
+        attached().ifPresent(now -> now.reports().clock(aheadMillis));
       }
+      case ChainLedger.CaughtUp(ChainKind kind) -> {
+        attached().ifPresent(now -> now.caughtUp(kind));
+        attached().ifPresent(now -> now.proceed(state));
+        resume(kind);
+      }
+      case ChainLedger.SharingFailed(Stop why) -> term.ifPresent(now -> now.fail(why));
       case ChainLedger.Reported reported -> monitor.reported(reported);
       case ChainLedger.SyncHeld held -> monitor.syncHeld(held);
       case ChainLedger.Postponed(ChainKind kind, CertifiedBlock decided) ->
-          chain(kind).peerSide().fetcher().tell(new BlockFetcher.Keep(decided));
+          chains.get(kind).peerSide().fetcher().tell(new BlockFetcher.Keep(decided));
       case ChainLedger.Contradicted contradicted ->
-          fault(contradicted.reason(), !rules().stopsAt(contradicted));
+          fault(contradicted.reason(), !rules().stopsAt(contradicted), Unsafe::new);
       case ChainLedger.RulesUnknown(String reason) ->
           fault(reason, rules().isLeft(), RulesUnknown::new);
-      case ChainLedger.Damaged(String reason) -> fault(reason, rules().isObsolete());
+      case ChainLedger.Damaged(String reason) -> fault(reason, rules().isObsolete(), Unsafe::new);
     }
   }
 
-  private void fault(String reason, boolean isHarmless) {
-    fault(reason, isHarmless, Unsafe::new);
-  }
-
-  /** The keys of chains that the node has left may have leaked, so their faults only stall them. */
   private void fault(
       String reason, boolean isHarmless, BiFunction<GenesisPairId, String, Notification> stop) {
     if (isHarmless) {
-      LogCode.CHAIN_OLD_FAULT.log(
-          "ignoring a fault of {}, which an upgrade has replaced: {}", pair.id(), reason);
+      PairMonitor.ignored(pair.id(), reason);
     } else {
       links.node().tell(stop.apply(pair.id(), reason));
     }
@@ -431,94 +461,92 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   private void onConsensus(Consensus.Notification notification) {
     switch (notification) {
-      case Consensus.EvidenceFound found ->
-          links.keep(pair.id().chain(found.kind()), found.evidence(), rules().isLeft());
+      case Consensus.EvidenceFound found -> {
+        if (unkept.size() < MAX_UNKEPT) {
+          unkept.add(found);
+        }
+        keepEvidence();
+      }
       case Consensus.Marked mark -> marked(mark.kind());
-      case Consensus.SafetyStop stop -> fault(stop.reason(), rules().isObsolete());
+      case Consensus.Failed(Stop why) -> term.ifPresent(now -> now.fail(why));
+      case Consensus.SafetyStop stop -> term.ifPresent(now -> now.stopped(stop, rules()));
+    }
+  }
+
+  private void keepEvidence() {
+    if (state.isAttached()) {
+      unkept.forEach(found -> term.orElseThrow().reports().keep(found, rules().isLeft()));
+      unkept.clear();
     }
   }
 
   /** Only an upgrade waits for terminal marks. A removed validator goes on as a follower. */
   private void marked(ChainKind kind) {
-    if (state.alphaLimit().isEmpty() && !lifecycle().leavesInUpgrade()) {
-      return;
+    if (state.hasLeft() || state.isLeaving(rules().facts())) {
+      state = state.marked(kind);
+      if (kind == ChainKind.ALPHA) {
+        links.node().tell(new AlphaMarked(pair.id()));
+      }
+      closeIfOver();
     }
-    state = state.marked(kind);
-    if (kind == ChainKind.ALPHA) {
-      links.node().tell(new AlphaMarked(pair.id()));
-    }
-    closeIfOver();
   }
 
   private void advanced(ChainLedger.Advanced advanced) {
-    quietPolls = 0;
-
-    if (views.get(advanced.kind()).isPresent()) {
+    ChainKind kind = advanced.kind();
+    if (views.get(kind).isPresent()) {
       advancedMillis = environment.monotonic().millis();
     }
-    views.update(advanced.kind(), advanced.view(), getContext().getSelf());
-    if (advanced.kind() == ChainKind.ALPHA) {
+    views.update(kind, advanced.view(), getContext().getSelf());
+    if (kind == ChainKind.ALPHA) {
       followKeys();
     }
     endAtSplits();
-    chain(advanced.kind()).advanced(advanced);
-    snapshots.tell(new SnapshotWriter.Advanced(advanced.kind(), advanced.view()));
-
-    driveConsensus(advanced.kind());
-    if (advanced.kind() == ChainKind.ALPHA) {
-      reports.alphaAdvanced(advanced.view());
-      to(ChainKind.DELTA).ifPresent(OpenChain::alphaAdvanced);
-      driveConsensus(ChainKind.DELTA);
-    }
+    chains.get(kind).advanced(advanced);
+    snapshots.tell(new SnapshotWriter.Advanced(kind, advanced.view()));
+    attached().ifPresent(now -> now.proceed(state));
     monitor.advanced(advanced);
-    reports.included(advanced.kind(), advanced.included().size());
-    if (advanced.kind() == ChainKind.ALPHA
-        && views.get(ChainKind.DELTA).filter(view -> view.height() == 0).isPresent()) {
-      progress(ChainKind.DELTA); // this block may have made Delta's first block due
+    if (kind == ChainKind.ALPHA) {
+      chains.find(ChainKind.DELTA).ifPresent(OpenChain::alphaAdvanced);
+      driveConsensus(ChainKind.DELTA);
+      if (views.get(ChainKind.DELTA).filter(view -> view.height() == 0).isPresent()) {
+        progress(ChainKind.DELTA); // this block may have made Delta's first block due
+      }
     }
-    progress(advanced.kind());
+    resume(kind);
     closeIfOver();
   }
 
   private void followKeys() {
-    environment
-        .node()
-        .keys()
-        .ifPresent(
-            keys ->
-                views
-                    .get(ChainKind.ALPHA)
-                    .ifPresent(alpha -> keys.follow(alpha.head().committees())));
+    Optional<ValidatorKeys> ours = environment.node().keys();
+    views
+        .head(ChainKind.ALPHA)
+        .ifPresent(at -> ours.ifPresent(keys -> keys.follow(at.committees())));
   }
 
   private void driveConsensus(ChainKind kind) {
-    PairLifecycle now = lifecycle();
-    if (kind == ChainKind.DELTA) {
-      now.deltaEmptyBlockInterval()
-          .ifPresent(rest -> chain(kind).mempool().tell(new Mempool.SetEmptyBlockInterval(rest)));
-    }
-    now.membership(kind)
-        .map(Consensus.Membership::new)
-        .ifPresent(keys -> chain(kind).consensus().tell(keys));
-    if (views.get(kind).filter(view -> !environment.mayVote(view.head())).isPresent()) {
+    if (views.head(kind).filter(head -> !environment.mayVote(head)).isPresent()) {
       unproven.add(kind);
     } else {
       unproven.remove(kind);
-      rules().next(kind).ifPresent(command -> chain(kind).consensus().tell(command));
+    }
+    if (!state.isResting()) {
+      ready(kind).ifPresent(now -> now.drive(kind, rules(), !unproven.contains(kind)));
     }
   }
 
   private PairRules rules() {
-    return new PairRules(pair.id(), state, standings, lifecycle());
+    return rules(attached());
   }
 
-  private PairLifecycle lifecycle() {
-    return new PairLifecycle(
-        environment.node().keys(),
-        views.get(ChainKind.ALPHA).map(ChainLedger.View::head),
-        views.get(ChainKind.DELTA).map(ChainLedger.View::head),
-        state.hasLeft(),
-        state.alphaLimit().isPresent());
+  private PairRules rules(Optional<PairTerm> working) {
+    PairLifecycle lifecycle =
+        new PairLifecycle(
+            working.flatMap(now -> now.term().keys()),
+            views.head(ChainKind.ALPHA),
+            views.head(ChainKind.DELTA),
+            state.hasLeft(),
+            state.alphaLimit().isPresent());
+    return new PairRules(pair.id(), state, standings, lifecycle);
   }
 
   private Committee awaited(ChainKind kind) {
@@ -544,16 +572,17 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   /** Stops everything but the block servers. The node keeps the last status of each chain. */
   private void rest() {
-
     timers.cancel(new PollDue());
-    chains
-        .open()
-        .forEach(
-            (kind, chain) -> {
-              chain.rest(getContext(), views.get(kind).orElseThrow().head());
-              getContext().watchWith(chain.consensus(), new ConsensusStopped(kind));
-            });
+    for (ChainKind kind : ChainKind.values()) {
+      OpenChain chain = chains.get(kind);
+      chain.rest(getContext(), views.head(kind).orElseThrow());
+      release.await(chain);
+      chain.termUsers().forEach(actor -> getContext().watchWith(actor, new Released(actor)));
+    }
     links.rest(pair.id(), chains.open());
+    if (state.isAttached() && ready(ChainKind.DELTA).isEmpty()) { // it was still catching up
+      resumeTerm();
+    }
   }
 
   private void poll() {
@@ -563,102 +592,32 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       rest();
       return;
     }
-    leaveIfBarred();
-    if (state.alphaLimit().isEmpty()) {
-      watermarks.lastHeight(pair.id().chain(ChainKind.ALPHA)).ifPresent(this::leaveIfChosen);
-    }
+    attached().ifPresent(now -> state = now.poll(rules()));
     List.copyOf(unproven).forEach(this::driveConsensus);
-    lifecycle()
-        .missingKey()
-        .ifPresent(
-            key ->
-                LogCode.CHAIN_SIGNING_REFUSED.log(
-                    "this validator has rotated to key {}, which this node lacks. Copy its file into keys/ and restart. If you did not rotate, see docs/runbooks/stolen-key.md",
-                    key.brief()));
-    views
-        .get(ChainKind.DELTA)
-        .flatMap(view -> state.deltaLimit(view.head()))
-        .ifPresent(limit -> chain(ChainKind.DELTA).consensus().tell(limit));
-    chains
-        .open()
-        .forEach(
-            (kind, chain) ->
-                getContext()
-                    .pipeToSelf(
-                        Replies.<Consensus.Command, Consensus.Progress>ask(
-                            chain.consensus(),
-                            Consensus.AskProgress::new,
-                            POLL_INTERVAL,
-                            getContext().getSystem().scheduler()),
-                        (standing, late) -> new Polled(kind, Optional.ofNullable(standing))));
-  }
-
-  /**
-   * A validator that was recovered on later chains goes there. It reads these chains while peers
-   * supply them, but waits for no closing block, on which it could not vote anyway.
-   */
-  private void leaveIfBarred() {
-    boolean isStuck = ++quietPolls >= BARRED_PATIENCE_POLLS;
-    if (!watermarks
-        .bar(pair.id().chain(ChainKind.DELTA))
-        .equals(Optional.of(Bar.RECOVERED_LATER))) {
-      return;
-    }
-    for (UpgradeCertificate upgrade : environment.node().trust().get().line().certificates()) {
-      if (UpgradeCertificates.source(upgrade).equals(pair.id())
-          && standings.leavesWhenBarred(upgrade)) {
-        // At the split, a Yes voter is already on its way.
-        if (isStuck || (rules().hasSplit(ChainKind.ALPHA) && !rules().endsAtSplit())) {
-          follow(upgrade);
-        }
-        if (isStuck) {
-          state = state.closedElsewhere();
-          if (views.get(ChainKind.DELTA).isEmpty()) { // it may never get its inherited accounts
-            reports.skipDelta();
-          }
-        }
-      }
+    Scheduler scheduler = getContext().getSystem().scheduler();
+    for (ChainKind kind : chains.open().keySet()) {
+      var answer =
+          Replies.<Consensus.Command, Consensus.Progress>ask(
+              chains.get(kind).consensus(), Consensus.AskProgress::new, POLL_INTERVAL, scheduler);
+      getContext().pipeToSelf(answer, (now, late) -> new Polled(kind, Optional.ofNullable(now)));
     }
   }
 
-  private void leaveIfChosen(long terminalMark) {
-    environment.node().trust().get().line().certificates().stream()
-        .filter(upgrade -> UpgradeCertificates.source(upgrade).equals(pair.id()))
-        .filter(upgrade -> standings.hasChosen(upgrade, terminalMark))
-        .forEach(this::follow);
-  }
-
-  private void follow(UpgradeCertificate upgrade) {
-    links
-        .upgrade()
-        .ifPresent(to -> to.tell(new UpgradeProtocol.Activate(pair.id(), upgrade, true)));
+  private void polled(Polled polled, ChainLedger.View view) {
+    ChainKind kind = polled.kind();
+    boolean signs = granted(kind).flatMap(now -> now.term().keys()).isPresent();
+    monitor.polled(polled.standing(), view, awaited(kind), signs);
+    if (kind == ChainKind.ALPHA) {
+      ready(kind).ifPresent(now -> now.reports().alphaPolled(view));
+    }
+    progress(kind);
   }
 
   private void progress(ChainKind kind) {
-    views
-        .get(kind)
-        .ifPresent(
-            view -> {
-              reports.position(
-                  new Advanced(
-                      pair.id(),
-                      kind,
-                      view,
-                      monitor.round(kind),
-                      rules().activity(view.head(), watermarks),
-                      monitor.votedHeight(kind),
-                      watermarks.withheldHeight(view.head().chain()),
-                      watermarks.bar(view.head().chain()),
-                      state.isClosed() ? Liveness.IDLE : monitor.liveness(kind),
-                      monitor.freshness(view, awaited(kind), rules().hasEnded(kind)),
-                      monitor.clockAheadMillis(),
-                      monitor.trouble(kind)),
-                  environment.monotonic().millis());
-              reports.progress(kind, view, state.hasLeft());
-              if (environment.settings().clustered()) {
-                monitor.reportDuty(
-                    view.head(), rules().activity(view.head(), watermarks), awaited(kind));
-              }
-            });
+    if (views.get(kind).isPresent()) {
+      ChainLedger.View view = views.get(kind).get();
+      monitor.report(view, rules(granted(kind)), awaited(kind), attached());
+      ready(kind).ifPresent(now -> now.reports().progress(kind, view, state.hasLeft()));
+    }
   }
 }

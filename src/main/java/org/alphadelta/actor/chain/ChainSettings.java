@@ -7,7 +7,6 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
-import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.store.chain.Retention;
 
 /**
@@ -17,7 +16,6 @@ import org.alphadelta.store.chain.Retention;
  * @param clock supplies block timestamps
  * @param monotonic measures intervals
  * @param heights records the heights that other validators announce
- * @param shared if this validator runs on several machines, passes decided blocks between them
  */
 public record ChainSettings(
     Timeouts timeouts,
@@ -27,18 +25,12 @@ public record ChainSettings(
     PublicKey nodeKey,
     InstantSource clock,
     MonotonicClock monotonic,
-    MemberHeights heights,
-    SharedBlocks shared) {
+    MemberHeights heights) {
   /**
    * The minimum interval between empty Delta blocks. Empty Delta blocks are made less often than
    * Alpha blocks may be, because they take just as much work and nothing waits for them.
    */
   static final Duration MIN_DELTA_EMPTY_BLOCK_INTERVAL = Duration.ofSeconds(1);
-
-  /** Returns whether this node signs for a validator that runs on several machines. */
-  boolean clustered() {
-    return !shared.equals(SharedBlocks.NONE);
-  }
 
   /** Returns how long a proposer waits for a transaction before it builds an empty block. */
   static Duration emptyBlockInterval(ChainKind kind, ChainParameters parameters) {

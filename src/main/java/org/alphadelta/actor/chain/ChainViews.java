@@ -8,6 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.chain.ChainPair.AskView;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.ledger.ChainHead;
 
 /**
  * Holds the newest read-only snapshot ({@link ChainLedger.View}) of Alpha and of Delta, and answers
@@ -43,5 +46,19 @@ final class ChainViews {
     } else {
       request.replyTo().tell(get(request.kind()).map(view -> view));
     }
+  }
+
+  void answer(ChainPair.Certify ask) {
+    Optional<UpgradeCertificate> certificate =
+        get(ChainKind.ALPHA)
+            .flatMap(
+                alpha ->
+                    UpgradeCertificates.ofChain(
+                        alpha.head(), alpha.store(), ask.proposal(), ask.attestations()));
+    ask.replyTo().tell(certificate);
+  }
+
+  Optional<ChainHead> head(ChainKind kind) {
+    return get(kind).map(ChainLedger.View::head);
   }
 }

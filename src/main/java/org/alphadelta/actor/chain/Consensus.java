@@ -12,46 +12,36 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.Stop;
 import org.alphadelta.actor.WithTimers;
 import org.alphadelta.actor.peer.PeerConnection;
-import org.alphadelta.consensus.engine.Effect;
 import org.alphadelta.consensus.engine.Engine;
 import org.alphadelta.consensus.engine.EngineInput;
-import org.alphadelta.consensus.engine.PeerIdentity;
-import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.Evidence;
-import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.round.Timeout;
-import org.alphadelta.consensus.round.TimeoutKind;
-import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.BlockExecutor;
-import org.alphadelta.ledger.pool.CompactBlock;
-import org.alphadelta.ledger.pool.PartialBlock;
-import org.alphadelta.log.LogCode;
 import org.alphadelta.metrics.ChainMetrics;
 import org.alphadelta.metrics.RoundTimer;
 import org.alphadelta.metrics.SignatureTally;
 import org.alphadelta.signer.ChainChannel;
-import org.alphadelta.wire.CompactMessage;
-import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * Runs the consensus {@link Engine} of one chain. It feeds peer messages, timeouts and validation
- * results to the engine and performs the engine's effects.
+ * Runs the consensus {@link Engine} of one chain. The actor and its connections last as long as the
+ * chain runs, but each term has its own {@link TermEngine}.
  *
  * <pre>
+ * no engine     -> idle      {@link Begin}
  * idle          -> deciding  {@link Start} names a higher height
  * deciding      -> idle      the engine decides a block, or sync delivers it ({@link Settled})
  * any           -> left      the height of {@link StopAfter} is passed; nothing more is signed
- * any           -> halted    the engine demands a {@link SafetyStop}; the node exits
+ * any           -> halted    the engine demands a {@link SafetyStop}
+ * any           -> no engine {@link End}, or an exception ({@link Failed})
  * </pre>
  *
  * <p>The Tendermint steps within a height are in the package {@code consensus.round}.
@@ -60,27 +50,36 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
 
   public sealed interface Command extends LocalMessage {}
 
+  /** Creates a term's engine. {@code opening} opens its files, inside this actor. */
+  record Begin(Supplier<Setup> opening) implements Command {}
+
+  /** Discards the engine, if there is one. {@code then} runs when its files are closed. */
+  record End(Runnable then) implements Command {}
+
+  /** A command that is dropped while there is no engine. */
+  sealed interface Input extends Command {}
+
   /** Starts consensus on a height. The previous block has been executed and stored. */
-  record Start(long height, Committee committee) implements Command {}
+  record Start(long height, Committee committee) implements Input {}
 
   /** This validator leaves the chain and must never sign above this height. */
-  record StopAfter(long height) implements Command {}
+  record StopAfter(long height) implements Input {}
 
   /**
    * The block at this height has been executed, whether it was decided by consensus or fetched from
    * peers by block sync.
    */
-  record Settled(long height) implements Command {}
+  record Settled(long height) implements Input {}
 
   /**
    * Reports a verified vote in a commit certificate that was signed with this validator's own key.
    * Before consensus signs again, it checks that its record of signed messages is not behind this
    * vote.
    */
-  public record OwnSeen(SignedVote vote) implements Command {}
+  public record OwnSeen(SignedVote vote) implements Input {}
 
   /** Reports the keys that have left the committee, and those that are about to join it. */
-  record Membership(EngineInput.Membership keys) implements Command {}
+  record Membership(EngineInput.Membership keys) implements Input {}
 
   record Event(PeerConnection.Event event) implements Command {}
 
@@ -107,15 +106,15 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
     static final Progress UNKNOWN = new Progress(0, Set.of(), List.of(), 0, Set.of());
   }
 
-  private record SignerDue() implements Command {}
+  record SignerDue() implements Input {}
 
-  private record Elapsed(Timeout timeout) implements Command {}
+  record Elapsed(Timeout timeout) implements Input {}
 
-  private record Gathered(Mempool.Gathered gathered) implements Command {}
+  record Gathered(Mempool.Gathered gathered) implements Input {}
 
-  private record Matched(Mempool.Matched matched) implements Command {}
+  record Matched(Mempool.Matched matched) implements Input {}
 
-  private record Answered(ChainLedger.Answer answer) implements Command {}
+  record Answered(ChainLedger.Answer answer) implements Input {}
 
   /** Notifications from consensus to its {@link ChainPair}. */
   sealed interface Notification extends LocalMessage {}
@@ -128,7 +127,9 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
    */
   record Marked(ChainKind kind) implements Notification {}
 
-  /** Signing is no longer safe. The node must exit with code 10. */
+  record Failed(Stop why) implements Notification {}
+
+  /** Signing is no longer safe. The engine ignores all further input. */
   record SafetyStop(ChainKind kind, String reason) implements Notification {}
 
   /**
@@ -146,7 +147,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   /** The state for compact proposals. The engine must check bodies with {@code held}. */
   record Bodies(HeldBlocks held, CompactSender sender, ChainMetrics metrics) {}
 
-  /** The collaborators of the actor. {@code signatures} and {@code rounds} record metrics. */
+  /** The collaborators of an engine. {@code signatures} and {@code rounds} record metrics. */
   record Setup(
       Engine engine,
       Optional<ChainChannel> signer,
@@ -154,323 +155,99 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       Bodies bodies,
       SignatureTally signatures,
       RoundTimer rounds,
-      boolean holdsSeat) {}
+      boolean holdsSeat,
+      Runnable closeFiles) {}
 
   /** How often an actor looks for the answer, or the return, of a remote signer. */
   static final Duration SIGNER_POLL = Duration.ofMillis(25);
 
   private final ChainKind kind;
-  private final Engine engine;
-  private final Optional<ChainChannel> signer;
-  private final Blocks blocks;
-  private final Bodies bodies;
-  private final BlockRebuilder rebuilder = new BlockRebuilder(new Rebuilding());
-  private final SignatureTally signatures;
-  private final RoundTimer rounds;
   private final ActorRef<Notification> pair;
   private final TimerScheduler<Command> timers;
   private final ConsensusPeers peers;
-  private final ActorRef<Mempool.Gathered> gathered;
-  private final ActorRef<ChainLedger.Answer> answers;
-  private final ActorRef<Mempool.Matched> matched;
-  private long working;
+  private Optional<TermEngine> engine = Optional.empty();
 
-  /** Whether this is Alpha on a cluster's holder, and no vote has been possible yet. */
-  private boolean takingOver;
-
-  /** The committee of the height {@link #working}. */
-  private Committee committee = Committee.EMPTY;
-
-  static Behavior<Command> create(Setup setup, ActorRef<Notification> pair) {
-    return WithTimers.setup((context, timers) -> new Consensus(context, timers, setup, pair));
+  static Behavior<Command> create(ChainKind kind, ActorRef<Notification> pair) {
+    return WithTimers.setup((context, timers) -> new Consensus(context, timers, kind, pair));
   }
 
   private Consensus(
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
-      Setup setup,
+      ChainKind kind,
       ActorRef<Notification> pair) {
     super(context);
-    this.engine = setup.engine();
-    this.signer = setup.signer();
-    this.kind = engine.chain().kind();
-    this.blocks = setup.blocks();
-    this.bodies = setup.bodies();
-    this.peers = new ConsensusPeers(kind, bodies);
-    this.signatures = setup.signatures();
-    this.rounds = setup.rounds();
-    this.takingOver = setup.holdsSeat() && kind == ChainKind.ALPHA;
+    this.kind = kind;
     this.pair = pair;
     this.timers = timers;
-    this.gathered = context.messageAdapter(Mempool.Gathered.class, Gathered::new);
-    this.matched = context.messageAdapter(Mempool.Matched.class, Matched::new);
-    this.answers = context.messageAdapter(ChainLedger.Answer.class, Answered::new);
-    ActorRef<Command> self = context.getSelf();
-    signer.ifPresent(channel -> channel.onAnswer(() -> self.tell(new SignerDue())));
+    this.peers = new ConsensusPeers(kind);
   }
 
   @Override
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
-      case Start start -> start(start);
-      case StopAfter stop -> run(new EngineInput.StopAfter(stop.height()));
-      case OwnSeen seen -> run(new EngineInput.SeeOwn(seen.vote()));
-      case Settled settled -> settled(settled.height());
-      case Gathered(Mempool.Gathered(long height, int round, var candidates, var recent)) -> {
-        bodies.sender().attach(recent);
-        blocks.ledger().tell(new ChainLedger.Build(height, round, candidates, answers));
+      case Begin begin -> guarded(() -> begin(begin.opening().get()));
+      case End(Runnable then) -> {
+        end();
+        then.run();
       }
-      case Matched(Mempool.Matched(PartialBlock block)) -> rebuilder.matched(block);
-      case Answered(ChainLedger.Answer answer) -> onAnswer(answer);
-      case Membership membership -> run(membership.keys());
-      case Event event -> onEvent(event.event());
-      case AskProgress ask -> ask.replyTo().tell(progress());
-      case SignerDue due -> run(new EngineInput.AskSigner());
-      case Elapsed elapsed -> run(new EngineInput.Elapse(elapsed.timeout()));
+      case Input input -> guarded(() -> engine.ifPresent(now -> now.handle(input)));
+      case Event(PeerConnection.Event event) -> onEvent(event);
+      case AskProgress ask -> {
+        Set<PublicKey> heard = peers.takeSenders();
+        ask.replyTo()
+            .tell(
+                engine
+                    .map(now -> now.progress(heard))
+                    .orElseGet(() -> new Progress(0, heard, List.of(), 0, Set.of())));
+      }
     }
     return this;
   }
 
   @Override
   public Behavior<Command> onSignal(Signal signal) {
-    if (signal instanceof PostStop) { // the channel outlives this node
-      signer.ifPresent(channel -> channel.onAnswer(() -> {}));
+    if (signal instanceof PostStop) {
+      engine.ifPresent(TermEngine::close);
     }
     return Behaviors.unhandled();
   }
 
-  private Progress progress() {
-    Set<PublicKey> validators = peers.takeSenders();
-    signatures.tick();
-    int round = engine.view().map(v -> v.round().orElse(v.exchanging() ? -1 : 0)).orElse(0);
-    return new Progress(
-        round, validators, engine.awaitedVoters(), signatures.ownHeight(), signatures.takeVoters());
+  private void begin(Setup setup) {
+    engine = Optional.of(new TermEngine(getContext(), timers, setup, peers, pair));
   }
 
-  private void start(Start start) {
-    if (start.height() > working) {
-      working = start.height();
-      committee = start.committee();
-      bodies.sender().heightEnded();
-      bodies.held().start(working);
-      rebuilder.start(working);
-      signatures.started(working, start.committee());
-      run(
-          new EngineInput.StartHeight(
-              start.height(), start.committee(), blocks.heights().nowMillis()));
-    }
+  private void end() {
+    Optional<TermEngine> old = engine;
+    engine = Optional.empty();
+    timers.cancelAll();
+    peers.awaitNobody();
+    guarded(() -> old.ifPresent(TermEngine::close));
   }
 
-  private void onAnswer(ChainLedger.Answer answer) {
-    switch (answer) {
-      case ChainLedger.Built built -> {
-        bodies.held().keep(built.block(), built.body());
-        run(
-            new EngineInput.ValueBuilt(
-                built.height(), built.round(), built.block().hash(), built.body()));
-      }
-      case ChainLedger.Validated validated -> validated(validated);
-    }
-  }
-
-  private void validated(ChainLedger.Validated validated) {
-    validated
-        .refusal()
-        .ifPresent(
-            reason ->
-                LogCode.CHAIN_BLOCK_REJECTED.log(
-                    "{} at height {}: rejected the proposed block {}: {}",
-                    kind,
-                    validated.height(),
-                    validated.id().brief(),
-                    reason.sentence()));
-    run(new EngineInput.ValueValidated(validated.height(), validated.id(), validated.refusal()));
-  }
-
-  private void settled(long height) {
-    if (working > 0 && height >= working) {
-      signatures.settled(working);
-      run(new EngineInput.HeightSynced(height));
+  /** An engine's failure belongs to its term, which may only have lost a cluster's seat. */
+  private void guarded(Runnable work) {
+    try {
+      work.run();
+    } catch (RuntimeException failure) {
+      pair.tell(new Failed(Stop.of("consensus-" + kind.label(), failure)));
+      end();
     }
   }
 
   private void onEvent(PeerConnection.Event event) {
-    PeerConnection connection = event.connection();
     switch (event) {
-      case PeerConnection.Opened opened -> {
-        peers.opened(connection);
-        run(new EngineInput.MeetPeer(peer(connection)));
-      }
-      case PeerConnection.Closed closed -> {
-        peers.closed(connection);
-        run(new EngineInput.ForgetPeer(connection.name()));
-      }
+      case PeerConnection.Opened opened -> peers.opened(event.connection());
+      case PeerConnection.Closed closed -> peers.closed(event.connection());
       case PeerConnection.Received received -> {
-        if (received.message() instanceof PeerMessage.ConsensusFrame frame) {
-          peers.receivedFrom(connection);
-          connection.memberKeys().forEach(sender -> signatures.sent(sender, frame.message()));
-          run(new EngineInput.Receive(peer(connection), frame.message()));
-        } else if (received.message() instanceof CompactMessage message) {
-          onCompact(connection, message);
-        }
-        received.done();
-      }
-    }
-  }
-
-  private void onCompact(PeerConnection from, CompactMessage message) {
-    List<PublicKey> keys = from.memberKeys();
-    if (keys.isEmpty()) {
-      return;
-    }
-    switch (message) {
-      case CompactMessage.CompactBody body -> rebuilder.offered(keys, body.block());
-      case CompactMessage.MissingRequest request ->
-          from.send(request.answer(bodies.held().serve(request.value(), keys.getFirst())));
-      case CompactMessage.MissingResponse response ->
-          rebuilder.supplied(keys, response.value(), response.transactions());
-    }
-  }
-
-  private final class Rebuilding implements BlockRebuilder.Output {
-    private static final PeerIdentity NO_PEER = new PeerIdentity("mempool", Optional.empty());
-
-    @Override
-    public List<PublicKey> dueProposers(long height) {
-      return engine.dueProposers(height);
-    }
-
-    @Override
-    public boolean lacks(Hash value) {
-      return engine.lacks(value);
-    }
-
-    @Override
-    public void match(CompactBlock compact) {
-      blocks.mempool().tell(new Mempool.Match(compact, matched));
-    }
-
-    @Override
-    public void askMissing(PublicKey holder, PartialBlock block) {
-      PeerConnection.broadcast(
-          peers.awaitHolder(holder), CompactMessage.MissingRequest.of(kind, block));
-    }
-
-    @Override
-    public void askWhole(PublicKey holder, Hash value) {
-      peers.send(peers.awaitHolder(holder), new ConsensusMessage.ValueRequest(working, value));
-    }
-
-    @Override
-    public void rebuilt(Block block) {
-      if (!engine.lacks(block.hash())) {
-        return;
-      }
-      Bytes body = block.canonical();
-      bodies.held().keep(block, body);
-      run(
-          new EngineInput.Receive(
-              NO_PEER, new ConsensusMessage.ValueResponse(working, block.hash(), body)));
-    }
-
-    @Override
-    public void count(ChainMetrics.Rebuild result) {
-      bodies.metrics().rebuilt(kind, result);
-    }
-  }
-
-  /** Names a peer by the key that it has at the current height, if it has one there. */
-  private PeerIdentity peer(PeerConnection connection) {
-    return new PeerIdentity(
-        connection.name(),
-        connection.keyIn(committee).or(connection::member).or(connection.standing()::departedKey));
-  }
-
-  private void run(EngineInput input) {
-    engine.handle(input).forEach(this::perform);
-    engine.view().ifPresent(this::follow);
-    if (engine.awaitsSigner() && !timers.isTimerActive(new SignerDue())) {
-      timers.startSingleTimer(new SignerDue(), SIGNER_POLL);
-    }
-  }
-
-  private void follow(Engine.View view) {
-    if (takingOver && engine.canVote()) {
-      takingOver = false;
-      LogCode.SEAT_CAN_VOTE
-          .with("height", view.height())
-          .log("this machine can vote on Alpha from height {}", view.height());
-    }
-    rounds.update(view);
-    peers.awaitProposer(view.height(), view.round().orElse(0), committee);
-  }
-
-  private void perform(Effect effect) {
-    switch (effect) {
-      case Effect.Broadcast broadcast -> {
-        peers.broadcast(broadcast.message(), committee);
-        signatures.broadcast(broadcast.message());
-        if (broadcast.message() instanceof ConsensusMessage.VoteMessage(SignedVote own)) {
-          blocks.heights().voted(engine.chain(), new OwnMessage.OfVote(own).position());
+        if (received.message() instanceof PeerMessage.ConsensusFrame) {
+          peers.receivedFrom(event.connection());
         }
       }
-      case Effect.Send send ->
-          peers.find(send.to()).ifPresent(to -> peers.send(List.of(to), send.message()));
-      case Effect.RequestBody request ->
-          rebuilder.request(request.message().value(), request.holder());
-      case Effect.Schedule schedule ->
-          timers.startSingleTimer(
-              schedule.timeout(),
-              new Elapsed(schedule.timeout()),
-              Duration.ofMillis(remainingMillis(schedule)));
-      case Effect.BuildBlock build ->
-          blocks
-              .mempool()
-              .tell(new Mempool.Gather(build.height(), build.round(), build.mayWait(), gathered));
-      case Effect.ValidateBlock judge -> validate(judge);
-      case Effect.Decided decided -> {
-        timers.cancelAll();
-        bodies.sender().heightEnded();
-        signer.ifPresent(channel -> channel.decided(decided.certificate()));
-        blocks.ledger().tell(new ChainLedger.Decided(decided.body(), decided.certificate()));
-        signatures.decided(decided.certificate());
-      }
-      case Effect.Marked marked -> pair.tell(new Marked(kind));
-      case Effect.EvidenceFound found -> pair.tell(new EvidenceFound(kind, found.evidence()));
-      case Effect.PeerRefused refused ->
-          peers
-              .find(refused.peer())
-              .ifPresent(peer -> peer.close(GoodbyeReason.MISBEHAVED, refused.reason().sentence()));
-      case Effect.SigningRefused refused ->
-          LogCode.CHAIN_SIGNING_REFUSED.log("refused to sign: {}", refused.reason().sentence());
-      case Effect.Withheld withheld ->
-          LogCode.CHAIN_MESSAGE_WITHHELD.log(
-              "withheld a message from the remote signer: {}", withheld.reason().sentence());
-      case Effect.SafetyStop stop -> pair.tell(new SafetyStop(kind, stop.reason()));
     }
-  }
-
-  /**
-   * The pause before a height counts from the moment at which this process had the previous block.
-   * A machine that takes over signing has already waited for part of it as a standby.
-   */
-  private long remainingMillis(Effect.Schedule schedule) {
-    Timeout timeout = schedule.timeout();
-    long waited =
-        timeout.kind() == TimeoutKind.PAUSE
-            ? blocks.heights().inheritedMillis(engine.chain(), timeout.height() - 1)
-            : 0;
-    return Math.max(0, schedule.millis() - waited);
-  }
-
-  private void validate(Effect.ValidateBlock block) {
-    rebuilder.arrived(block.value());
-    var candidate =
-        new BlockExecutor.Candidate(block.height(), block.value(), block.body(), block.fresh());
-    blocks
-        .ledger()
-        .tell(
-            new ChainLedger.Validate(
-                candidate, bodies.held().decode(block.value(), block.body()), answers));
+    guarded(() -> engine.ifPresent(now -> now.onEvent(event)));
+    if (event instanceof PeerConnection.Received received) {
+      received.done();
+    }
   }
 }

@@ -39,7 +39,6 @@ final class ConsensusPeers {
   static final int MAX_OBSERVERS = 8;
 
   private final ChainKind kind;
-  private final Consensus.Bodies bodies;
   private final Map<String, PeerConnection> connections = new LinkedHashMap<>();
 
   /**
@@ -55,9 +54,8 @@ final class ConsensusPeers {
   private long awaitedHeight;
   private int awaitedRound;
 
-  ConsensusPeers(ChainKind kind, Consensus.Bodies bodies) {
+  ConsensusPeers(ChainKind kind) {
     this.kind = kind;
-    this.bodies = bodies;
   }
 
   void opened(PeerConnection connection) {
@@ -81,6 +79,11 @@ final class ConsensusPeers {
   List<PeerConnection> awaitHolder(PublicKey holder) {
     await(Stream.concat(awaited.stream().limit(1), Stream.of(holder)).toList());
     return connectionsOf(holder);
+  }
+
+  void awaitNobody() {
+    awaitedHeight = 0;
+    await(List.of());
   }
 
   private void await(List<PublicKey> senders) {
@@ -131,11 +134,12 @@ final class ConsensusPeers {
    * block, and fetch the block once it is final. At most {@link #MAX_OBSERVERS} untrusted peers
    * receive the message. A member gets the block only if it counts this node as a member too.
    */
-  void broadcast(ConsensusMessage message, Committee committee) {
+  void broadcast(ConsensusMessage message, Committee committee, Consensus.Bodies bodies) {
     sendToMembers(
         of(PeerClass.MEMBER).filter(peer -> says(peer, Verdict.MEMBER)).toList(),
         message,
-        committee);
+        committee,
+        bodies);
     send(
         Streams.concat(
                 of(PeerClass.MEMBER).filter(peer -> !says(peer, Verdict.MEMBER)),
@@ -147,7 +151,10 @@ final class ConsensusPeers {
 
   /** A compact block goes ahead of its proposal, so the receiver does not ask for the body. */
   private void sendToMembers(
-      List<PeerConnection> to, ConsensusMessage message, Committee committee) {
+      List<PeerConnection> to,
+      ConsensusMessage message,
+      Committee committee,
+      Consensus.Bodies bodies) {
     if (message instanceof ConsensusMessage.ProposalMessage whole
         && whole.body().isPresent()
         && to.stream().noneMatch(peer -> peer.standing().needsWholeBlocks())) {

@@ -37,20 +37,19 @@ final class GossipRoutes {
   /** The number of senders whose change of entry is remembered. */
   private static final int MAX_MOVED_SENDERS = 5_000;
 
-  private final boolean hasKeys;
   private final Collection<PeerConnection> peers;
   private final BoundedMap<PublicKey, Integer> moves = new BoundedMap<>(MAX_MOVED_SENDERS);
   private Predicate<PublicKey> proposes = key -> true;
+  private boolean signs;
 
-  /**
-   * Creates the routes.
-   *
-   * @param hasKeys whether this node has a validator key
-   * @param peers a live view of the open connections
-   */
-  GossipRoutes(boolean hasKeys, Collection<PeerConnection> peers) {
-    this.hasKeys = hasKeys;
+  /** Creates the routes. {@code peers} is a live view of the open connections. */
+  GossipRoutes(Collection<PeerConnection> peers) {
     this.peers = peers;
+  }
+
+  /** Sets whether this node's term has keys. Peers take a standby for an observer. */
+  void signs(boolean now) {
+    signs = now;
   }
 
   void proposers(Committee committee) {
@@ -110,7 +109,7 @@ final class GossipRoutes {
    * node's transactions, whatever this node's own chain says about the committee.
    */
   private boolean isMember() {
-    return hasKeys
+    return signs
         && peers.stream()
             .anyMatch(
                 peer ->

@@ -48,13 +48,10 @@ final class GossipSender {
 
   private Duration gossipInterval = GossipPace.MIN_INTERVAL;
 
-  GossipSender(
-      boolean hasValidatorKey,
-      ActorRef<TransactionRelay.Command> relay,
-      TransactionRelay.Timer timer) {
+  GossipSender(ActorRef<TransactionRelay.Command> relay, TransactionRelay.Timer timer) {
     this.relay = relay;
     this.timer = timer;
-    this.routes = new GossipRoutes(hasValidatorKey, connections.values());
+    this.routes = new GossipRoutes(connections.values());
   }
 
   void opened(PeerConnection connection) {
@@ -80,6 +77,12 @@ final class GossipSender {
     switch (news) {
       case Mempool.Fresh added -> collect(added);
       case Mempool.Proposers(Committee committee) -> routes.proposers(committee);
+      case Mempool.RoleChanged(boolean signs, List<TransactionTracker.Offer> offers) -> {
+        routes.signs(signs);
+        connections.values().stream()
+            .filter(GossipRoutes::receivesGossip)
+            .forEach(to -> offerBacklog(to, offers));
+      }
       case Mempool.Backlog(String peer, List<TransactionTracker.Offer> offers) ->
           Optional.ofNullable(connections.get(peer)).ifPresent(to -> offerBacklog(to, offers));
       case Mempool.Overdue(List<TransactionTracker.Offer> offers) -> offerAgain(offers);

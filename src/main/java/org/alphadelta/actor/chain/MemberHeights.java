@@ -136,9 +136,6 @@ public final class MemberHeights {
   /** The validator's certificates, from when the holder opens a chain until the node takes them. */
   private Optional<List<UpgradeCertificate>> holderUpgrades = Optional.empty();
 
-  /** The newest block of each chain that the previous node of this process stored, and when. */
-  private final Map<ChainId, Announced> inherited = new HashMap<>();
-
   public MemberHeights(MonotonicClock clock) {
     this.clock = clock;
   }
@@ -166,25 +163,27 @@ public final class MemberHeights {
     return news;
   }
 
-  /**
-   * Returns the tracker for the next node of this process. It keeps no announcement, and knows only
-   * since when the process has had its newest blocks.
-   */
+  /** Returns the tracker for the next node of this process. It keeps no announcement. */
   public synchronized MemberHeights next() {
     MemberHeights next = new MemberHeights(clock);
     next.isReplaced = isReplaced;
-    chains.forEach(
-        (id, chain) -> next.inherited.put(id, new Announced(chain.stored, chain.storedMillis)));
     return next;
   }
 
-  /**
-   * Returns how many milliseconds ago the previous node of this process stored the block at {@code
-   * height}, or 0 if that was not its newest block.
-   */
-  synchronized long inheritedMillis(ChainId id, long height) {
-    Announced block = inherited.get(id);
-    return block != null && block.height() == height ? clock.millis() - block.atMillis() : 0;
+  /** Forgets the votes and duties of the term that has ended. */
+  public synchronized void newTerm() {
+    owed.clear();
+    hasNewVote = false;
+    for (ChainHeights chain : chains.values()) {
+      chain.voted = Position.NONE;
+      chain.votes = 0;
+    }
+  }
+
+  /** Returns for how long this node has had a block, or 0 if that is not its newest block. */
+  synchronized long ageMillis(ChainId id, long height) {
+    ChainHeights chain = chains.get(id);
+    return chain != null && chain.stored == height ? clock.millis() - chain.storedMillis : 0;
   }
 
   /**

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.Term;
 import org.alphadelta.actor.WithTimers;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -86,6 +87,12 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
    */
   record Add(Batch batch, Consumer<List<Check>> then) implements Command {}
 
+  /** From now on, drafts are signed with this term's keys. */
+  record SignFor(Term term) implements Command {}
+
+  /** Refuses the queued drafts and all later ones, and runs {@code then}. */
+  record StopSigning(Runnable then) implements Command {}
+
   /** Completes and signs a draft, and adds the transaction. */
   record Submit(Draft draft, Optional<ActorRef<CommandResult>> replyTo) implements Command {}
 
@@ -144,6 +151,9 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   /** The committee of the next block. It is sent at the start, and whenever it changes. */
   record Proposers(Committee committee) implements News {}
 
+  /** This node has begun or ceased to sign, so its pending transactions have other routes. */
+  record RoleChanged(boolean signs, List<TransactionTracker.Offer> offers) implements News {}
+
   /** The first pending transactions, for a peer that has just connected. */
   record Backlog(String peer, List<TransactionTracker.Offer> offers) implements News {}
 
@@ -187,6 +197,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   private final ActorRef<ChainLedger.Reported> reports;
   private final ProposalTiming timing;
   private final Congestion congestion;
+  private Optional<Term> term = Optional.empty();
   private Optional<ActorRef<News>> listener = Optional.empty();
   private Optional<PendingTransactions> pool = Optional.empty();
   private Optional<BlockContext> next = Optional.empty();
@@ -249,6 +260,12 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       case Screen(List<Batch> batches, ActorRef<Screened> replyTo) ->
           replyTo.tell(new Screened(batches.stream().map(this::screen).toList()));
       case Add(Batch batch, Consumer<List<Check>> then) -> then.accept(add(batch));
+      case SignFor sign -> signFor(Optional.of(sign.term()));
+      case StopSigning(Runnable then) -> {
+        own.refuseAll();
+        signFor(Optional.empty());
+        then.run();
+      }
       case Submit submit -> submit(submit);
       case Gather gather -> gather(gather);
       case Match(CompactBlock compact, ActorRef<Matched> replyTo) ->
@@ -259,6 +276,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       case Listen listen -> {
         listener = Optional.of(listen.listener());
         next.ifPresent(block -> listen.listener().tell(new Proposers(block.committee())));
+        keys().ifPresent(any -> announceRole());
       }
       case SetEmptyBlockInterval(Duration duration) -> {
         timing.setEmptyBlockInterval(duration);
@@ -285,12 +303,32 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     return this;
   }
 
+  private Optional<ValidatorKeys> keys() {
+    return term.flatMap(Term::keys);
+  }
+
+  private void signFor(Optional<Term> now) {
+    boolean signed = keys().isPresent();
+    term = now;
+    if (signed != keys().isPresent()) {
+      announceRole();
+    }
+  }
+
+  private void announceRole() {
+    var offers = pool.map(Mempool::firstOffers).orElse(List.of());
+    listener.ifPresent(to -> to.tell(new RoleChanged(keys().isPresent(), offers)));
+  }
+
+  private static List<TransactionTracker.Offer> firstOffers(PendingTransactions held) {
+    return held.candidates().stream().limit(MAX_BACKLOG).map(held::asOffer).toList();
+  }
+
   private void backlog(PendingTransactions held, Source peer) {
     if (peer.share().validator().filter(key -> !backlogged.add(key)).isPresent()) {
       return;
     }
-    List<TransactionTracker.Offer> first =
-        held.candidates().stream().limit(MAX_BACKLOG).map(held::asOffer).toList();
+    List<TransactionTracker.Offer> first = firstOffers(held);
     if (!first.isEmpty()) {
       listener.ifPresent(to -> to.tell(new Backlog(peer.name(), first)));
     }
@@ -342,7 +380,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   }
 
   private void submit(Submit submit) {
-    Optional<ValidatorKeys> keys = environment.node().keys();
+    Optional<ValidatorKeys> keys = keys();
     if (keys.isEmpty() || pool.isEmpty()) {
       String why = "This node cannot sign: it has no validator key, or the chain is not open yet.";
       submit.replyTo().ifPresent(to -> to.tell(CommandResult.notReady(why)));
@@ -453,7 +491,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
    * vote.
    */
   private void keepInStep() {
-    if (environment.settings().clustered() && next.filter(timing::isOutOfStep).isPresent()) {
+    if (term.flatMap(Term::tenure).isPresent() && next.filter(timing::isOutOfStep).isPresent()) {
       deliver();
     }
   }

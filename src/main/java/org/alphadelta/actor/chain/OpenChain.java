@@ -12,28 +12,26 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.alphadelta.actor.CommandResult;
+import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.Term;
 import org.alphadelta.actor.Watchdog;
 import org.alphadelta.actor.peer.Recipient;
 import org.alphadelta.consensus.engine.Engine;
 import org.alphadelta.consensus.engine.EngineConfig;
 import org.alphadelta.consensus.round.Proposers;
+import org.alphadelta.consensus.signing.SafetyViolation;
 import org.alphadelta.consensus.signing.SignerChannel;
+import org.alphadelta.consensus.signing.SigningOwner;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.ledger.AlphaView;
-import org.alphadelta.ledger.BlockBatch;
-import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
-import org.alphadelta.ledger.Ledger;
-import org.alphadelta.ledger.LedgerStep;
-import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.StoredAlphaView;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.metrics.ChainMetrics;
@@ -51,18 +49,13 @@ import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.PeerMessage;
 
-/**
- * A running chain: its block store and its actors.
- *
- * @param closeSigning closes the consensus log and the signing state, once consensus has stopped
- */
+/** A running chain: its block store and its actors. */
 record OpenChain(
     LevelBlockStore store,
     ChainOrigin origin,
     ActorRef<Consensus.Command> consensus,
     Consensus.Blocks blocks,
-    PeerSide peerSide,
-    Runnable closeSigning) {
+    PeerSide peerSide) {
 
   /**
    * The actors that exchange blocks and transactions with peers. They share no thread with
@@ -79,11 +72,6 @@ record OpenChain(
 
   ActorRef<Mempool.Command> mempool() {
     return blocks.mempool();
-  }
-
-  /** Submits an already signed transaction. */
-  void broadcast(SignedTransaction transaction, boolean isLocal, ActorRef<CommandResult> replyTo) {
-    peerSide.relay().tell(new TransactionRelay.Submit(transaction, isLocal, replyTo));
   }
 
   /**
@@ -150,15 +138,12 @@ record OpenChain(
               .map(chain -> new StoredAlphaView(chain.origin(), chain.store()))
               .orElseGet(() -> new StoredAlphaView(origin, store));
       return closingAtFailure(
-          store,
-          () -> new Loaded(store, caughtUp(ChainHead.restore(origin, store), store, alpha), alpha));
+          store, () -> new Loaded(store, ChainHead.restore(origin, store), alpha));
     }
 
     /**
      * Runs {@code opening}, and closes the block store if {@code opening} throws. A store that
-     * stayed open could not be reopened by this process. That matters for a validator on several
-     * machines, where a machine can lose the right to sign at any moment and then restarts its
-     * chains without exiting.
+     * stayed open could not be reopened by this process.
      */
     private static <T> T closingAtFailure(LevelBlockStore store, Supplier<T> opening) {
       try {
@@ -166,25 +151,6 @@ record OpenChain(
       } catch (RuntimeException e) {
         store.close();
         throw e;
-      }
-    }
-
-    /**
-     * Applies any newer blocks that another machine of this validator has shared, and returns the
-     * new head. Such blocks exist only if the validator runs on several machines. They are
-     * validated like blocks from a peer.
-     */
-    private ChainHead caughtUp(ChainHead stored, BlockStore store, AlphaView alpha) {
-      ChainHead head = stored;
-      while (true) {
-        Optional<BlockBatch> next =
-            environment.settings().shared().batch(head.chain(), head.nextHeight());
-        if (next.isEmpty()
-            || !(Ledger.apply(head, next.get(), alpha, environment.node().verifier())
-                instanceof LedgerStep.Applied applied)) {
-          return head;
-        }
-        head = applied.storeIn(store);
       }
     }
 
@@ -196,25 +162,18 @@ record OpenChain(
       loaded.store().indexBacklog(head.chain());
       Consensus.Blocks blocks =
           blocks(new StoredChain(genesis, head, loaded.store(), loaded.alpha()));
-      FileConsensusLog log = log(head.kind());
-      FileSignState state = signState(head.chain());
       OpenChain chain =
           new OpenChain(
               loaded.store(),
               head.origin(),
               spawn(
                   Consensus.Command.class,
-                  Consensus.create(
-                      consensus(head.origin(), genesis, blocks, log, state), consensusListener),
+                  Consensus.create(head.kind(), consensusListener),
                   "consensus",
                   head.kind(),
                   "adn-agreement-dispatcher"),
               blocks,
-              peerSide(head, loaded.store(), blocks),
-              () -> {
-                log.close();
-                state.close();
-              });
+              peerSide(head, loaded.store(), blocks));
       environment.node().stores().add(head.chain(), loaded.store());
       return chain;
     }
@@ -289,62 +248,78 @@ record OpenChain(
       return actor;
     }
 
-    private Consensus.Setup consensus(
-        ChainOrigin origin,
-        Genesis genesis,
-        Consensus.Blocks blocks,
-        FileConsensusLog log,
-        FileSignState state) {
-      ChainId chain = origin.chain();
-      Optional<ChainChannel> signer =
-          SignerChannels.of(environment.node().keys())
-              .map(channels -> channels.open(origin, environment.node().stores()::read));
+    /** Opens a term's engine. It may be called on any thread. */
+    Consensus.Setup consensus(OpenChain open, Term term) {
+      NodeEnvironment signing = term.environment();
+      ChainId chain = open.origin().chain();
+      Optional<ChainChannel> signer = channel(open, signing);
+      FileSignState state = signState(chain, signing);
+      FileConsensusLog log = log(chain.kind(), signing);
+      var storage = new Engine.Storage(log, state, signer.map(SignerChannel.class::cast));
       ChainMetrics metrics = environment.node().metrics().chains();
       HeldBlocks held = new HeldBlocks();
       return new Consensus.Setup(
-          engine(
-              genesis, new Engine.Storage(log, state, signer.map(SignerChannel.class::cast)), held),
+          new Engine(config(pair.of(chain.kind())), storage, signing.verifier(), held, term.keys()),
           signer,
-          blocks,
+          open.blocks(),
           new Consensus.Bodies(held, new CompactSender(environment.monotonic()), metrics),
           new SignatureTally(metrics, chain, environment::holds),
           new RoundTimer(metrics, chain.kind(), environment.monotonic()),
-          environment.settings().clustered());
+          term.tenure().isPresent(),
+          () -> {
+            try {
+              log.close();
+            } finally {
+              state.close();
+            }
+          });
     }
 
-    private Engine engine(Genesis genesis, Engine.Storage storage, HeldBlocks held) {
+    /** Writes the terminal mark of a chain on which no engine runs, if it has a signing state. */
+    void mark(OpenChain open, Term term, long height) throws IOException, SafetyViolation {
+      ChainId chain = open.origin().chain();
+      FileSignState state = signState(chain, term.environment());
+      try {
+        if (term.keys().isPresent() && state.exists()) {
+          var signer = channel(open, term.environment()).map(SignerChannel.class::cast);
+          SigningOwner.of(chain, term.keys().get(), state, signer).stopAfter(height);
+        }
+      } finally {
+        state.close();
+      }
+    }
+
+    private Optional<ChainChannel> channel(OpenChain open, NodeEnvironment signing) {
+      return SignerChannels.of(signing.keys())
+          .map(channels -> channels.open(open.origin(), environment.node().stores()::read));
+    }
+
+    private EngineConfig config(Genesis genesis) {
       ChainId chain = genesis.header().chain();
-      return new Engine(
-          new EngineConfig(
-              chain,
-              committee ->
-                  environment
-                      .settings()
-                      .timeouts(chain.kind(), committee.parametersOr(genesis.parameters().chain())),
-              Proposers.ROTATING,
-              genesis.header().quickBlocks(),
-              environment.settings().timeouts()),
-          storage,
-          environment.node().verifier(),
-          held,
-          environment.node().keys());
+      return new EngineConfig(
+          chain,
+          committee ->
+              environment
+                  .settings()
+                  .timeouts(chain.kind(), committee.parametersOr(genesis.parameters().chain())),
+          Proposers.ROTATING,
+          genesis.header().quickBlocks(),
+          environment.settings().timeouts());
     }
 
-    private FileSignState signState(ChainId chain) {
+    private FileSignState signState(ChainId chain, NodeEnvironment signing) {
       ValidatorId validator =
-          environment
-              .node()
+          signing
               .keys()
               .map(ValidatorKeys::identity)
               .orElse(new ValidatorId(environment.settings().nodeKey()));
-      return new FileSignState(
-          environment.node().disk(), environment.node().home(), chain, validator);
+      return new FileSignState(signing.disk(), signing.home(), chain, validator);
     }
 
-    private FileConsensusLog log(ChainKind kind) {
-      Path path = environment.node().home().consensusLog(pair.id(), kind);
+    private FileConsensusLog log(ChainKind kind, NodeEnvironment signing) {
+      Path path = signing.home().consensusLog(pair.id(), kind);
       try {
-        FileConsensusLog log = FileConsensusLog.open(environment.node().disk(), path);
+        FileConsensusLog log = FileConsensusLog.open(signing.disk(), path);
         log.torn().ifPresent(torn -> LogCode.STORAGE_RECOVERED.log(torn.sentence()));
         return log;
       } catch (IOException e) {
@@ -386,6 +361,18 @@ record OpenChain(
       parent.unwatch(actor);
       parent.stop(actor);
     }
+  }
+
+  /** Returns the actors that work for a term. */
+  List<ActorRef<?>> termUsers() {
+    return List.of(consensus, ledger(), mempool());
+  }
+
+  /** Makes each of the {@link #termUsers} let go of the term, and then call {@code released}. */
+  void release(Consumer<ActorRef<?>> released) {
+    consensus.tell(new Consensus.End(() -> released.accept(consensus)));
+    ledger().tell(new ChainLedger.StopSharing(() -> released.accept(ledger())));
+    mempool().tell(new Mempool.StopSigning(() -> released.accept(mempool())));
   }
 
   Recipient<?> server() {

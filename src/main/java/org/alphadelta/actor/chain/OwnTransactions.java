@@ -109,6 +109,14 @@ final class OwnTransactions {
         : Optional.empty();
   }
 
+  /** Refuses all queued drafts. A signature that the remote signer still sends is never used. */
+  void refuseAll() {
+    String why = "This machine has stopped signing, and has sent nothing. Try again.";
+    waiting.forEach(one -> reply(one.submit(), CommandResult.notReady(why)));
+    waiting.clear();
+    sent = Optional.empty();
+  }
+
   /** Signs what it can. Returns whether transactions still wait, and another call is needed. */
   boolean proceed() {
     while (!waiting.isEmpty()) {

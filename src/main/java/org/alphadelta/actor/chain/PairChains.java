@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.alphadelta.actor.CommandResult;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.Inheritance;
 
@@ -34,6 +35,18 @@ final class PairChains {
     load();
   }
 
+  OpenChain.Opener opener() {
+    return opener;
+  }
+
+  Optional<OpenChain> find(ChainKind kind) {
+    return Optional.ofNullable(open.get(kind));
+  }
+
+  OpenChain get(ChainKind kind) {
+    return find(kind).orElseThrow();
+  }
+
   Map<ChainKind, OpenChain> open() {
     return Collections.unmodifiableMap(open);
   }
@@ -43,6 +56,29 @@ final class PairChains {
     return open.containsKey(kind) || (kind == ChainKind.ALPHA && loading.containsKey(kind));
   }
 
+  void submit(ChainPair.Submit submit, boolean isResting) {
+    find(submit.kind())
+        .filter(chain -> !isResting)
+        .ifPresentOrElse(
+            chain -> chain.mempool().tell(new Mempool.Submit(submit.draft(), submit.replyTo())),
+            () -> submit.replyTo().ifPresent(to -> to.tell(notOpen(submit.kind()))));
+  }
+
+  void broadcast(ChainPair.Broadcast signed) {
+    ChainKind kind = signed.transaction().transaction().chain().kind();
+    var submit =
+        new TransactionRelay.Submit(signed.transaction(), signed.isLocal(), signed.replyTo());
+    find(kind)
+        .ifPresentOrElse(
+            chain -> chain.peerSide().relay().tell(submit),
+            () -> signed.replyTo().tell(notOpen(kind)));
+  }
+
+  private static CommandResult notOpen(ChainKind kind) {
+    return CommandResult.notReady(
+        "The " + kind + " chain is not open on this node yet. Try again later.");
+  }
+
   void wantDelta() {
     wanted.add(ChainKind.DELTA);
     load();
@@ -50,7 +86,7 @@ final class PairChains {
 
   /** Begins to load the next chain, if it is wanted and can open. */
   void load() {
-    Optional<OpenChain> alpha = Optional.ofNullable(open.get(ChainKind.ALPHA));
+    Optional<OpenChain> alpha = find(ChainKind.ALPHA);
     ChainKind kind = alpha.isEmpty() ? ChainKind.ALPHA : ChainKind.DELTA;
     if (wanted.contains(kind) && !loading.containsKey(kind) && opener.hasAccounts(kind)) {
       LoadingChain chain = opener.loadInBackground(kind, alpha);
@@ -80,9 +116,7 @@ final class PairChains {
     for (ChainKind kind : List.of(ChainKind.DELTA, ChainKind.ALPHA)) {
       Optional.ofNullable(loading.get(kind))
           .ifPresentOrElse(
-              LoadingChain::close,
-              () -> Optional.ofNullable(open.get(kind)).ifPresent(chain -> chain.store().close()));
+              LoadingChain::close, () -> find(kind).ifPresent(chain -> chain.store().close()));
     }
-    open.values().forEach(chain -> chain.closeSigning().run());
   }
 }

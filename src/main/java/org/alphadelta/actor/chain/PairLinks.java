@@ -3,39 +3,18 @@ package org.alphadelta.actor.chain;
 import akka.actor.typed.ActorRef;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.BiConsumer;
-import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.peer.Recipient;
 import org.alphadelta.actor.peer.mesh.Peers;
-import org.alphadelta.consensus.message.Evidence;
-import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.governance.GovernanceSnapshot;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.wire.Scope;
 
-/**
- * The actors that a {@link ChainPair} talks to.
- *
- * @param governance a callback that runs inside the {@link ChainPair} actor after each Alpha block.
- *     It receives the chain's governance state, and an actor to which it can send transactions for
- *     this validator to sign.
- */
+/** The actors that a {@link ChainPair} talks to for as long as the node runs. */
 public record PairLinks(
-    ActorRef<ChainPair.Notification> node,
-    ActorRef<Peers.Command> peers,
-    OpenRelays relays,
-    Map<ChainKind, ActorRef<EvidenceKeeper.Command>> evidence,
-    BiConsumer<GovernanceSnapshot, ActorRef<Submission>> governance,
-    Optional<ActorRef<UpgradeProtocol.Command>> upgrade) {
-  public PairLinks {
-    evidence = Map.copyOf(evidence);
-  }
-
+    ActorRef<ChainPair.Notification> node, ActorRef<Peers.Command> peers, OpenRelays relays) {
   /**
    * Makes the Alpha and Delta chains available to peers by registering them with {@link Peers}. If
    * this node has left the chains through an upgrade ({@code closed}), peers can only read blocks,
@@ -75,11 +54,5 @@ public record PairLinks(
     OpenChain alpha = chains.get(ChainKind.ALPHA);
     List<CommitteeChange> changes = alpha == null ? List.of() : alpha.store().changes();
     return changes.isEmpty() ? pair.committee() : changes.getLast().next();
-  }
-
-  /** Sends evidence of misbehaviour to the actor that journals it. */
-  void keep(ChainId chain, Evidence found, boolean retired) {
-    Optional.ofNullable(evidence.get(chain.kind()))
-        .ifPresent(keeper -> keeper.tell(new EvidenceKeeper.Keep(chain, found, retired)));
   }
 }

@@ -6,18 +6,22 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.Trust;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.log.LogCode;
 
 /**
  * Tracks the consensus round, liveness and freshness of an Alpha chain and its Delta chain. It also
- * keeps the latest comparison of this machine's clock with the clocks of the committee.
+ * keeps the latest comparison of this machine's clock with the clocks of the committee, and reports
+ * all this to the node.
  */
 final class PairMonitor {
   /** Comparisons arrive every second while members are connected. An older one is void. */
@@ -27,6 +31,7 @@ final class PairMonitor {
   private static final int DUE_INTERVALS = 3;
 
   private final ChainEnvironment environment;
+  private final PairLinks links;
   private final Map<ChainKind, ChainMonitor> monitors = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, FreshnessCheck> checks = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, ChainTrouble> troubles = new EnumMap<>(ChainKind.class);
@@ -35,10 +40,13 @@ final class PairMonitor {
   private final Map<ChainKind, Integer> rounds = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, Long> votedHeights = new EnumMap<>(ChainKind.class);
 
+  private final Map<ChainKind, ChainSummary> summaries = new EnumMap<>(ChainKind.class);
+  private final MemberWatch members = new MemberWatch();
   private long clockAheadMillis;
   private long comparedMillis;
 
-  PairMonitor(ChainEnvironment environment) {
+  PairMonitor(ChainEnvironment environment, PairLinks links) {
+    this.links = links;
     this.environment = environment;
   }
 
@@ -52,22 +60,61 @@ final class PairMonitor {
   }
 
   /** Returns how far this machine's clock is ahead of the members' clocks, or 0 if unknown. */
-  long clockAheadMillis() {
+  private long clockAheadMillis() {
     return environment.monotonic().millis() - comparedMillis > MAX_COMPARISON_AGE_MILLIS
         ? 0
         : clockAheadMillis;
   }
 
-  int round(ChainKind kind) {
+  private int round(ChainKind kind) {
     return rounds.getOrDefault(kind, 0);
   }
 
-  long votedHeight(ChainKind kind) {
-    return votedHeights.getOrDefault(kind, 0L);
+  /** Reports a chain's status. {@code rules} has the keys that may sign on that chain. */
+  void report(ChainLedger.View view, PairRules rules, Committee awaited, Optional<PairTerm> term) {
+    ChainHead head = view.head();
+    ChainKind kind = head.kind();
+    RaisedWatermarks watermarks = term.map(PairTerm::watermarks).orElse(RaisedWatermarks.NONE);
+    Activity activity = rules.activity(head, watermarks);
+    position(
+        new ChainPair.Advanced(
+            rules.pair(),
+            kind,
+            view,
+            round(kind),
+            activity,
+            votedHeights.getOrDefault(kind, 0L),
+            watermarks.withheldHeight(head.chain()),
+            watermarks.bar(head.chain()),
+            rules.state().isClosed() ? Liveness.IDLE : liveness.getOrDefault(kind, Liveness.IDLE),
+            freshness(view, awaited, rules.hasEnded(kind)),
+            clockAheadMillis(),
+            trouble(kind),
+            term.filter(now -> now.isReady(kind)).isPresent()),
+        environment.monotonic().millis());
+    if (term.flatMap(now -> now.term().tenure()).isPresent()) {
+      reportDuty(head, activity, awaited);
+    }
   }
 
-  Liveness liveness(ChainKind kind) {
-    return liveness.getOrDefault(kind, Liveness.IDLE);
+  /**
+   * Sends a chain's position to the node and changed members to the peers, and logs the chain's
+   * summary if it is due.
+   */
+  private void position(ChainPair.Advanced now, long nowMillis) {
+    links.node().tell(now);
+    ChainHead head = now.view().head();
+    members
+        .advanced(head)
+        .ifPresent(changed -> links.peers().tell(new Peers.Follow(now.pair(), changed)));
+    summaries
+        .computeIfAbsent(now.kind(), kind -> new ChainSummary(nowMillis, head.height()))
+        .update(nowMillis, head.height(), now.round(), now.activity())
+        .ifPresent(minute -> minute.log(head.chain(), now.activity(), head.committee().size()));
+  }
+
+  void termEnded() {
+    votedHeights.clear();
   }
 
   /**
@@ -76,7 +123,7 @@ final class PairMonitor {
    * @param awaited the committee that should produce the next block; empty if no block is expected
    * @param hasEnded whether this node has ended the chain at its split
    */
-  Freshness freshness(ChainLedger.View view, Committee awaited, boolean hasEnded) {
+  private Freshness freshness(ChainLedger.View view, Committee awaited, boolean hasEnded) {
     ChainHead head = view.head();
     if (environment.isUnproven(head)) {
       return unproven(head);
@@ -112,7 +159,7 @@ final class PairMonitor {
   /**
    * Publishes which votes the holder of a cluster's seat owes, so that its standbys can judge it.
    */
-  void reportDuty(ChainHead head, Activity activity, Committee awaited) {
+  private void reportDuty(ChainHead head, Activity activity, Committee awaited) {
     MemberHeights heights = environment.settings().heights();
     boolean votes = activity == Activity.VALIDATING || activity == Activity.CLOSING;
     if (votes && environment.selfIn(awaited).isPresent()) {
@@ -130,12 +177,18 @@ final class PairMonitor {
     }
   }
 
-  ChainTrouble trouble(ChainKind kind) {
+  private ChainTrouble trouble(ChainKind kind) {
     return troubles.getOrDefault(kind, ChainTrouble.NONE);
   }
 
   void reported(ChainLedger.Reported now) {
     troubles.put(now.kind(), trouble(now.kind()).with(now.report()));
+  }
+
+  /** The keys of chains that the node has left may have leaked, so their faults only stall them. */
+  static void ignored(GenesisPairId pair, String reason) {
+    LogCode.CHAIN_OLD_FAULT.log(
+        "ignoring a fault of {}, which an upgrade has replaced: {}", pair, reason);
   }
 
   void syncHeld(ChainLedger.SyncHeld now) {
@@ -145,6 +198,8 @@ final class PairMonitor {
   /** Notes the signers of a new block, and resets the round that is shown to 0. */
   void advanced(ChainLedger.Advanced block) {
     rounds.put(block.kind(), 0);
+    Optional.ofNullable(summaries.get(block.kind()))
+        .ifPresent(summary -> summary.included(block.included().size()));
     signed(block.view(), block.signers());
   }
 
@@ -159,18 +214,18 @@ final class PairMonitor {
    * @param awaited the committee that should produce the next block; empty if no block is expected
    */
   void polled(
-      Optional<Consensus.Progress> answer, Optional<ChainLedger.View> chain, Committee awaited) {
-    chain.ifPresent(view -> polled(answer.orElse(Consensus.Progress.UNKNOWN), view, awaited));
-  }
-
-  private void polled(Consensus.Progress progress, ChainLedger.View view, Committee awaited) {
+      Optional<Consensus.Progress> answer,
+      ChainLedger.View view,
+      Committee awaited,
+      boolean signs) {
+    Consensus.Progress progress = answer.orElse(Consensus.Progress.UNKNOWN);
     ChainKind kind = view.head().chain().kind();
     rounds.put(kind, progress.round());
-    votedHeights.merge(kind, progress.votedHeight(), Math::max);
+    answer.ifPresent(now -> votedHeights.put(kind, now.votedHeight()));
     check(view).sample(view.height());
     signed(view, progress.voters());
     Set<PublicKey> heard = new LinkedHashSet<>(progress.heard());
-    environment.selfIn(awaited).ifPresent(heard::add);
+    environment.selfIn(awaited).filter(self -> signs).ifPresent(heard::add);
     Liveness now =
         monitor(view)
             .take(

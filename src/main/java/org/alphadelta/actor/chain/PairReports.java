@@ -1,14 +1,11 @@
 package org.alphadelta.actor.chain;
 
 import akka.actor.typed.ActorRef;
-import java.util.EnumMap;
-import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.UpgradeProtocol;
-import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.ledger.GovernanceSnapshots;
 
 /**
@@ -24,18 +21,16 @@ final class PairReports {
   static final int REPEAT_POLLS = 5;
 
   private final GenesisPairId pair;
-  private final PairLinks links;
+  private final TermLinks links;
   private final ActorRef<Submission> submissions;
   private final GovernanceSnapshots snapshots;
-  private final Map<ChainKind, ChainSummary> summaries = new EnumMap<>(ChainKind.class);
-  private final MemberWatch members = new MemberWatch();
   private int polls;
 
   /**
    * Creates the reporter. {@code submissions} is passed to the governance actors, which send it the
    * transactions that this validator must sign, such as votes.
    */
-  PairReports(GenesisPairId pair, PairLinks links, ActorRef<Submission> submissions) {
+  PairReports(GenesisPairId pair, TermLinks links, ActorRef<Submission> submissions) {
     this.pair = pair;
     this.links = links;
     this.submissions = submissions;
@@ -87,25 +82,18 @@ final class PairReports {
     tell(new UpgradeProtocol.ClockCompared(pair, aheadMillis));
   }
 
-  /** Counts the transactions of a new block for the next summary in the log. */
-  void included(ChainKind kind, int transactions) {
-    Optional.ofNullable(summaries.get(kind)).ifPresent(summary -> summary.included(transactions));
+  /** Sends evidence of misbehaviour to the actor that journals it. */
+  void keep(Consensus.EvidenceFound found, boolean retired) {
+    Optional.ofNullable(links.evidence().get(found.kind()))
+        .ifPresent(
+            to ->
+                to.tell(
+                    new EvidenceKeeper.Keep(pair.chain(found.kind()), found.evidence(), retired)));
   }
 
-  /**
-   * Sends a chain's position to the node and changed members to the peers, and logs the chain's
-   * summary if it is due.
-   */
-  void position(ChainPair.Advanced now, long nowMillis) {
-    links.node().tell(now);
-    ChainHead head = now.view().head();
-    members
-        .advanced(head)
-        .ifPresent(changed -> links.peers().tell(new Peers.Follow(pair, changed)));
-    summaries
-        .computeIfAbsent(now.kind(), kind -> new ChainSummary(nowMillis, head.height()))
-        .update(nowMillis, head.height(), now.round(), now.activity())
-        .ifPresent(minute -> minute.log(head.chain(), now.activity(), head.committee().size()));
+  /** Asks for an upgrade that this validator carries out without a Yes. */
+  void follow(UpgradeCertificate upgrade) {
+    tell(new UpgradeProtocol.Activate(pair, upgrade, true));
   }
 
   private void tell(UpgradeProtocol.Command command) {

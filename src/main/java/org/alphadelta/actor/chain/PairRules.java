@@ -23,6 +23,7 @@ record PairRules(
   private boolean holds(Fact fact) {
     return switch (fact) {
       case REPLACED -> isLeft() && lifecycle.alpha().isPresent() && lifecycle.delta().isPresent();
+      case STANDS_BY -> standings.keys().isPresent() && lifecycle.keys().isEmpty();
       case ALPHA_SPLIT -> hasSplit(ChainKind.ALPHA);
       case ALPHA_DEPARTED -> lifecycle.leavesInUpgrade();
       case BOTH_DEPARTED -> lifecycle.over();
@@ -67,6 +68,21 @@ record PairRules(
     return lifecycle
         .next(kind)
         .filter(next -> !(next instanceof Consensus.Start && hasEnded(kind)));
+  }
+
+  /** Returns the terminal mark that an upgrade demands, even if the chain has not reached it. */
+  Optional<Consensus.StopAfter> earlyLimit(ChainKind kind) {
+    return kind == ChainKind.ALPHA
+        ? state.alphaLimit()
+        : lifecycle.delta().flatMap(state::deltaLimit);
+  }
+
+  /** Returns the terminal mark that a chain's signing state must have by now. */
+  Optional<Consensus.StopAfter> limit(ChainKind kind) {
+    return next(kind)
+        .filter(Consensus.StopAfter.class::isInstance)
+        .map(Consensus.StopAfter.class::cast)
+        .or(() -> earlyLimit(kind));
   }
 
   /** Chains that a certificate proves to be further on are not stalled, even if this node is. */

@@ -8,16 +8,19 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.ledger.ChainHead;
 
 /**
- * The state of a {@link ChainPair}. It has two axes, because an upgrade may ask for terminal marks
- * after the pair has closed.
+ * The state of a {@link ChainPair}. Its life lasts as long as the node, and its duty for one term.
+ * A term without keys confirms marks that it has not written, so each term asks for them again,
+ * even after the pair has closed.
  *
  * <pre>
  * RUNNING  -> CLOSED   the validator has Left; or nobody is leaving, and Delta has ended
  * CLOSED   -> RESTING  the node runs later chains, nobody is leaving, and REST_AFTER has passed
  * RUNNING  -> RESTING  the node runs later chains, and Alpha is stuck below its split
  *
+ * Detached -> Attached a term begins to work on the pair
  * Attached -> Leaving  an upgrade's first terminal mark is on disk
  * Leaving  -> Left     both marks are on disk, and Delta needs no further vote
+ * any      -> Detached the term ends
  * </pre>
  *
  * @param lastAlphaHeight the activation height of the upgrade that this node carries out
@@ -25,7 +28,7 @@ import org.alphadelta.ledger.ChainHead;
  */
 record PairState(Life life, Duty duty, Optional<Long> lastAlphaHeight, boolean isClosedElsewhere) {
   static final PairState OPENED =
-      new PairState(Life.RUNNING, new Attached(), Optional.empty(), false);
+      new PairState(Life.RUNNING, new Detached(), Optional.empty(), false);
 
   /** How long an ended pair still says what became of its pending transactions. */
   static final Duration REST_AFTER = Duration.ofMinutes(1);
@@ -46,6 +49,8 @@ record PairState(Life life, Duty duty, Optional<Long> lastAlphaHeight, boolean i
 
   sealed interface Duty {}
 
+  record Detached() implements Duty {}
+
   record Attached() implements Duty {}
 
   record Leaving(Set<ChainKind> marked) implements Duty {}
@@ -56,12 +61,22 @@ record PairState(Life life, Duty duty, Optional<Long> lastAlphaHeight, boolean i
   enum Fact {
     /** Both chains have a head, and the node runs later chains. */
     REPLACED,
+    /** A later term may sign here, and the present one cannot. */
+    STANDS_BY,
     ALPHA_SPLIT,
     /** This validator has left Alpha at its split. */
     ALPHA_DEPARTED,
     BOTH_DEPARTED,
     /** This node has followed Delta to its split, and needs the pair's peers no longer. */
     DELTA_ENDED
+  }
+
+  PairState attached() {
+    return duty instanceof Detached ? with(life, new Attached()) : this;
+  }
+
+  PairState detached() {
+    return with(life, new Detached());
   }
 
   PairState leaveAlpha(long height) {
@@ -75,6 +90,7 @@ record PairState(Life life, Duty duty, Optional<Long> lastAlphaHeight, boolean i
   /** Records that an upgrade's terminal mark is in a chain's signing state. */
   PairState marked(ChainKind kind) {
     return switch (duty) {
+      case Detached detached -> this;
       case Attached attached -> with(life, new Leaving(Set.of(kind)));
       case Leaving(var marked) ->
           with(life, new Leaving(Set.copyOf(Sets.union(marked, Set.of(kind)))));
@@ -96,7 +112,11 @@ record PairState(Life life, Duty duty, Optional<Long> lastAlphaHeight, boolean i
   PairState restIfQuiet(Set<Fact> facts, Duration quiet) {
     boolean isDue =
         switch (life) {
-          case RUNNING -> !facts.contains(Fact.ALPHA_SPLIT) && quiet.compareTo(GIVE_UP_AFTER) >= 0;
+          // A standby that gave up could not sign the closing block after a takeover.
+          case RUNNING ->
+              !facts.contains(Fact.ALPHA_SPLIT)
+                  && (isClosedElsewhere || !facts.contains(Fact.STANDS_BY))
+                  && quiet.compareTo(GIVE_UP_AFTER) >= 0;
           case CLOSED -> !isLeaving(facts) && quiet.compareTo(REST_AFTER) >= 0;
           case RESTING -> false;
         };
@@ -115,6 +135,10 @@ record PairState(Life life, Duty duty, Optional<Long> lastAlphaHeight, boolean i
     return life == Life.RESTING;
   }
 
+  boolean isAttached() {
+    return !(duty instanceof Detached);
+  }
+
   boolean hasLeft() {
     return duty instanceof Left;
   }
@@ -122,6 +146,7 @@ record PairState(Life life, Duty duty, Optional<Long> lastAlphaHeight, boolean i
   /** Returns whether this validator leaves in an upgrade, and has not ended its signing yet. */
   boolean isLeaving(Set<Fact> facts) {
     return switch (duty) {
+      case Detached detached -> false;
       case Attached attached -> lastAlphaHeight.isPresent() || facts.contains(Fact.ALPHA_DEPARTED);
       case Leaving leaving -> true;
       case Left left -> false;

@@ -20,6 +20,8 @@ import org.alphadelta.store.signing.SigningFolder;
  * reports its own.
  */
 public record RaisedWatermarks(List<SignRecord> stored, Optional<SignerChannels> signer) {
+  static final RaisedWatermarks NONE = new RaisedWatermarks(List.of(), Optional.empty());
+
   public static RaisedWatermarks of(NodeEnvironment node) {
     Optional<ValidatorId> self = node.keys().map(ValidatorKeys::identity);
     List<SignRecord> stored =

@@ -128,7 +128,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     this.mempool = mempool;
     this.checks = node.checks();
     this.metrics = node.metrics().mempool();
-    this.sender = new GossipSender(node.keys().isPresent(), context.getSelf(), timer);
+    this.sender = new GossipSender(context.getSelf(), timer);
     this.screened = context.messageAdapter(Mempool.Screened.class, Screened::new);
     mempool.tell(new Mempool.Listen(context.messageAdapter(Mempool.News.class, News::new)));
   }

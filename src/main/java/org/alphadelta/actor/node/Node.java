@@ -380,14 +380,16 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
               .tell(new CertificateAssembler.Reached(advanced.pair(), advanced.view().height()));
         }
         boolean isCurrent = pairs.current().filter(advanced.pair()::equals).isPresent();
-        children
-            .changeVoter()
-            .tell(
-                new ChangeVoter.Observe(
-                    advanced.pair().alpha(),
-                    advanced.view().head(),
-                    advanced.freshness().isBehind(advanced.clockAheadMillis()),
-                    pairs.of(advanced.pair()).filter(pair -> isCurrent)));
+        if (advanced.isAttached()) {
+          children
+              .changeVoter()
+              .tell(
+                  new ChangeVoter.Observe(
+                      advanced.pair().alpha(),
+                      advanced.view().head(),
+                      advanced.freshness().isBehind(advanced.clockAheadMillis()),
+                      pairs.of(advanced.pair()).filter(pair -> isCurrent)));
+        }
         feed.advanced(advanced.pair(), advanced.view(), isCurrent);
       }
       case ChainPair.AlphaMarked marked -> {

@@ -14,6 +14,7 @@ import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.actor.chain.EvidenceKeeper;
 import org.alphadelta.actor.chain.OpenRelays;
 import org.alphadelta.actor.chain.PairLinks;
+import org.alphadelta.actor.chain.TermLinks;
 import org.alphadelta.actor.genesis.GenesisFetcher;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.governance.CertificateAssembler;
@@ -123,10 +124,11 @@ record NodeChildren(
 
   /** Returns the actors that a ChainPair talks to. {@code listener} receives its notifications. */
   PairLinks links(ActorRef<ChainPair.Notification> listener) {
-    return new PairLinks(
-        listener,
-        peers,
-        relays,
+    return new PairLinks(listener, peers, relays);
+  }
+
+  TermLinks termLinks() {
+    return new TermLinks(
         evidence,
         (snapshot, submissions) -> {
           governor.tell(new Governor.Observe(snapshot, submissions));

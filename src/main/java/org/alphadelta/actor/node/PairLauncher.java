@@ -244,6 +244,7 @@ final class PairLauncher {
       ref.tell(new ChainPair.StartDelta());
     }
     pairs.hold(id, ref);
+    ref.tell(new ChainPair.Attach(setup.firstTerm(), children.termLinks(), true));
     migrators.opened(pair);
     children.assembler().tell(new CertificateAssembler.Opened(id, ref));
   }

@@ -58,32 +58,34 @@ class ChainPairTest extends ActorSystemTest {
 
   private void spawn(GenesisPair genesis) {
     node = life.probe();
+    var machine =
+        new NodeEnvironment(
+            InterceptedDisk.of(new FileDisk(), (operation, path) -> useDisk()),
+            new HomeLayout(home),
+            TestChains.VERIFIER,
+            Optional.empty(),
+            Pairs.pins(PAIR));
     pair =
         life.kit.spawn(
             ChainPair.create(
                 genesis,
                 Pairs.staying(genesis),
-                new ChainEnvironment(
-                    new NodeEnvironment(
-                        InterceptedDisk.of(new FileDisk(), (operation, path) -> useDisk()),
-                        new HomeLayout(home),
-                        TestChains.VERIFIER,
-                        Optional.empty(),
-                        Pairs.pins(PAIR)),
-                    Pairs.settings(Actors.v(1))),
-                new PairLinks(
-                    node.getRef(),
-                    peers.getRef(),
-                    new OpenRelays(),
-                    Map.of(),
-                    (snapshot, submissions) -> governance.getRef().tell(submissions),
-                    Optional.empty())));
+                new ChainEnvironment(machine, Pairs.settings(Actors.v(1))),
+                new PairLinks(node.getRef(), peers.getRef(), new OpenRelays())));
+    var links =
+        new TermLinks(
+            Map.of(),
+            (snapshot, submissions) -> governance.getRef().tell(submissions),
+            Optional.empty());
+    pair.tell(new ChainPair.Attach(Terms.of(machine), links, true));
   }
 
   @Test
   void repeatsTheStateOfAnIdleChainToGovernance() {
     governance.receiveMessage();
-    node.expectMessageClass(ChainPair.Advanced.class);
+    await()
+        .atMost(ActorSystemRun.PATIENCE)
+        .until(() -> node.expectMessageClass(ChainPair.Advanced.class).isAttached());
     for (int again = 0; again < 2; again++) {
       for (int look = 0; look < PairReports.REPEAT_POLLS; look++) {
         life.time.timePasses(Duration.ofSeconds(1));

@@ -13,18 +13,13 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
-import org.alphadelta.metrics.NodeMetrics;
 import org.junit.jupiter.api.Test;
 
 class ConsensusPeersTest {
   @Test
   void allPeersThatRequestABlockShareOneFrame() {
     GenesisPair pair = Pairs.testnet(Actors.committee(4, 0), 1000);
-    var peers =
-        new ConsensusPeers(
-            ChainKind.ALPHA,
-            new Consensus.Bodies(
-                new HeldBlocks(), new CompactSender(() -> 0), new NodeMetrics().chains()));
+    var peers = new ConsensusPeers(ChainKind.ALPHA);
     IntFunction<Object> answer =
         member -> {
           TestInbox<Peer.Command> inbox = TestInbox.create();

@@ -104,18 +104,18 @@ class ConsensusTest extends ActorSystemTest {
             TestChains.VERIFIER,
             held,
             Optional.of(ValidatorKeys.of(self)));
-    consensus =
-        life.kit.spawn(
-            Consensus.create(
-                new Consensus.Setup(
-                    engine,
-                    Optional.empty(),
-                    new Consensus.Blocks(ledger.getRef(), mempool.getRef(), heights),
-                    new Consensus.Bodies(held, new CompactSender(() -> 0), metrics.chains()),
-                    new SignatureTally(metrics.chains(), engine.chain(), self.publicKey()::equals),
-                    new RoundTimer(metrics.chains(), ChainKind.ALPHA, MonotonicClock.system()),
-                    false),
-                pair.getRef()));
+    var setup =
+        new Consensus.Setup(
+            engine,
+            Optional.empty(),
+            new Consensus.Blocks(ledger.getRef(), mempool.getRef(), heights),
+            new Consensus.Bodies(held, new CompactSender(() -> 0), metrics.chains()),
+            new SignatureTally(metrics.chains(), engine.chain(), self.publicKey()::equals),
+            new RoundTimer(metrics.chains(), ChainKind.ALPHA, MonotonicClock.system()),
+            false,
+            signState::close);
+    consensus = life.kit.spawn(Consensus.create(ChainKind.ALPHA, pair.getRef()));
+    consensus.tell(new Consensus.Begin(() -> setup));
   }
 
   @Test
@@ -150,7 +150,7 @@ class ConsensusTest extends ActorSystemTest {
     standby.stored(PAIR.id().chain(ChainKind.ALPHA), FOUR, 6);
     nanos.addAndGet(pause.toNanos());
     var timeouts = new Timeouts(2 * pause.toMillis(), 500, 500, 2_000, 500, pause.toMillis());
-    spawn(home.resolve("holder"), timeouts, standby.next());
+    spawn(home.resolve("holder"), timeouts, standby);
 
     consensus.tell(new Consensus.Start(7, Actors.committee(1, 0)));
 

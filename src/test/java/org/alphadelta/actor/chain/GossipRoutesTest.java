@@ -39,7 +39,7 @@ class GossipRoutesTest {
           .mapToObj(i -> FakePeer.ofMember(TestInbox.<Peer.Command>create().getRef(), i, PAIR))
           .toList();
   private final List<PeerConnection> peers = new ArrayList<>(members);
-  private final GossipRoutes observer = new GossipRoutes(false, peers);
+  private final GossipRoutes observer = new GossipRoutes(peers);
   private final SignedTransaction transfer = TRANSFERS.getFirst();
 
   private PeerConnection connect(String name, PeerClass peerClass) {
@@ -102,7 +102,8 @@ class GossipRoutesTest {
         .hasSize(1)
         .isSubsetOf(members.subList(0, 2));
 
-    GossipRoutes validator = new GossipRoutes(true, peers);
+    GossipRoutes validator = new GossipRoutes(peers);
+    validator.signs(true);
     validator.proposers(Actors.committee(2, 0));
     assertThat(validator.overdue(leaver, List.of(transfer))).as("it can propose them").isEmpty();
   }
@@ -132,7 +133,8 @@ class GossipRoutesTest {
 
   @Test
   void aValidatorSendsToAllUnlessNobodyCountsItAsAMember() {
-    GossipRoutes validator = new GossipRoutes(true, peers);
+    GossipRoutes validator = new GossipRoutes(peers);
+    validator.signs(true);
     PeerRoles.says(Verdict.NO_MEMBER, members.getFirst());
     assertThat(validator.fresh(Mempool.PORT).apply(transfer)).isEqualTo(members);
     members.forEach(peer -> PeerRoles.says(Verdict.NO_MEMBER, peer));

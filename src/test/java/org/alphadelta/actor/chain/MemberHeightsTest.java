@@ -90,15 +90,13 @@ class MemberHeightsTest {
 
   /** Time counted for any other block would shorten the minimum block interval. */
   @Test
-  void theNextNodeInheritsTheAgeOfTheNewestBlockOnly() {
+  void knowsTheAgeOfTheNewestBlockOnly() {
     heights.stored(CHAIN, COMMITTEE, 10);
     nanos += 700_000_000;
-    MemberHeights next = heights.next();
 
-    assertThat(next.inheritedMillis(CHAIN, 10)).isEqualTo(700);
-    assertThat(next.inheritedMillis(CHAIN, 11)).isZero();
-    assertThat(next.inheritedMillis(DELTA, 10)).isZero();
-    assertThat(next.next().inheritedMillis(CHAIN, 10)).isZero();
+    assertThat(heights.ageMillis(CHAIN, 10)).isEqualTo(700);
+    assertThat(heights.ageMillis(CHAIN, 11)).isZero();
+    assertThat(heights.ageMillis(DELTA, 10)).isZero();
   }
 
   @Test

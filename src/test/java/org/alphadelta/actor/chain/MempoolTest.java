@@ -30,9 +30,7 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.TermsBuilder;
-import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.BlockContext;
-import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SharedBlocks;
@@ -80,6 +78,7 @@ class MempoolTest extends ActorSystemTest {
             Actors.v(1), MAX, InstantSource.fixed(Instant.ofEpochMilli(1_000)), nanos::get);
     environment = new ChainEnvironment(node, settings);
     mempool = life.kit.spawn(Mempool.create(environment, INTERVAL, life.kit.system().ignoreRef()));
+    mempool.tell(new Mempool.SignFor(Terms.of(node)));
     relay =
         life.kit.spawn(TransactionRelay.create(chains.alpha.chain(), mempool, node, life::after));
     advance();
@@ -284,24 +283,9 @@ class MempoolTest extends ActorSystemTest {
       boolean clustered, int percentOfInterval, boolean proposes) {
     Duration interval =
         Duration.ofMillis(chains.alpha.next(Optional.empty()).parameters().blockIntervalMillis());
-    ChainSettings alone = environment.settings();
-    ChainSettings settings =
-        new ChainSettings(
-            alone.timeouts(),
-            MAX,
-            alone.mempoolLifetime(),
-            alone.retention(),
-            alone.nodeKey(),
-            alone.clock(),
-            alone.monotonic(),
-            alone.heights(),
-            clustered ? new UnusedBlocks() : SharedBlocks.NONE);
-    mempool =
-        life.kit.spawn(
-            Mempool.create(
-                new ChainEnvironment(environment.node(), settings),
-                interval,
-                life.kit.system().ignoreRef()));
+    mempool = life.kit.spawn(Mempool.create(environment, interval, life.kit.system().ignoreRef()));
+    var shared = Optional.of(SharedBlocks.NONE).filter(any -> clustered);
+    mempool.tell(new Mempool.SignFor(Terms.of(environment.node(), shared, why -> {})));
     advance();
     block();
     gather(0);
@@ -322,16 +306,6 @@ class MempoolTest extends ActorSystemTest {
     TestProbe<Mempool.Screened> screened = life.probe();
     mempool.tell(new Mempool.Screen(List.of(), screened.getRef()));
     screened.receiveMessage();
-  }
-
-  private record UnusedBlocks() implements SharedBlocks {
-    @Override
-    public void share(ChainId chain, BlockBatch batch) {}
-
-    @Override
-    public Optional<CommittedBlock> block(ChainId chain, long height) {
-      return Optional.empty();
-    }
   }
 
   /** After a failover the validator's proposal is already late. */

@@ -11,7 +11,6 @@ import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.ActorSystemTest;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.UpgradeProtocol;
-import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.chaos.sim.SimStore;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
@@ -37,10 +36,7 @@ class PairReportsTest extends ActorSystemTest {
     reports =
         new PairReports(
             PAIR.id(),
-            new PairLinks(
-                life.<ChainPair.Notification>probe().getRef(),
-                life.<Peers.Command>probe().getRef(),
-                new OpenRelays(),
+            new TermLinks(
                 Map.of(),
                 (snapshot, submissions) -> governance.add(snapshot),
                 Optional.of(upgrade.getRef())),

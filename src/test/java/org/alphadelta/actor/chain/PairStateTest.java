@@ -19,10 +19,12 @@ class PairStateTest {
 
   /** Words in capitals are facts, which hold from then on. */
   private static PairState after(String story) {
-    PairState state = PairState.OPENED;
+    PairState state = PairState.OPENED.attached();
     Set<Fact> facts = EnumSet.noneOf(Fact.class);
     for (String word : Splitter.on(' ').split(story)) {
       switch (word) {
+        case "attach" -> state = state.attached();
+        case "detach" -> state = state.detached();
         case "leave" -> state = state.leaveAlpha(SplitChains.ACTIVATION);
         case "elsewhere" -> state = state.closedElsewhere();
         case "alpha" -> state = state.marked(ChainKind.ALPHA);
@@ -55,6 +57,14 @@ class PairStateTest {
     "leave alpha elsewhere, RUNNING, Leaving",
     "leave alpha elsewhere delta alpha, CLOSED, Left",
     "leave alpha elsewhere delta REPLACED minute, RESTING, Left",
+    "leave alpha attach, RUNNING, Leaving",
+    "leave alpha detach attach delta BOTH_DEPARTED, RUNNING, Leaving",
+    "detach leave elsewhere alpha delta, RUNNING, Detached",
+    "detach leave DELTA_ENDED REPLACED minute, RESTING, Detached",
+    "leave elsewhere alpha delta detach attach REPLACED hour, CLOSED, Attached",
+    "leave elsewhere alpha delta detach attach alpha delta, CLOSED, Left",
+    "STANDS_BY leave alpha REPLACED hour, RUNNING, Leaving",
+    "STANDS_BY elsewhere REPLACED hour, RESTING, Attached",
   })
   void takesOnlyTheListedTransitions(String story, PairState.Life life, String duty) {
     assertThat(after(story).life()).isEqualTo(life);

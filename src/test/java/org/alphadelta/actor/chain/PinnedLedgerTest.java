@@ -82,13 +82,9 @@ class PinnedLedgerTest {
   private void start(ChainEnvironment environment, Standings standings) {
     PairLinks links =
         new PairLinks(
-            node.getRef(),
-            kit.<Peers.Command>createTestProbe().getRef(),
-            new OpenRelays(),
-            Map.of(),
-            (snapshot, to) -> {},
-            Optional.empty());
-    kit.spawn(ChainPair.create(PAIR, standings, environment, links));
+            node.getRef(), kit.<Peers.Command>createTestProbe().getRef(), new OpenRelays());
+    kit.spawn(ChainPair.create(PAIR, standings, environment, links))
+        .tell(Terms.attach(environment.node()));
   }
 
   @Test

@@ -210,14 +210,10 @@ class UnknownRulesTest extends ActorSystemTest {
 
     TestProbe<ChainPair.Notification> node = life.probe();
     PairLinks links =
-        new PairLinks(
-            node.getRef(),
-            life.<Peers.Command>probe().getRef(),
-            new OpenRelays(),
-            Map.of(),
-            (snapshot, to) -> {},
-            Optional.empty());
-    life.kit.spawn(ChainPair.create(pair, standings, environment, links));
+        new PairLinks(node.getRef(), life.<Peers.Command>probe().getRef(), new OpenRelays());
+    life.kit
+        .spawn(ChainPair.create(pair, standings, environment, links))
+        .tell(Terms.attach(environment.node()));
     return node;
   }
 }

@@ -92,13 +92,8 @@ class ValidatorPairTest {
                 PAIR,
                 Pairs.staying(PAIR),
                 new ChainEnvironment(environment, Pairs.settings(self.publicKey())),
-                new PairLinks(
-                    node.getRef(),
-                    peers.getRef(),
-                    new OpenRelays(),
-                    Map.of(),
-                    (snapshot, to) -> {},
-                    Optional.empty())));
+                new PairLinks(node.getRef(), peers.getRef(), new OpenRelays())));
+    pair.tell(Terms.attach(environment));
   }
 
   @AfterEach

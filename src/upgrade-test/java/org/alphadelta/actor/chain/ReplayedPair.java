@@ -13,7 +13,7 @@ import org.alphadelta.ledger.ChainHead;
  * Connects {@link PairLifecycle} and {@link PairState} as {@link ChainPair} does, without actors.
  */
 public final class ReplayedPair {
-  private PairState state = PairState.OPENED;
+  private PairState state = PairState.OPENED.attached();
   private final ValidatorKeys keys;
   private final Function<ChainKind, ChainHead> heads;
 
