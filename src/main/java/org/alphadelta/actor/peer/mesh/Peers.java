@@ -318,7 +318,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     switch (report) {
       case PeerReport.Established established -> established(established.connection());
       case PeerReport.KeyProven(PeerConnection connection, PublicKey key) ->
-          open.keyProven(connection, key);
+          { open.keyProven(connection, key); if (connection.isPrivatePeer()) { advanceTunnels(); } }
       case PeerReport.Recognized(PeerConnection connection) -> recognized(connection);
       case PeerReport.HungUp left -> hungUp(left.peer());
       case PeerReport.RefusedWith refused -> refusals.accept(refused.certificates());

@@ -1,5 +1,6 @@
 package org.alphadelta.actor.peer.mesh;
 
+import org.alphadelta.actor.NodeEnvironment;
 import static org.alphadelta.Records.with;
 import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -376,4 +377,20 @@ class IndirectPeersTest {
     assertThat(new SentrySettings(nodeKeys(5), Set.of()).accepts(InetAddresses.forString(host)))
         .isEqualTo(accepted);
   }
+
+@Test
+void aPrivateMachineSendsItsLastFrameAndLaterProvesItsKeyInAnOpenTunnel() {
+ListeningNode other = validator(2);
+ListeningNode machine = behind(1, sentry(5, 1, other));
+delivers(machine, 2, other, QUERY);
+
+await(machine, member(2)).send(QUERY);
+machine.peers.tell(new Peers.SignFor(Optional.empty()));
+other.next(PeerConnection.Received.class).done();
+PeerConnection tunnel = await(other, peer -> peer.isTunnel() && peer.keys().isEmpty());
+
+NodeEnvironment holder = Pairs.machine(homes.resolve("holder"), Pairs.pins(ListeningNode.PAIR), Optional.of(Actors.pair(1)));
+machine.peers.tell(new Peers.SignFor(Optional.of(ListeningNode.term(holder, Optional.empty()))));
+assertThat(await(other, member(1))).isEqualTo(tunnel);
+}
 }

@@ -1,5 +1,6 @@
 package org.alphadelta.actor.peer.socket;
 
+import org.alphadelta.wire.GoodbyeReason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.util.ByteString;
@@ -87,4 +88,12 @@ class SendQueueTest {
     pings.forEach(this::put);
     assertThat(drain()).isEqualTo(frames(pings));
   }
+
+@Test
+void theGoodbyeOfAFormerHolderFollowsAllQueuedFrames() {
+List<WireMessage> messages = List.of(URGENT, BULK, new PeerMessage.Goodbye(GoodbyeReason.STOPPING, "done"));
+messages.forEach(this::put);
+
+assertThat(drain()).isEqualTo(frames(messages));
+}
 }
