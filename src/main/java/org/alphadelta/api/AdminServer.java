@@ -40,6 +40,7 @@ public final class AdminServer {
 
   private final HttpGateway gateway;
   private final RouteTable ofValidator;
+  private final ForwardedTransfers transfers;
 
   /**
    * Creates the admin server, which admits only requests that carry the bearer token {@code token}.
@@ -52,7 +53,8 @@ public final class AdminServer {
       throw new IllegalArgumentException(
           "found a token of " + token.length() + " characters, expected at least " + MIN_TOKEN);
     }
-    AdminRoutes routes = new AdminRoutes(node, holder);
+    this.transfers = new ForwardedTransfers(node);
+    AdminRoutes routes = new AdminRoutes(node, holder.map(transfers::pooling));
     this.gateway = new HttpGateway(new RouteTable(routes.endpoints()), gate(token));
     this.ofValidator = new RouteTable(routes.ofValidator());
   }
@@ -62,7 +64,7 @@ public final class AdminServer {
    * again.
    */
   public HolderPort.AdminResponse answer(AdminRequest request) {
-    return Forwarding.receive(ofValidator, request);
+    return transfers.attach(request, Forwarding.receive(ofValidator, request));
   }
 
   /** Starts serving on 127.0.0.1. Port 0 picks any free port. */

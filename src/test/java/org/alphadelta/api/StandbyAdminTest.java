@@ -24,6 +24,8 @@ import org.alphadelta.api.http.Status;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.pool.TransactionFate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -142,5 +144,18 @@ class StandbyAdminTest {
   private static int exitCodeOfAVote(NodeHttpClient client) {
     return assertThrows(OperatorError.class, () -> client.post("/v1/admin/votes", Map.of()))
         .exitCode();
+  }
+
+  @Test
+  void poolsTheTransferThatTheHolderHasSigned() {
+    SignedTransaction signed = holder.world.transfer;
+    holder.fates = List.of(new TransactionFate.Pending(signed.id(), signed, 1));
+    String to = signed.transaction().sender().hex();
+    onStandby(
+        holders::answer,
+        client ->
+            client.post("/v1/admin/transfers", Map.of("chain", "delta", "to", to, "amount", "7")));
+
+    assertThat(standby.commands).containsExactly("broadcast " + signed.id());
   }
 }

@@ -1,8 +1,10 @@
 package org.alphadelta.actor.machine;
 
+import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
+import org.alphadelta.ledger.SignedTransaction;
 
 /**
  * The way to the admin routes of the machine that holds the seat, which may be this one.
@@ -15,10 +17,18 @@ public interface HolderPort {
 
   sealed interface Outcome {}
 
-  /** The holder's HTTP response. */
+  /** The holder's HTTP response, with the pending transfer that it has signed for the request. */
   @Encoded(maxBytes = MachineMessage.MAX_BYTES)
-  record AdminResponse(@Field(1) int status, @Field(2) String contentType, @Field(3) Bytes body)
-      implements Outcome {}
+  record AdminResponse(
+      @Field(1) int status,
+      @Field(2) String contentType,
+      @Field(3) Bytes body,
+      @Field(4) Optional<SignedTransaction> transfer)
+      implements Outcome {
+    public AdminResponse(int status, String contentType, Bytes body) {
+      this(status, contentType, body, Optional.empty());
+    }
+  }
 
   enum Unanswered implements Outcome {
     /** No machine has executed the request, and none will. */

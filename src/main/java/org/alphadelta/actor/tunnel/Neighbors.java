@@ -95,9 +95,11 @@ public record Neighbors(List<? extends Neighbor> all, Set<PublicKey> own) {
         .toList();
   }
 
-  Stream<Neighbor> privatePeers() { return usable().filter(Neighbor::isPrivatePeer); }
+  Stream<Neighbor> privatePeers() {
+    return usable().filter(Neighbor::isPrivatePeer);
+  }
 
-/** Returns the members that a sentry reaches without a third party. */
+  /** Returns the members that a sentry reaches without a third party. */
   Set<PublicKey> withinReach() {
     return keys(
         usable(), peer -> Stream.concat(peer.memberKeys().stream(), peer.sentryOf().stream()));
@@ -108,7 +110,8 @@ public record Neighbors(List<? extends Neighbor> all, Set<PublicKey> own) {
    * peers those that they want, and an untrusted peer none. With claimed links everywhere, all
    * lists are empty.
    */
-  Function<Neighbor, Routes> announcements(Set<PublicKey> wanted, Set<PublicKey> behind) { List<PublicKey> guarded = listed(behind.stream());
+  Function<Neighbor, Routes> announcements(Set<PublicKey> wanted, Set<PublicKey> behind) {
+    List<PublicKey> guarded = listed(behind.stream());
     List<PublicKey> sought = listed(wanted.stream());
     Set<PublicKey> linked =
         keys(usable().filter(Neighbors::isSound), peer -> peer.memberKeys().stream());

@@ -49,9 +49,9 @@ public final class TunnelPlan {
   static final long FORGIVE_MILLIS = 60_000;
 
   /** How long a sentry waits for a standby to prove the key of a validator that it has lost. */
-static final long TAKEOVER_MILLIS = 10_000;
+  static final long TAKEOVER_MILLIS = 10_000;
 
-private static final int MAX_DOUBLINGS = 4;
+  private static final int MAX_DOUBLINGS = 4;
   private static final long FIRST_BACKOFF_MILLIS = 250;
   private static final long LONGEST_BACKOFF_MILLIS = 5_000;
 
@@ -89,7 +89,7 @@ private static final int MAX_DOUBLINGS = 4;
   private final Tunnels tunnels;
   private final Map<Target, Search> searches = new HashMap<>();
   private final Map<Neighbor, Routes> announced = new HashMap<>();
-private final Map<PublicKey, Long> lastGuardedMillis = new HashMap<>();
+  private final Map<PublicKey, Long> lastGuardedMillis = new HashMap<>();
 
   /** A member that keeps coming and going, or changing its wishes, changes the routes as often. */
   private final Pace<Neighbor> pace = new Pace<>(Duration.ofSeconds(1), 8);
@@ -165,19 +165,19 @@ private final Map<PublicKey, Long> lastGuardedMillis = new HashMap<>();
   }
 
   /**
- * Returns the members for which this node is a sentry. It stays one through a takeover, or its
- * peers would cease to trust it, and cut the tunnels in which the standby will prove the key.
- */
-private Set<PublicKey> guarded(Neighbors neighbors, long nowMillis) {
-Set<PublicKey> connected = new HashSet<>();
-neighbors.privatePeers().forEach(peer -> connected.addAll(peer.memberKeys()));
-connected.forEach(member -> lastGuardedMillis.put(member, nowMillis));
-lastGuardedMillis.values().removeIf(last -> nowMillis - last > TAKEOVER_MILLIS);
-boolean hasStandby = neighbors.privatePeers().anyMatch(peer -> peer.memberKeys().isEmpty());
-return hasStandby ? lastGuardedMillis.keySet() : connected;
-}
+   * Returns the members for which this node is a sentry. It stays one through a takeover, or its
+   * peers would cease to trust it, and cut the tunnels in which the standby will prove the key.
+   */
+  private Set<PublicKey> guarded(Neighbors neighbors, long nowMillis) {
+    Set<PublicKey> connected = new HashSet<>();
+    neighbors.privatePeers().forEach(peer -> connected.addAll(peer.memberKeys()));
+    connected.forEach(member -> lastGuardedMillis.put(member, nowMillis));
+    lastGuardedMillis.values().removeIf(last -> nowMillis - last > TAKEOVER_MILLIS);
+    boolean hasStandby = neighbors.privatePeers().anyMatch(peer -> peer.memberKeys().isEmpty());
+    return hasStandby ? lastGuardedMillis.keySet() : connected;
+  }
 
-private void announce(Neighbors neighbors, Set<PublicKey> wanted, long nowMillis) {
+  private void announce(Neighbors neighbors, Set<PublicKey> wanted, long nowMillis) {
     pace.forgetIdle(nowMillis);
     announced.keySet().removeIf(peer -> !neighbors.all().contains(peer));
     if (wanted.isEmpty()
@@ -190,7 +190,8 @@ private void announce(Neighbors neighbors, Set<PublicKey> wanted, long nowMillis
                         && peer.routes().wanted().isEmpty())) {
       return;
     }
-    Function<Neighbor, Routes> announcements = neighbors.announcements(wanted, guarded(neighbors, nowMillis));
+    Function<Neighbor, Routes> announcements =
+        neighbors.announcements(wanted, guarded(neighbors, nowMillis));
     for (Neighbor peer : neighbors.all()) {
       Routes routes = announcements.apply(peer);
       if (!routes.equals(announced.getOrDefault(peer, Routes.NONE))

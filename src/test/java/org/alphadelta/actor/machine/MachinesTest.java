@@ -230,4 +230,46 @@ class MachinesTest {
     await()
         .until(() -> standby.machine.others.stream().anyMatch(standby.machine.view()::contradicts));
   }
+
+  @Test
+  void aWaitingRequestRunsOnItsOwnMachineOnceThatHoldsTheSeat() {
+    AdminResponse local = new AdminResponse(202, "text/plain", Bytes.utf8("here"));
+    stop.run();
+    atFirst(
+        RequestDeclined.class,
+        false,
+        () -> standby.machines.serve(2, () -> true, request -> local));
+
+    assertThat(forward()).isEqualTo(local);
+    assertThat(executed).isEmpty();
+  }
+
+  @Test
+  void aFormerHolderForwardsItsOwnRequests() {
+    standby.machines.serve(
+        0,
+        () -> false,
+        request -> {
+          throw new AssertionError("fenced");
+        });
+
+    assertThat(forward()).isEqualTo(ACCEPTED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {202, 409, 503})
+  void anErrorAtTheEndOfATermIsAnUnknownOutcomeAndIsNotRepeated(int status) {
+    AdminResponse response = new AdminResponse(status, "text/plain", Bytes.EMPTY);
+    holder.machines.serve(
+        1,
+        () -> true,
+        request -> {
+          serve(2);
+          return response;
+        });
+
+    assertThat(holder.machines.holder().forward(LARGE))
+        .isEqualTo(status == 202 ? response : OUTCOME_UNKNOWN);
+    assertThat(executed).isEmpty();
+  }
 }

@@ -347,31 +347,31 @@ class TunnelsTest {
     assertThat(honest.got(Routes.class).getLast().near()).containsExactly(v(2));
   }
 
-@Test
-void aNewHolderOpensATunnelAsSoonAsTheRelayKnowsItsKey() {
-all.remove(target);
-honest.offering(4);
-plan.takeOver(neighbors, Set.of(new TunnelPlan.Target(FakeNeighbor.PAIR, v(4))), nowMillis);
-assertThat(advance(4)).isEmpty();
+  @Test
+  void aNewHolderOpensATunnelAsSoonAsTheRelayKnowsItsKey() {
+    all.remove(target);
+    honest.offering(4);
+    plan.takeOver(neighbors, Set.of(new TunnelPlan.Target(FakeNeighbor.PAIR, v(4))), nowMillis);
+    assertThat(advance(4)).isEmpty();
 
-assertThat(plan.recognizedBy(honest)).isTrue();
-assertThat(advance(4)).hasSize(1);
-}
+    assertThat(plan.recognizedBy(honest)).isTrue();
+    assertThat(advance(4)).hasSize(1);
+  }
 
-@Test
-void aSentryWithAStandbyGuardsALostValidatorForTheTimeOfATakeover() {
-FakeNeighbor standby = new FakeNeighbor(9);
-standby.memberKeys = List.of();
-standby.isPrivatePeer = true;
-target.isPrivatePeer = true;
-all.add(standby);
-advance(3);
-all.remove(target);
-advance(3);
-assertThat(honest.got(Routes.class).getLast().guarded()).containsExactly(v(4));
+  @Test
+  void aSentryWithAStandbyGuardsALostValidatorForTheTimeOfATakeover() {
+    FakeNeighbor standby = new FakeNeighbor(9);
+    standby.memberKeys = List.of();
+    standby.isPrivatePeer = true;
+    target.isPrivatePeer = true;
+    all.add(standby);
+    advance(3);
+    all.remove(target);
+    advance(3);
+    assertThat(honest.got(Routes.class).getLast().guarded()).containsExactly(v(4));
 
-nowMillis += TunnelPlan.TAKEOVER_MILLIS;
-advance(3);
-assertThat(honest.got(Routes.class).getLast().guarded()).isEmpty();
-}
+    nowMillis += TunnelPlan.TAKEOVER_MILLIS;
+    advance(3);
+    assertThat(honest.got(Routes.class).getLast().guarded()).isEmpty();
+  }
 }

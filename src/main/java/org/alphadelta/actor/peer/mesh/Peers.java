@@ -317,8 +317,12 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   private void reported(PeerReport report) {
     switch (report) {
       case PeerReport.Established established -> established(established.connection());
-      case PeerReport.KeyProven(PeerConnection connection, PublicKey key) ->
-          { open.keyProven(connection, key); if (connection.isPrivatePeer()) { advanceTunnels(); } }
+      case PeerReport.KeyProven(PeerConnection connection, PublicKey key) -> {
+        open.keyProven(connection, key);
+        if (connection.isPrivatePeer()) {
+          advanceTunnels();
+        }
+      }
       case PeerReport.Recognized(PeerConnection connection) -> recognized(connection);
       case PeerReport.HungUp left -> hungUp(left.peer());
       case PeerReport.RefusedWith refused -> refusals.accept(refused.certificates());

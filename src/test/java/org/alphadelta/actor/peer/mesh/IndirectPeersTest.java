@@ -1,6 +1,5 @@
 package org.alphadelta.actor.peer.mesh;
 
-import org.alphadelta.actor.NodeEnvironment;
 import static org.alphadelta.Records.with;
 import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,6 +22,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.peer.Departure;
 import org.alphadelta.actor.peer.Dialer;
@@ -378,19 +378,22 @@ class IndirectPeersTest {
         .isEqualTo(accepted);
   }
 
-@Test
-void aPrivateMachineSendsItsLastFrameAndLaterProvesItsKeyInAnOpenTunnel() {
-ListeningNode other = validator(2);
-ListeningNode machine = behind(1, sentry(5, 1, other));
-delivers(machine, 2, other, QUERY);
+  @Test
+  void aPrivateMachineSendsItsLastFrameAndLaterProvesItsKeyInAnOpenTunnel() {
+    ListeningNode other = validator(2);
+    ListeningNode machine = behind(1, sentry(5, 1, other));
+    delivers(machine, 2, other, QUERY);
 
-await(machine, member(2)).send(QUERY);
-machine.peers.tell(new Peers.SignFor(Optional.empty()));
-other.next(PeerConnection.Received.class).done();
-PeerConnection tunnel = await(other, peer -> peer.isTunnel() && peer.keys().isEmpty());
+    await(machine, member(2)).send(QUERY);
+    machine.peers.tell(new Peers.SignFor(Optional.empty()));
+    other.next(PeerConnection.Received.class).done();
+    PeerConnection tunnel = await(other, peer -> peer.isTunnel() && peer.keys().isEmpty());
 
-NodeEnvironment holder = Pairs.machine(homes.resolve("holder"), Pairs.pins(ListeningNode.PAIR), Optional.of(Actors.pair(1)));
-machine.peers.tell(new Peers.SignFor(Optional.of(ListeningNode.term(holder, Optional.empty()))));
-assertThat(await(other, member(1))).isEqualTo(tunnel);
-}
+    NodeEnvironment holder =
+        Pairs.machine(
+            homes.resolve("holder"), Pairs.pins(ListeningNode.PAIR), Optional.of(Actors.pair(1)));
+    machine.peers.tell(
+        new Peers.SignFor(Optional.of(ListeningNode.term(holder, Optional.empty()))));
+    assertThat(await(other, member(1))).isEqualTo(tunnel);
+  }
 }

@@ -1,24 +1,5 @@
 package org.alphadelta.actor.peer.mesh;
 
-import org.alphadelta.actor.peer.ListeningNode;
-import org.alphadelta.core.MonotonicClock;
-import org.alphadelta.actor.peer.PeerInterceptor;
-import org.alphadelta.governance.Actors;
-import org.alphadelta.wire.GoodbyeReason;
-import org.alphadelta.actor.Pairs;
-import java.util.List;
-import org.alphadelta.wire.Wanted;
-import java.util.function.BooleanSupplier;
-import org.alphadelta.wire.ListenAddress;
-import org.alphadelta.actor.NodeEnvironment;
-import java.util.Optional;
-import org.alphadelta.wire.GenesisMessage;
-import org.alphadelta.journal.NodeEvent;
-import org.alphadelta.Records;
-import org.alphadelta.wire.PeerMessage;
-import org.alphadelta.ledger.SharedBlocks;
-import org.alphadelta.wire.WireMessage;
-import org.alphadelta.actor.peer.PeerConnection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
@@ -26,11 +7,30 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.alphadelta.Records;
+import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.Term;
 import org.alphadelta.actor.peer.Dialer;
+import org.alphadelta.actor.peer.ListeningNode;
+import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.actor.peer.PeerInterceptor;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.ledger.SharedBlocks;
+import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.PeerMessage.Recognition;
 import org.alphadelta.wire.PeerMessage.Recognition.Verdict;
+import org.alphadelta.wire.Wanted;
+import org.alphadelta.wire.WireMessage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,10 +46,23 @@ class PeersInTermsTest {
   private final ListeningNode node;
 
   PeersInTermsTest(@TempDir Path homes) {
-    machine = Pairs.machine(homes.resolve("own"), Pairs.pins(ListeningNode.PAIR), Optional.of(Actors.pair(4)));
+    machine =
+        Pairs.machine(
+            homes.resolve("own"), Pairs.pins(ListeningNode.PAIR), Optional.of(Actors.pair(4)));
     other = new ListeningNode(homes.resolve("other"), ListeningNode.Patience.USUAL, List.of());
-    node = new ListeningNode(machine, ListeningNode.Patience.USUAL, List.of(new ListenAddress(HERE, other.port)), PeerInterceptor.NONE,
-        usual -> Records.with(Records.with(usual, "advertised", Optional.of(new ListenAddress("127.0.0.77", 1))), "ticks", (MonotonicClock) () -> 0), Actors.pair(20));
+    node =
+        new ListeningNode(
+            machine,
+            ListeningNode.Patience.USUAL,
+            List.of(new ListenAddress(HERE, other.port)),
+            PeerInterceptor.NONE,
+            usual ->
+                Records.with(
+                    Records.with(
+                        usual, "advertised", Optional.of(new ListenAddress("127.0.0.77", 1))),
+                    "ticks",
+                    (MonotonicClock) () -> 0),
+            Actors.pair(20));
     standBy();
   }
 
@@ -60,8 +73,10 @@ class PeersInTermsTest {
   }
 
   private void hold(BooleanSupplier isHeld) {
-    var tenure = new Term.Tenure(new NodeEvent.SeatTaken("m1", 1, "test"), SharedBlocks.NONE, isHeld);
-    node.peers.tell(new Peers.SignFor(Optional.of(ListeningNode.term(machine, Optional.of(tenure)))));
+    var tenure =
+        new Term.Tenure(new NodeEvent.SeatTaken("m1", 1, "test"), SharedBlocks.NONE, isHeld);
+    node.peers.tell(
+        new Peers.SignFor(Optional.of(ListeningNode.term(machine, Optional.of(tenure)))));
   }
 
   private void standBy() {
@@ -96,10 +111,13 @@ class PeersInTermsTest {
 
       assertThat(peer.read(PeerMessage.Goodbye.class).reason()).isEqualTo(GoodbyeReason.STOPPING);
       node.connections();
-      assertThatIOException().isThrownBy(() -> {
-        unfinished.greet(new Wanted.Pair(ListeningNode.PAIR.id()));
-        unfinished.read();
-      }).isNotInstanceOf(SocketTimeoutException.class);
+      assertThatIOException()
+          .isThrownBy(
+              () -> {
+                unfinished.greet(new Wanted.Pair(ListeningNode.PAIR.id()));
+                unfinished.read();
+              })
+          .isNotInstanceOf(SocketTimeoutException.class);
     }
     assertShowsNothing();
   }
@@ -120,8 +138,11 @@ class PeersInTermsTest {
     assertThat(peer.keysOfNode()).isEmpty();
     peer.read(Recognition.class);
     node.connections().forEach(to -> to.close(GoodbyeReason.STOPPING, "done"));
-    for (WireMessage next = peer.read(); !(next instanceof PeerMessage.Goodbye); next = peer.read()) {
-      assertThat(next).isNotInstanceOfAny(GenesisMessage.Endpoints.class, PeerMessage.KeyProof.class);
+    for (WireMessage next = peer.read();
+        !(next instanceof PeerMessage.Goodbye);
+        next = peer.read()) {
+      assertThat(next)
+          .isNotInstanceOfAny(GenesisMessage.Endpoints.class, PeerMessage.KeyProof.class);
     }
   }
 
@@ -131,7 +152,11 @@ class PeersInTermsTest {
     PeerConnection first = other.next(PeerConnection.Opened.class).connection();
 
     hold(() -> true);
-    await().until(() -> other.connections().stream().anyMatch(peer -> !peer.equals(first) && peer.member().isPresent()));
+    await()
+        .until(
+            () ->
+                other.connections().stream()
+                    .anyMatch(peer -> !peer.equals(first) && peer.member().isPresent()));
     standBy();
     await().until(() -> other.connections().stream().anyMatch(peer -> peer.keys().isEmpty()));
   }

@@ -1,6 +1,5 @@
 package org.alphadelta.actor.peer.socket;
 
-import org.alphadelta.wire.GoodbyeReason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.util.ByteString;
@@ -12,6 +11,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.WireMessage;
 import org.junit.jupiter.api.Test;
@@ -89,11 +89,12 @@ class SendQueueTest {
     assertThat(drain()).isEqualTo(frames(pings));
   }
 
-@Test
-void theGoodbyeOfAFormerHolderFollowsAllQueuedFrames() {
-List<WireMessage> messages = List.of(URGENT, BULK, new PeerMessage.Goodbye(GoodbyeReason.STOPPING, "done"));
-messages.forEach(this::put);
+  @Test
+  void theGoodbyeOfAFormerHolderFollowsAllQueuedFrames() {
+    List<WireMessage> messages =
+        List.of(URGENT, BULK, new PeerMessage.Goodbye(GoodbyeReason.STOPPING, "done"));
+    messages.forEach(this::put);
 
-assertThat(drain()).isEqualTo(frames(messages));
-}
+    assertThat(drain()).isEqualTo(frames(messages));
+  }
 }

@@ -1,0 +1,50 @@
+package org.alphadelta.api;
+
+import static org.alphadelta.api.http.RouteTable.await;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.actor.machine.AdminRequest;
+import org.alphadelta.actor.machine.HolderPort;
+import org.alphadelta.actor.machine.HolderPort.AdminResponse;
+import org.alphadelta.actor.node.NodePort;
+import org.alphadelta.api.http.Status;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.RequestApi;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.pool.TransactionFate;
+
+/**
+ * Gives a standby's mempool each transfer that the holder has signed for it, before the client has
+ * its answer. The transfer then survives the holder. A failure here never changes that answer.
+ */
+record ForwardedTransfers(NodePort node) {
+  private static final List<String> PATH = List.of("v1", "admin", "transfers");
+
+  /** Adds an accepted transfer to the holder's response, unless a block already has it. */
+  AdminResponse attach(AdminRequest request, AdminResponse response) {
+    if (!request.segments().equals(PATH) || response.status() != Status.ACCEPTED.code()) {
+      return response;
+    }
+    ChainKind chain =
+        Json.read(request.body().utf8(), RequestApi.TransferRequestJson.class).chain();
+    Hash id = Json.read(response.body().utf8(), RequestApi.AcceptedJson.class).id();
+    Optional<SignedTransaction> transfer =
+        await(node.fate(chain, id).exceptionally(late -> Optional.empty()))
+            .filter(TransactionFate.Pending.class::isInstance)
+            .map(fate -> ((TransactionFate.Pending) fate).transaction());
+    return new AdminResponse(response.status(), response.contentType(), response.body(), transfer);
+  }
+
+  HolderPort pooling(HolderPort holder) {
+    return request -> {
+      HolderPort.Outcome outcome = holder.forward(request);
+      if (outcome instanceof AdminResponse response && response.transfer().isPresent()) {
+        await(node.broadcast(response.transfer().get(), true).handle((result, late) -> true));
+      }
+      return outcome;
+    };
+  }
+}
