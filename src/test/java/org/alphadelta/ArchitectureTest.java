@@ -1,5 +1,6 @@
 package org.alphadelta;
 
+import org.alphadelta.core.Stopping;
 import static com.tngtech.archunit.base.DescribedPredicate.or;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
@@ -120,7 +121,13 @@ public class ArchitectureTest {
   }
 
   @ArchTest
-  static final ArchRule packagesFormNoCycle =
+static final ArchRule brokenInvariantsAreSafetyStops = noClasses().that(
+resideInAnyPackage(PURE).or(resideInAnyPackage(in("store", "journal", "serial", "wire", "swap"))))
+.and().areNotAssignableTo(Stopping.class).should()
+.accessTargetWhere(perTarget("a plain IllegalStateException is thrown", target -> target.startsWith("java.lang.IllegalStateException.<init>") || target.contains("Preconditions.checkState(")))
+.because("only UnsafeState keeps a service manager from restarting the node");
+
+@ArchTest static final ArchRule packagesFormNoCycle =
       slices().assignedFrom(new ByPackage("packages", name -> name)).should().beFreeOfCycles();
 
   /** A subpackage with its own layer must not stand on a package that uses its parent. */

@@ -1,5 +1,6 @@
 package org.alphadelta.actor;
 
+import org.alphadelta.core.UnsafeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,7 @@ public record Journaled<E extends Canonical, B>(
   /**
    * Applies an event that was read back from this stream, like {@link #after}.
    *
-   * @throws IllegalStateException if the record does not contain the hash of the previous record
+   * @throws UnsafeState if the record does not contain the hash of the previous record
    */
   @SuppressWarnings("unchecked") // a stream holds only its own actor's events
   public Journaled<E, B> replay(JournalRecord record, Canonical event) {

@@ -1,5 +1,10 @@
 package org.alphadelta.actor;
 
+import org.alphadelta.core.Stopping;
+import java.util.List;
+import java.util.Optional;
+import java.util.Objects;
+import com.google.common.base.Throwables;
 import akka.persistence.typed.internal.JournalFailureException;
 import java.sql.SQLException;
 import org.alphadelta.core.ExitCode;
@@ -13,25 +18,28 @@ public record Stop(int exitCode, String reason) {
   }
 
   /**
-   * Maps an actor's failure to an exit code. A broken invariant, damaged data or a failed disk
-   * operation is a safety stop, because the node must not continue in an unknown state.
-   */
-  public static Stop of(String who, Throwable failure) {
-    for (Throwable at = failure; at != null; at = at.getCause()) {
-      if (at instanceof SQLException sql) {
-        // The message of a failed batch has the whole statement, with its values.
-        SQLException reason = sql.getNextException() == null ? sql : sql.getNextException();
-        // An unreachable database is no sign of damaged data, so a restart is safe.
-        return new Stop(ExitCode.UNREACHABLE, who + ": " + reason.getMessage());
-      }
-    }
-    for (Throwable at = failure; at != null; at = at.getCause()) {
-      if (at instanceof IllegalStateException
-          || at instanceof DiskFailure
-          || at instanceof JournalFailureException) {
-        return new Stop(ExitCode.SAFETY_STOP, who + ": " + at.getMessage());
-      }
-    }
-    return new Stop(ExitCode.FAILURE, who + " failed: " + failure);
-  }
+ * Maps an actor's failure to an exit code. Only adn's own exceptions and a failed journal are
+ * safety stops. An unreachable database or a lost seat explains any failure that it has caused.
+ * Neither is a sign of damaged data, so a restart is safe.
+ */
+public static Stop of(String who, Throwable failure) {
+List<Stop> known = Throwables.getCausalChain(failure).stream().flatMap(at -> byType(who, at).stream()).toList();
+return known.stream().filter(stop -> stop.exitCode() == ExitCode.UNREACHABLE).findFirst()
+.or(() -> known.stream().findFirst())
+.orElseGet(() -> new Stop(ExitCode.FAILURE, who + " failed: " + failure));
+}
+
+private static Optional<Stop> byType(String who, Throwable failure) {
+return switch (failure) {
+case Stopping own -> citing(own.exitCode(), who, failure);
+case JournalFailureException journal -> citing(ExitCode.SAFETY_STOP, who, journal);
+// The message of a failed batch has the whole statement, with its values.
+case SQLException sql -> citing(ExitCode.UNREACHABLE, who, Objects.requireNonNullElse(sql.getNextException(), sql));
+default -> Optional.empty();
+};
+}
+
+private static Optional<Stop> citing(int exitCode, String who, Throwable reason) {
+return Optional.of(new Stop(exitCode, who + ": " + reason.getMessage()));
+}
 }

@@ -1,13 +1,17 @@
 package org.alphadelta.cluster;
 
+import org.alphadelta.core.Stopping;
+import org.alphadelta.core.ExitCode;
 /**
  * Thrown when this machine has lost the seat (the right to sign) or cannot tell whether it still
  * holds it. The machine must stop signing.
  */
-public final class SeatLost extends RuntimeException {
+public final class SeatLost extends RuntimeException implements Stopping {
   private static final long serialVersionUID = 1;
 
   public SeatLost(String reason) {
     super("the seat is lost: " + reason);
   }
+
+@Override public int exitCode() { return ExitCode.UNREACHABLE; }
 }

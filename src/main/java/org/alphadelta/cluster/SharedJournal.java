@@ -1,6 +1,7 @@
 package org.alphadelta.cluster;
 
 import java.sql.SQLException;
+import org.alphadelta.core.UnsafeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -166,7 +167,7 @@ public final class SharedJournal implements RecordSource {
           1,
           entry -> {
             if (!(entry instanceof StoredEntry.Recorded recorded)) {
-              throw new IllegalStateException("a verified journal contains an unreadable entry");
+              throw new UnsafeState("a verified journal contains an unreadable entry");
             }
             page.add(recorded.record());
             if (page.size() == PAGE) {

@@ -56,7 +56,7 @@ public final class Sha256 {
   public static Hash tagged(String tag, Bytes... parts) {
     byte[] name = tag.getBytes(StandardCharsets.US_ASCII);
     if (name.length > 255) {
-      throw new IllegalStateException("hash tag is longer than 255 bytes: " + tag);
+      throw new UnsafeState("hash tag is longer than 255 bytes: " + tag);
     }
     MessageDigest digest = digest();
     digest.update((byte) name.length);
@@ -79,7 +79,7 @@ public final class Sha256 {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("this JDK does not provide SHA-256", e);
+      throw new UnsafeState("this JDK does not provide SHA-256", e);
     }
   }
 }

@@ -1,6 +1,7 @@
 package org.alphadelta.crypto;
 
-import static com.google.common.base.Preconditions.checkState;
+import org.alphadelta.core.UnsafeState;
+import static com.google.common.base.Strings.lenientFormat;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +34,7 @@ public final class PublicKeyFile {
   }
 
   public static String text(List<PublicKey> keys) {
-    checkState(keys.size() <= MAX_KEYS, "a file can list at most %s keys", MAX_KEYS);
+    if (keys.size() > MAX_KEYS) { throw new UnsafeState(lenientFormat("a file can list at most %s keys", MAX_KEYS)); }
     return keys.stream()
         .map(key -> KeyFile.PUBLIC_KEY_LINE + key.hex() + "\n")
         .collect(Collectors.joining());

@@ -1,6 +1,7 @@
 package org.alphadelta.genesis;
 
-import static com.google.common.base.Preconditions.checkState;
+import org.alphadelta.core.UnsafeState;
+import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -91,12 +92,12 @@ public final class GenesisState {
    *
    * @param counted the attestations that have proven it; empty if the operator has imported it
    * @param own this validator's attestation of it
-   * @throws IllegalStateException if there is a {@link #conflict}
+   * @throws UnsafeState if there is a {@link #conflict}
    */
   public List<GenesisEvent> accept(
       GenesisPair pair, List<SignedAttestation> counted, Optional<SignedAttestation> own) {
     GenesisPairId id = pair.id();
-    checkState(conflict(id).isEmpty(), "another genesis than %s is already accepted", id);
+    if (conflict(id).isPresent()) { throw new UnsafeState(lenientFormat("another genesis than %s is already accepted", id)); }
     List<GenesisEvent> events = new ArrayList<>();
     if (!hasAccepted(id)) {
       events.add(

@@ -1,5 +1,6 @@
 package org.alphadelta.governance;
 
+import org.alphadelta.core.UnsafeState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -117,7 +118,7 @@ final class GovernanceDiff {
         .role(voter)
         .orElseThrow(
             () ->
-                new IllegalStateException(
+                new UnsafeState(
                     "governance state has a vote from "
                         + voter
                         + ", which was not in the committee at height "

@@ -1,5 +1,6 @@
 package org.alphadelta.governance;
 
+import org.alphadelta.core.UnsafeState;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -90,7 +91,7 @@ public final class RatifierState {
             .proposal(id)
             .orElseThrow(
                 () ->
-                    new IllegalStateException(
+                    new UnsafeState(
                         "governance state has a closing height for unknown proposal " + id));
     Committee committee = committees.at(proposal.createdAtHeight());
     Optional<Decision> decided =
@@ -112,7 +113,7 @@ public final class RatifierState {
           new RatifierEvent.ProposalClosed(
               chain, id, height, block, governors, publics, proposal.status(), decided);
       case OPEN ->
-          throw new IllegalStateException(
+          throw new UnsafeState(
               "governance state has a closing height for open proposal " + id);
     };
   }

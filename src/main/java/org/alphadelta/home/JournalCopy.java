@@ -1,5 +1,6 @@
 package org.alphadelta.home;
 
+import org.alphadelta.core.UnsafeState;
 import com.google.common.primitives.Longs;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -58,7 +59,7 @@ public final class JournalCopy {
         1,
         entry -> {
           if (!(entry instanceof StoredEntry.Recorded recorded)) {
-            throw new IllegalStateException(
+            throw new UnsafeState(
                 "a verified journal contains an unreadable entry: " + entry);
           }
           highest[0] = recorded.sequence();

@@ -1,5 +1,6 @@
 package org.alphadelta.journal;
 
+import org.alphadelta.core.UnsafeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +83,7 @@ public final class EventCodecs {
   EventCodec<?> codecOf(Object event) {
     EventCodec<?> codec = byType.get(event.getClass().getName());
     if (codec == null) {
-      throw new IllegalStateException("no codec for event " + event.getClass().getName());
+      throw new UnsafeState("no codec for event " + event.getClass().getName());
     }
     return codec;
   }

@@ -1,5 +1,6 @@
 package org.alphadelta.journal;
 
+import org.alphadelta.core.UnsafeState;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.List;
@@ -59,7 +60,7 @@ public record LinkChain(@Field(1) String stream, @Field(2) long sequence, @Field
   /**
    * Returns the stream's position (last sequence number and hash) after {@code linked} is appended.
    *
-   * @throws IllegalStateException if the record is not the stream's next one or has a wrong hash;
+   * @throws UnsafeState if the record is not the stream's next one or has a wrong hash;
    *     the caller must then write nothing more to the journal
    */
   public LinkChain after(Linked<?> linked) {
@@ -68,7 +69,7 @@ public record LinkChain(@Field(1) String stream, @Field(2) long sequence, @Field
     if (!record.stream().equals(stream)
         || !follows
         || !record.link().equals(record.expectedLink())) {
-      throw new IllegalStateException(
+      throw new UnsafeState(
           lenientFormat(
               "the journal's hash chain is broken: stream %s is at record %s with link %s,"
                   + " but the next record is %s %s with previous link %s and link %s (computed:"

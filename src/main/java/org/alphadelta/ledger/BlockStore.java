@@ -1,5 +1,6 @@
 package org.alphadelta.ledger;
 
+import org.alphadelta.core.UnsafeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +27,7 @@ public interface BlockStore {
    * Stores the genesis state and committee. The call is durable, atomic and idempotent.
    *
    * @return a copy of {@code origin} that loads its state from this store on demand
-   * @throws IllegalStateException if the store belongs to another genesis
+   * @throws UnsafeState if the store belongs to another genesis
    */
   ChainOrigin initialize(ChainOrigin origin);
 
@@ -37,7 +38,7 @@ public interface BlockStore {
    * @param next the committee of the next height, which {@link #committee} can then find
    * @param state the new state, derived from the state that this store returned last
    * @return the same state, read lazily from this store
-   * @throws IllegalStateException if the blocks are not the next ones or the disk fails; the caller
+   * @throws UnsafeState if the blocks are not the next ones or the disk fails; the caller
    *     must stop
    */
   ChainState append(BlockBatch batch, Committee next, ChainState state);

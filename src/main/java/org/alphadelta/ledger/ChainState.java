@@ -1,6 +1,7 @@
 package org.alphadelta.ledger;
 
-import static com.google.common.base.Preconditions.checkState;
+import org.alphadelta.core.UnsafeState;
+import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.Suppliers;
 import java.util.ArrayList;
@@ -129,7 +130,7 @@ public final class ChainState {
    */
   public ChainState in(List<StateTree> stored) {
     ChainState same = new ChainState(network, kind, stored, governance, recent.enabled());
-    checkState(same.equals(this), "found %s in the store, expected %s", same, this);
+    if (!same.equals(this)) { throw new UnsafeState(lenientFormat("found %s in the store, expected %s", same, this)); }
     return same;
   }
 
@@ -273,8 +274,7 @@ public final class ChainState {
   /** Adds the changed entries of one proposal: itself, its votes, readiness reports and closure. */
   private void putGovernance(
       Proposal proposal, GovernanceState next, Map<String, SortedMap<Bytes, Bytes>> changes) {
-    checkState(
-        kind == ChainKind.ALPHA, "only Alpha has governance state, but it changed on %s", kind);
+    if (kind != ChainKind.ALPHA) { throw new UnsafeState(lenientFormat("only Alpha has governance state, but it changed on %s", kind)); }
     GovernanceState before = governance();
     Hash id = proposal.id();
     if (!proposal.equals(before.proposals().get(id))) {

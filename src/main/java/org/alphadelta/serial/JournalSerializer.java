@@ -1,5 +1,6 @@
 package org.alphadelta.serial;
 
+import org.alphadelta.core.UnsafeState;
 import akka.serialization.SerializerWithStringManifest;
 import java.io.NotSerializableException;
 import org.alphadelta.core.Bytes;
@@ -35,7 +36,7 @@ public final class JournalSerializer extends SerializerWithStringManifest {
     if (linked instanceof Linked<?> event) {
       return event.record().canonical().toArray();
     }
-    throw new IllegalStateException("not a linked event: " + linked.getClass().getName());
+    throw new UnsafeState("not a linked event: " + linked.getClass().getName());
   }
 
   @Override

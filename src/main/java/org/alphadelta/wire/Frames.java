@@ -1,5 +1,6 @@
 package org.alphadelta.wire;
 
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.Bytes;
 
 /**
@@ -15,7 +16,7 @@ public final class Frames {
   /**
    * Encodes one message as a frame.
    *
-   * @throws IllegalStateException if the message exceeds its kind's size limit, which is a bug in
+   * @throws UnsafeState if the message exceeds its kind's size limit, which is a bug in
    *     the caller
    */
   public static Bytes encode(WireMessage message) {

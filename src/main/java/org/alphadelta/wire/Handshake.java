@@ -1,5 +1,6 @@
 package org.alphadelta.wire;
 
+import org.alphadelta.core.UnsafeState;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
@@ -46,7 +47,7 @@ public record Handshake(
     Admission admission) {
   public Handshake {
     if (!hello.nodeKey().equals(nodeKey.publicKey())) {
-      throw new IllegalStateException("this node's hello does not match its node key: " + hello);
+      throw new UnsafeState("this node's hello does not match its node key: " + hello);
     }
   }
 

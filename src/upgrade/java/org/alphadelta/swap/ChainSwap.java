@@ -1,5 +1,6 @@
 package org.alphadelta.swap;
 
+import org.alphadelta.core.UnsafeState;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -104,7 +105,7 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
       case SwapDecision.Contradicted contradicted -> {
         refused(contradicted);
         work.keep(contradicted);
-        throw new IllegalStateException(contradicted.sentence());
+        throw new UnsafeState(contradicted.sentence());
       }
       case SwapDecision.Decided(List<ChainSwapEvent> events) when events.isEmpty() -> {
         repeat(state, command);

@@ -1,5 +1,6 @@
 package org.alphadelta.swap;
 
+import org.alphadelta.core.UnsafeState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -276,7 +277,7 @@ public final class ChainSwapState {
     return upgrade(proposal)
         .orElseThrow(
             () ->
-                new IllegalStateException(
+                new UnsafeState(
                     "the journal has a step for proposal "
                         + proposal
                         + ", but no event that starts its upgrade"));

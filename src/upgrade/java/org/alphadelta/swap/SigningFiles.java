@@ -1,5 +1,6 @@
 package org.alphadelta.swap;
 
+import org.alphadelta.core.UnsafeState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -105,7 +106,7 @@ record SigningFiles(NodeEnvironment environment) {
       if (e.getCause() instanceof DiskFailure failure) {
         throw failure;
       }
-      throw new IllegalStateException(e);
+      throw new UnsafeState(e.toString(), e);
     } finally {
       state.close();
     }

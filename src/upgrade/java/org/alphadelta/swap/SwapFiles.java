@@ -1,5 +1,6 @@
 package org.alphadelta.swap;
 
+import org.alphadelta.core.UnsafeState;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -207,7 +208,7 @@ public final class SwapFiles {
     restoreGenesis(upgrade)
         .ifPresent(
             obstacle -> {
-              throw new IllegalStateException(
+              throw new UnsafeState(
                   "the genesis of "
                       + upgrade.target()
                       + " is missing and cannot be rebuilt: "
@@ -268,7 +269,7 @@ public final class SwapFiles {
             .genesis()
             .orElseThrow(
                 () ->
-                    new IllegalStateException(
+                    new UnsafeState(
                         "the genesis of " + pair + " is missing from its directory"));
     Optional<Rejection> broken = GenesisGenerator.check(genesis);
     if (broken.isPresent()) {

@@ -1,5 +1,6 @@
 package org.alphadelta.swap;
 
+import org.alphadelta.core.UnsafeState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -324,7 +325,7 @@ final class SwapWork {
       case ALPHA_STABLE -> new SwapCommand.VerifyDelta(due.proposal(), files.delta(due));
       case DELTA_GENESIS_VERIFIED -> new SwapCommand.StartDelta(due.proposal());
       case ANNOUNCED, PREFLIGHTED, ALPHA_STARTED, DELTA_STARTED, COMPLETED, HANDED_OVER ->
-          throw new IllegalStateException("no action is due in step " + due.step());
+          throw new UnsafeState("no action is due in step " + due.step());
     };
   }
 

@@ -1,5 +1,6 @@
 package org.alphadelta.swap;
 
+import org.alphadelta.core.UnsafeState;
 import java.util.Optional;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.core.Hash;
@@ -56,7 +57,7 @@ public record Upgrade(
   /**
    * Returns the terms of the approved proposal.
    *
-   * @throws IllegalStateException if the upgrade has not been approved yet
+   * @throws UnsafeState if the upgrade has not been approved yet
    */
   public ProposalTerms terms() {
     return proof().terms();
@@ -65,12 +66,12 @@ public record Upgrade(
   /**
    * Returns the certificate that proves the upgrade's approval.
    *
-   * @throws IllegalStateException if the upgrade has not been approved yet
+   * @throws UnsafeState if the upgrade has not been approved yet
    */
   public UpgradeCertificate proof() {
     return certificate.orElseThrow(
         () ->
-            new IllegalStateException(
+            new UnsafeState(
                 "the upgrade of proposal " + proposal + " is not activated; its step is " + step));
   }
 

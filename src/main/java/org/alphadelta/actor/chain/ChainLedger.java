@@ -1,5 +1,6 @@
 package org.alphadelta.actor.chain;
 
+import org.alphadelta.core.UnsafeState;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
@@ -367,7 +368,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     switch (Ledger.apply(head, batch, alpha, verifier)) {
       case LedgerStep.Applied applied -> advance(applied, own.in(certificate));
       case LedgerStep.Refused refused ->
-          throw new IllegalStateException(
+          throw new UnsafeState(
               "the block's commit certificate is invalid: " + refused.rejection().sentence());
       case LedgerStep.Waits waits -> {}
       case LedgerStep.Contradicted(long height, Rejection why) -> {

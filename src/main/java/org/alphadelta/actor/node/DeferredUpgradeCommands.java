@@ -1,6 +1,7 @@
 package org.alphadelta.actor.node;
 
-import static com.google.common.base.Preconditions.checkState;
+import org.alphadelta.core.UnsafeState;
+import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -67,19 +68,17 @@ final class DeferredUpgradeCommands {
   /**
    * Queues an instruction, unless it is already queued.
    *
-   * @throws IllegalStateException if the queue is full, because dropping an instruction would lose
+   * @throws UnsafeState if the queue is full, because dropping an instruction would lose
    *     a journaled step
    */
   void keep(UpgradeProtocol.Notification order) {
     if (waiting.contains(order)) {
       return;
     }
-    checkState(
-        waiting.size() < MAX_WAITING,
-        "Cannot defer the upgrade instruction %s behind %s: the queue holds at most %s",
+    if (waiting.size() >= MAX_WAITING) { throw new UnsafeState(lenientFormat("Cannot defer the upgrade instruction %s behind %s: the queue holds at most %s",
         order,
         waiting,
-        MAX_WAITING);
+        MAX_WAITING)); }
     waiting.add(order);
   }
 

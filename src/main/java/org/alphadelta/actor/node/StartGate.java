@@ -1,5 +1,6 @@
 package org.alphadelta.actor.node;
 
+import org.alphadelta.core.UnsafeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -89,7 +90,7 @@ record StartGate(
    * that this validator has upgraded to takes precedence over the verified genesis.
    *
    * @param home the genesis pairs in the node's home directory
-   * @throws IllegalStateException if the genesis of the chosen pair is missing
+   * @throws UnsafeState if the genesis of the chosen pair is missing
    */
   Start start(List<GenesisPair> home) {
     Optional<GenesisPair> first = verified.map(GenesisFetcher.Verified::pair);
@@ -99,7 +100,7 @@ record StartGate(
             .filter(p -> p.id().equals(now))
             .or(() -> home.stream().filter(p -> p.id().equals(now)).findFirst())
             .orElseThrow(
-                () -> new IllegalStateException("the home directory has no genesis for " + now));
+                () -> new UnsafeState("the home directory has no genesis for " + now));
     return new Start(pair, predecessors(pair, home), upgraded.isPresent());
   }
 

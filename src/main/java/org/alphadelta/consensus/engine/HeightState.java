@@ -1,5 +1,6 @@
 package org.alphadelta.consensus.engine;
 
+import org.alphadelta.core.UnsafeState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -282,7 +283,7 @@ final class HeightState {
 
   private void leave(Phase from, Phase to) {
     if (phase != from) {
-      throw new IllegalStateException(
+      throw new UnsafeState(
           "illegal phase transition at height " + number + ": to " + to + " from " + phase);
     }
     phase = to;
@@ -336,7 +337,7 @@ final class HeightState {
   Effect.ValidateBlock validation(Hash value) {
     Bytes body = bodies.get(value);
     if (body == null) {
-      throw new IllegalStateException(
+      throw new UnsafeState(
           "cannot validate block " + value + " because its body is missing");
     }
     boolean fresh = driver.isFresh(value);

@@ -1,5 +1,6 @@
 package org.alphadelta.consensus.round;
 
+import org.alphadelta.core.UnsafeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -229,7 +230,7 @@ public final class DriverStep {
         transition.outputs().forEach(this::emit);
       }
       case RoundState.Impossible wrong ->
-          throw new IllegalStateException(
+          throw new UnsafeState(
               "illegal round input " + wrong.input() + " in state " + wrong.state());
     }
   }

@@ -1,5 +1,6 @@
 package org.alphadelta.consensus.signing;
 
+import org.alphadelta.core.UnsafeState;
 import java.util.Optional;
 import org.alphadelta.consensus.message.ConsensusRejections;
 import org.alphadelta.consensus.message.OwnMessage;
@@ -183,7 +184,7 @@ public record SignRecord(
   /** Returns the record after signing a message for which {@link #judge} returned {@code Fresh}. */
   public SignRecord signed(OwnMessage message) {
     if (!(judge(message) instanceof SigningVerdict.Fresh)) {
-      throw new IllegalStateException(
+      throw new UnsafeState(
           "the signing state does not allow signing " + message + "; the state is " + this);
     }
     long next = message.position().height() == watermark.height() ? ordinal + 1 : 1;

@@ -1,5 +1,6 @@
 package org.alphadelta.core.codec;
 
+import org.alphadelta.core.UnsafeState;
 import java.util.Arrays;
 import org.alphadelta.core.Bytes;
 
@@ -22,7 +23,7 @@ public final class CanonicalWriter {
   /** Writes an unsigned number, or nothing if it is zero. */
   public CanonicalWriter uint(int field, long value) {
     if (value < 0) {
-      throw new IllegalStateException("field " + field + " must not be negative, found " + value);
+      throw new UnsafeState("field " + field + " must not be negative, found " + value);
     }
     ascend(field);
     if (value != 0) {
@@ -94,7 +95,7 @@ public final class CanonicalWriter {
 
   private void ascend(int field) {
     if (field < lastField) {
-      throw new IllegalStateException(
+      throw new UnsafeState(
           "field " + field + " must be written before field " + lastField);
     }
     lastField = field;

@@ -1,5 +1,6 @@
 package org.alphadelta.core.codec;
 
+import org.alphadelta.core.UnsafeState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +52,7 @@ public abstract class Codec<T> {
   /**
    * Encodes a value so that {@link #decode} accepts it.
    *
-   * @throws IllegalStateException if the value, a nested message or a list exceeds its limit. That
+   * @throws UnsafeState if the value, a nested message or a list exceeds its limit. That
    *     is a bug in the code that built it: a decoded value always fits.
    */
   public final Bytes encode(T value) {
@@ -64,7 +65,7 @@ public abstract class Codec<T> {
 
   final void requireFits(int length) {
     if (length > cap) {
-      throw new IllegalStateException(
+      throw new UnsafeState(
           "cannot encode a " + type + " of " + length + " bytes, because its limit is " + cap);
     }
   }

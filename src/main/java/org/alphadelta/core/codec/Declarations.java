@@ -1,5 +1,6 @@
 package org.alphadelta.core.codec;
 
+import org.alphadelta.core.UnsafeState;
 import java.lang.reflect.RecordComponent;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
@@ -30,11 +31,11 @@ final class Declarations {
           field.setAccessible(true);
           Object value = field.get(null);
           if (value == null) {
-            throw new IllegalStateException(field + " is part of a class initialization cycle");
+            throw new UnsafeState(field + " is part of a class initialization cycle");
           }
           return Optional.of(value);
         } catch (IllegalAccessException e) {
-          throw new IllegalStateException("cannot read " + field, e);
+          throw new UnsafeState("cannot read " + field, e);
         }
       }
     }

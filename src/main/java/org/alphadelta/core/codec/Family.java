@@ -1,5 +1,6 @@
 package org.alphadelta.core.codec;
 
+import org.alphadelta.core.UnsafeState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -63,7 +64,7 @@ public final class Family<V> {
 
     public <W extends V> Builder<V> with(int number, String name, Class<W> type, Codec<W> codec) {
       if (!cases.isEmpty() && number <= cases.getLast().number) {
-        throw new IllegalStateException(
+        throw new UnsafeState(
             "field numbers must ascend, found " + number + " of " + sealed);
       }
       cases.add(new Case<>(number, name, type, codec));
@@ -73,13 +74,13 @@ public final class Family<V> {
     /**
      * Builds the mapping from the added subtypes to their field numbers and codecs.
      *
-     * @throws IllegalStateException if a subtype of the sealed type was not added
+     * @throws UnsafeState if a subtype of the sealed type was not added
      */
     public Family<V> complete() {
       Set<Class<?>> missing = members(sealed);
       cases.forEach(c -> missing.remove(c.type));
       if (!missing.isEmpty() || cases.isEmpty()) {
-        throw new IllegalStateException(
+        throw new UnsafeState(
             "no field number is assigned to " + missing + " of " + sealed);
       }
       return new Family<>(sealed, cases);
@@ -112,7 +113,7 @@ public final class Family<V> {
   Codec<? extends V> codec(int number) {
     Case<V> found = byNumber.get(number);
     if (found == null) {
-      throw new IllegalStateException("there is no field number " + number + " in " + sealed);
+      throw new UnsafeState("there is no field number " + number + " in " + sealed);
     }
     return found.codec;
   }
@@ -124,7 +125,7 @@ public final class Family<V> {
         return;
       }
     }
-    throw new IllegalStateException(
+    throw new UnsafeState(
         "no field number is assigned to " + value.getClass() + " of " + sealed);
   }
 

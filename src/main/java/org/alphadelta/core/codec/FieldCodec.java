@@ -1,5 +1,6 @@
 package org.alphadelta.core.codec;
 
+import org.alphadelta.core.UnsafeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,7 @@ abstract class FieldCodec<T, V> {
 
   FieldCodec(int first, int last) {
     if (first < 1 || last < first) {
-      throw new IllegalStateException("field numbers start at 1, found " + first + " to " + last);
+      throw new UnsafeState("field numbers start at 1, found " + first + " to " + last);
     }
     this.first = first;
     this.last = last;
@@ -215,7 +216,7 @@ abstract class FieldCodec<T, V> {
     void write(CanonicalWriter out, T value) {
       List<V> elements = get.apply(value);
       if (elements.size() > most) {
-        throw new IllegalStateException(
+        throw new UnsafeState(
             "cannot encode " + elements.size() + " " + name() + ", because their limit is " + most);
       }
       elements.forEach(v -> type.writeElement(out, number, v));

@@ -1,5 +1,6 @@
 package org.alphadelta.core.codec;
 
+import org.alphadelta.core.UnsafeState;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -121,7 +122,7 @@ public abstract class FieldType<V> {
 
     @Override
     Long readElement(CanonicalReader in, String type, int field, int end) {
-      throw new IllegalStateException("repeated numeric fields are not supported");
+      throw new UnsafeState("repeated numeric fields are not supported");
     }
 
     @Override
@@ -131,7 +132,7 @@ public abstract class FieldType<V> {
 
     @Override
     void writeElement(CanonicalWriter out, int field, Long value) {
-      throw new IllegalStateException("repeated numeric fields are not supported");
+      throw new UnsafeState("repeated numeric fields are not supported");
     }
 
     @Override

@@ -1,5 +1,7 @@
 package org.alphadelta.core.codec;
 
+import org.alphadelta.core.codec.Codec.Line;
+import org.alphadelta.core.UnsafeState;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
@@ -19,7 +21,7 @@ final class FieldsCodec<T> extends Codec<T> {
     int last = 0;
     for (FieldCodec<T, ?> field : fields) {
       if (field.first() <= last) {
-        throw new IllegalStateException(
+        throw new UnsafeState(
             type + ": field " + field.first() + " must be declared before field " + last);
       }
       last = field.last();

@@ -1,5 +1,6 @@
 package org.alphadelta.core.codec;
 
+import org.alphadelta.core.UnsafeState;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
@@ -66,7 +67,7 @@ final class NumberedComponent {
       return as(
           FieldType.BYTES.as(
               read -> limited(read, IllegalArgumentException::new),
-              written -> limited(written, IllegalStateException::new)));
+              written -> limited(written, UnsafeState::new)));
     }
     Object encoding = encodingOf(type);
     if (encoding instanceof Family<?> family) {
@@ -129,8 +130,8 @@ final class NumberedComponent {
     return field.name().isEmpty() ? Declarations.words(component.getName(), '_') : field.name();
   }
 
-  private IllegalStateException mistake(String rule) {
-    return new IllegalStateException(
+  private UnsafeState mistake(String rule) {
+    return new UnsafeState(
         component.getDeclaringRecord().getName() + "." + component.getName() + " " + rule);
   }
 }

@@ -1,5 +1,6 @@
 package org.alphadelta.core.codec;
 
+import org.alphadelta.core.UnsafeState;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -63,7 +64,7 @@ final class RecordCall<A, R> implements Function<A, R> {
     } catch (RuntimeException | Error e) {
       throw e;
     } catch (Throwable e) {
-      throw new IllegalStateException("cannot call " + record.getName(), e);
+      throw new UnsafeState("cannot call " + record.getName(), e);
     }
   }
 

@@ -1,5 +1,7 @@
 package org.alphadelta.core.codec;
 
+import org.alphadelta.core.codec.Codec.Line;
+import org.alphadelta.core.UnsafeState;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  *
  * <p>The record is inspected when the codec is first used, so a process pays only for the types
- * that it reads or writes. That use throws an {@link IllegalStateException} if the record is
+ * that it reads or writes. That use throws an {@link UnsafeState} if the record is
  * declared wrongly.
  */
 public final class RecordCodec<T extends Record> extends Codec<T> {
@@ -98,7 +100,7 @@ public final class RecordCodec<T extends Record> extends Codec<T> {
       numbers.add(number);
     }
     if (!numbers.containsAll(encodings.keySet()) || !numbers.containsAll(omitted.keySet())) {
-      throw new IllegalStateException(record.getName() + " has only the fields " + numbers);
+      throw new UnsafeState(record.getName() + " has only the fields " + numbers);
     }
     return new FieldsCodec<>(type(), cap(), fields, RecordCall.constructor(record, fixed));
   }

@@ -1,5 +1,7 @@
 package org.alphadelta.core.codec;
 
+import org.alphadelta.core.codec.Codec.Line;
+import org.alphadelta.core.UnsafeState;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,7 +20,7 @@ final class UnionCodec<T> extends Codec<T> {
     List<Line> lines = codecs.stream().flatMap(c -> c.lines().stream()).toList();
     // The build checks this for every codec. Checking it earlier would inspect unused records.
     if (lines.stream().map(Line::number).distinct().count() != lines.size()) {
-      throw new IllegalStateException("two subtypes of " + type() + " share a field number");
+      throw new UnsafeState("two subtypes of " + type() + " share a field number");
     }
     return lines;
   }

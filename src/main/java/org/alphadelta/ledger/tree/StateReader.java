@@ -1,5 +1,6 @@
 package org.alphadelta.ledger.tree;
 
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.Hash;
 import org.alphadelta.ledger.tree.StateNode.Stored;
 
@@ -10,7 +11,7 @@ public interface StateReader {
    * Loads a node.
    *
    * @throws IllegalArgumentException if the node has been pruned
-   * @throws IllegalStateException if the node is damaged
+   * @throws UnsafeState if the node is damaged
    */
   StateNode read(Stored node);
 

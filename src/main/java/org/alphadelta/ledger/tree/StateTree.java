@@ -1,5 +1,6 @@
 package org.alphadelta.ledger.tree;
 
+import org.alphadelta.core.UnsafeState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,7 +31,7 @@ public final class StateTree {
       new StateTree(
           new Empty(),
           stored -> {
-            throw new IllegalStateException(
+            throw new UnsafeState(
                 "an in-memory tree cannot load the stored node " + stored);
           },
           List.of());
@@ -110,7 +111,7 @@ public final class StateTree {
       }
       case Empty empty -> {}
       case Stored stored ->
-          throw new IllegalStateException(
+          throw new UnsafeState(
               "the store returned a reference instead of a node: " + stored);
     }
   }
@@ -192,7 +193,7 @@ public final class StateTree {
         yield Branch.of(zero, one);
       }
       case Stored stored ->
-          throw new IllegalStateException(
+          throw new UnsafeState(
               "the store returned a reference instead of a node: " + stored);
     };
   }

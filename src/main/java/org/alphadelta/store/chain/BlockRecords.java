@@ -1,6 +1,7 @@
 package org.alphadelta.store.chain;
 
-import static com.google.common.base.Preconditions.checkState;
+import org.alphadelta.core.UnsafeState;
+import static com.google.common.base.Strings.lenientFormat;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -69,19 +70,17 @@ final class BlockRecords {
    * Returns the record of a block.
    *
    * @param members the keys of the committee that the header names, in committee order
-   * @throws IllegalStateException if the certificate is for another block or names a non-member
+   * @throws UnsafeState if the certificate is for another block or names a non-member
    */
   static byte[] pack(CertifiedBlock certified, List<PublicKey> members) {
     Block block = certified.block();
     CommitCertificate certificate = certified.certificate();
-    checkState(
-        certificate.height() == block.height() && certificate.value().equals(block.hash()),
-        "block %s has the certificate of another block",
-        block.height());
+    if (certificate.height() != block.height() || !certificate.value().equals(block.hash())) { throw new UnsafeState(lenientFormat("block %s has the certificate of another block",
+        block.height())); }
     BitSet signers = new BitSet();
     for (VoteSignature vote : certificate.signatures()) {
       int index = Collections.binarySearch(members, vote.validator());
-      checkState(index >= 0, "a signer of block %s is not in its committee", block.height());
+      if (index < 0) { throw new UnsafeState(lenientFormat("a signer of block %s is not in its committee", block.height())); }
       signers.set(index);
     }
     byte[] bitmap = signers.toByteArray();

@@ -1,5 +1,6 @@
 package org.alphadelta.store.chain;
 
+import org.alphadelta.core.UnsafeState;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.nio.file.Path;
@@ -142,7 +143,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     Optional<byte[]> present = get(BlockKeys.ORIGIN);
     if (present.isPresent()) {
       if (!Arrays.equals(present.get(), genesis.bytes().toArray())) {
-        throw new IllegalStateException(
+        throw new UnsafeState(
             lenientFormat(
                 "%s belongs to genesis %s, expected %s",
                 database.directory(), Bytes.of(present.get()), genesis));
@@ -233,7 +234,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
                     after.split().map(SplitProof::stayers).stream()))
             .filter(committee -> committee.hash().equals(header.committee()))
             .findFirst()
-            .orElseThrow(() -> new IllegalStateException("the snapshot's committee is unknown"));
+            .orElseThrow(() -> new UnsafeState("the snapshot's committee is unknown"));
     database.commit(
         batch -> {
           batch.put(BlockKeys.ORIGIN, genesis.hash().bytes().toArray());
@@ -651,12 +652,12 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
             ? get(BlockKeys.ORIGIN)
                 .map(Hash::of)
                 .orElseThrow(
-                    () -> new IllegalStateException(database.directory() + " has no genesis yet"))
+                    () -> new UnsafeState(database.directory() + " has no genesis yet"))
             : header(height).orElseThrow().hash();
     if (header.height() != height + 1
         || !header.previous().equals(parent)
         || !nextCommittee.equals(next.hash())) {
-      throw new IllegalStateException(
+      throw new UnsafeState(
           lenientFormat(
               "the block does not extend the stored chain: found height %s with parent %s and next"
                   + " committee %s, expected %s with parent %s and next committee %s",

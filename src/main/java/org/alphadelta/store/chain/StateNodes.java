@@ -1,5 +1,6 @@
 package org.alphadelta.store.chain;
 
+import org.alphadelta.core.UnsafeState;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.nio.BufferUnderflowException;
@@ -197,10 +198,10 @@ final class StateNodes {
           case Stored stored -> stored.number();
           case Empty empty -> 0;
           case Leaf leaf ->
-              throw new IllegalStateException(
+              throw new UnsafeState(
                   "cannot refer to a node that is not stored yet: " + leaf);
           case Branch branch ->
-              throw new IllegalStateException(
+              throw new UnsafeState(
                   "cannot refer to a node that is not stored yet: " + branch);
         };
     put(bytes.putLong(number), child.hash().bytes());

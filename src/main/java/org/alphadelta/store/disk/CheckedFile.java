@@ -1,5 +1,6 @@
 package org.alphadelta.store.disk;
 
+import org.alphadelta.core.UnsafeState;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -130,7 +131,7 @@ public record CheckedFile(Disk disk, Path path, int limit) {
 
   private void requireWithinLimit(long length) {
     if (length > limit) {
-      throw new IllegalStateException(
+      throw new UnsafeState(
           path + " can hold at most " + limit + " bytes, but the content has " + length);
     }
   }

@@ -1,5 +1,7 @@
 package org.alphadelta.store.disk;
 
+import org.alphadelta.core.Stopping;
+import org.alphadelta.core.ExitCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -12,7 +14,7 @@ import java.nio.file.Path;
  * The data may not have reached the disk. The caller must not report it as stored, or send a
  * signature that depends on it.
  */
-public final class DiskFailure extends UncheckedIOException {
+public final class DiskFailure extends UncheckedIOException implements Stopping {
   private final String operation;
   private final transient Path file;
   private final String reason;
@@ -61,4 +63,6 @@ public final class DiskFailure extends UncheckedIOException {
   public Path file() {
     return file;
   }
+
+@Override public int exitCode() { return ExitCode.SAFETY_STOP; }
 }

@@ -1,5 +1,6 @@
 package org.alphadelta.store.disk;
 
+import org.alphadelta.core.UnsafeState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -142,7 +143,7 @@ public final class HomeLock implements AutoCloseable {
     try {
       channel.close();
     } catch (IOException e) {
-      throw new IllegalStateException("cannot release the lock " + file, e);
+      throw new UnsafeState("cannot release the lock " + file, e);
     }
     HELD.get().remove(file);
   }

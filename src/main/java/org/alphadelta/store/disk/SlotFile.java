@@ -1,5 +1,6 @@
 package org.alphadelta.store.disk;
 
+import org.alphadelta.core.UnsafeState;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -238,7 +239,7 @@ public final class SlotFile implements AutoCloseable {
   private static Bytes form(Slot slot, int slotBytes) {
     int length = slot.content().length();
     if (length > room(slotBytes) - FRAME) {
-      throw new IllegalStateException(
+      throw new UnsafeState(
           "a slot can hold at most "
               + (room(slotBytes) - FRAME)
               + " bytes, but the value has "

@@ -1,5 +1,6 @@
 package org.alphadelta.store.disk;
 
+import org.alphadelta.core.UnsafeState;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 
@@ -8,7 +9,7 @@ import java.nio.file.Path;
  * then stops with exit code 10. Damaged cache files do not cause this exception, because the node
  * can fetch their content again.
  */
-public final class StoreDamage extends IllegalStateException {
+public final class StoreDamage extends UnsafeState {
   private final transient Path file;
   private final long offset;
   private final String what;

@@ -1,6 +1,7 @@
 package org.alphadelta.store.leveldb;
 
-import static com.google.common.base.Preconditions.checkState;
+import org.alphadelta.core.UnsafeState;
+import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.Throwables;
 import java.io.IOException;
@@ -146,11 +147,11 @@ public final class LevelDatabase implements AutoCloseable {
    * Tells damage from a failure of the system, such as a full disk or too many open files. The Java
    * engine throws arbitrary runtime exceptions when it parses a damaged table.
    */
-  private IllegalStateException unreadable(RuntimeException failure) {
+  private UnsafeState unreadable(RuntimeException failure) {
     Throwable cause = Throwables.getRootCause(failure);
     String reason = Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getName());
     return cause instanceof IOException && !isCorruption(cause)
-        ? new IllegalStateException("LevelDB in " + directory + ": " + reason, failure)
+        ? new UnsafeState("LevelDB in " + directory + ": " + reason, failure)
         : new StoreDamage(
             directory,
             0,
@@ -183,7 +184,7 @@ public final class LevelDatabase implements AutoCloseable {
   }
 
   private <T> T write(DB db, Function<WriteBatch, T> filling) {
-    checkState(!failed, "%s refuses writes because an earlier write failed", directory);
+    if (failed) { throw new UnsafeState(lenientFormat("%s refuses writes because an earlier write failed", directory)); }
     failed = true;
     try (WriteBatch batch = db.createWriteBatch()) {
       T written = filling.apply(batch);
@@ -193,7 +194,7 @@ public final class LevelDatabase implements AutoCloseable {
       failed = false;
       return written;
     } catch (IOException e) {
-      throw new IllegalStateException("write to " + directory + " failed", e);
+      throw new UnsafeState("write to " + directory + " failed", e);
     }
   }
 
@@ -275,10 +276,11 @@ public final class LevelDatabase implements AutoCloseable {
       used = true;
       DB db = open;
       return use.apply(db != null ? db : holding(committing, this::reopened));
-    } catch (DBException e) {
+    } catch (UnsafeState own) { throw own; } catch (DBException | IllegalStateException e) {
+// The Java engine reports a failed check of its tables as an IllegalStateException.
       throw isCorruption(e)
           ? unreadable(e)
-          : new IllegalStateException("LevelDB in " + directory + ": " + e.getMessage(), e);
+          : new UnsafeState("LevelDB in " + directory + ": " + e.getMessage(), e);
     } finally {
       closing.readLock().unlock();
     }

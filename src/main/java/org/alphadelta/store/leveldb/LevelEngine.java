@@ -1,5 +1,6 @@
 package org.alphadelta.store.leveldb;
 
+import org.alphadelta.core.UnsafeState;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -89,8 +90,7 @@ public enum LevelEngine {
         return open(directory, true);
       }
     } catch (IOException e) {
-      throw new DiskFailure("open LevelDB", directory, e);
-    }
+      throw new DiskFailure("open LevelDB", directory, e); } catch (IllegalStateException failedCheck) { throw new UnsafeState("LevelDB in " + directory + ": " + failedCheck.getMessage(), failedCheck); }
   }
 
   /** Only with paranoid checks does the native engine refuse to compact a damaged table. */

@@ -1,5 +1,6 @@
 package org.alphadelta.store.signing;
 
+import org.alphadelta.core.UnsafeState;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.io.IOException;
@@ -203,7 +204,7 @@ public final class FileSignState implements SignState {
             && after.lastHeight().filter(h -> h <= before.lastHeight().get()).isEmpty();
     boolean otherContent = order == 0 && !after.last().equals(before.last());
     if (order < 0 || markFalls || otherContent) {
-      throw new IllegalStateException(
+      throw new UnsafeState(
           "a signing state must not move backwards: cannot store " + after + " over " + before);
     }
   }

@@ -1,6 +1,7 @@
 package org.alphadelta.store.signing;
 
-import static com.google.common.base.Preconditions.checkState;
+import org.alphadelta.core.UnsafeState;
+import static com.google.common.base.Strings.lenientFormat;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -104,11 +105,9 @@ final class LogRecords {
   }
 
   private static Bytes form(int mark, Bytes seed, long synced, byte kind, Bytes content) {
-    checkState(
-        content.length() <= MAX_CONTENT,
-        "a log record can hold at most %s bytes, but the entry has %s",
+    if (content.length() > MAX_CONTENT) { throw new UnsafeState(lenientFormat("a log record can hold at most %s bytes, but the entry has %s",
         MAX_CONTENT,
-        content.length());
+        content.length())); }
     ByteBuffer record = ByteBuffer.allocate(FRAME + content.length());
     record.putInt(mark).putInt(0).putInt(content.length()).putLong(synced).put(kind);
     record.put(content.toArray());

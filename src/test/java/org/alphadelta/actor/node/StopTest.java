@@ -1,6 +1,9 @@
 package org.alphadelta.actor.node;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import org.alphadelta.core.UnsafeState;
+import org.alphadelta.cluster.SeatLost;
+import akka.persistence.typed.internal.JournalFailureException;
+import  static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import akka.actor.ActorRef;
@@ -77,7 +80,20 @@ class StopTest {
     assertThat(Stop.of("pair", new IllegalArgumentException("x")).exitCode()).isEqualTo(FAILURE);
   }
 
-  /** Only the root actor writes the current-chain pointer. */
+  @Test
+void onlyOurOwnBrokenInvariantsAreSafetyStops() {
+assertThat(Stop.of("pair", new IllegalStateException("Queue full")).exitCode()).isEqualTo(FAILURE);
+assertThat(Stop.of("pair", new IllegalStateException("wrapped", new UnsafeState("x")))).isEqualTo(new Stop(SAFETY_STOP, "pair: x"));
+}
+
+@Test
+void aLostSeatExplainsTheFailuresThatItCauses() {
+SeatLost lost = new SeatLost("m2 holds it");
+assertThat(List.of(lost, new UnsafeState("x", lost), new DiskFailure("write", directory, new IOException(lost)), new JournalFailureException("x", lost)))
+.allSatisfy(failure -> assertThat(Stop.of("pair", failure)).isEqualTo(new Stop(ExitCode.UNREACHABLE, "pair: " + lost.getMessage())));
+}
+
+/** Only the root actor writes the current-chain pointer. */
   @Test
   void diskFailureInTheRootActorStopsTheNode() throws IOException {
     Stop why = stopOf(InterceptedDisk.of(new FileDisk(), StopTest::failAtThePointer), kit -> {});

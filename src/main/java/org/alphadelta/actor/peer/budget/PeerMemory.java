@@ -1,6 +1,7 @@
 package org.alphadelta.actor.peer.budget;
 
-import static com.google.common.base.Preconditions.checkState;
+import org.alphadelta.core.UnsafeState;
+import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.Sets;
 import java.util.ArrayList;
@@ -258,10 +259,8 @@ public final class PeerMemory {
     }
 
     private Lease request(Lease lease, BooleanSupplier awaited, Runnable granted) {
-      checkState(
-          lease.bytes <= lease.part.size.leases(),
-          "A frame needs %s bytes, which is more than the whole budget",
-          lease.bytes);
+      if (lease.bytes > lease.part.size.leases()) { throw new UnsafeState(lenientFormat("A frame needs %s bytes, which is more than the whole budget",
+          lease.bytes)); }
       update(
           () -> {
             if (!closed) {
