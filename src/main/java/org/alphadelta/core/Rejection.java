@@ -60,8 +60,7 @@ public interface Rejection {
   }
 
   /**
-   * The general-purpose rejection. Callers tell such rejections apart by their code, not by their
-   * Java type.
+   * The general-purpose rejection. The node only reports it, and clients read its code.
    */
   record Plain(String code, String found, String expected) implements Rejection {}
 }

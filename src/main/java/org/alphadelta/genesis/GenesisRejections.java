@@ -115,8 +115,7 @@ final class GenesisRejections {
                 "block %s of %s with hash %s",
                 header.height(), header.chain(), header.hash().brief()),
             checkpoint.hash().brief())
-        : Rejection.of(
-            Trust.BEFORE_CHECKPOINT,
+        : new Trust.BeforeCheckpoint(
             lenientFormat(
                 "Block %s of %s comes before block %s, which is pinned or changes the committee. Keys that have left may have signed it.",
                 header.height(), header.chain(), checkpoint.height()));

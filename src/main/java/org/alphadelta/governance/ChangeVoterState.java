@@ -44,7 +44,12 @@ public record ChangeVoterState(
   /** The code of the refusal of a command while an earlier one is still being sent. */
   public static final String STILL_SENDING = "still-sending";
 
-  public ChangeVoterState after(ChangeEvent event) {
+  /** Only an unsent command is in the way, which a remote signer may have dismissed. */
+public record StillSending(String found) implements Rejection {
+@Override public String code() { return STILL_SENDING; }
+}
+
+public ChangeVoterState after(ChangeEvent event) {
     return switch (event) {
       case ChangeRequested e ->
           with(
@@ -201,8 +206,7 @@ public record ChangeVoterState(
   }
 
   private static Rejection stillSending(String what) {
-    return Rejection.of(
-        STILL_SENDING,
+    return new StillSending(
         "This validator is still sending " + what + ". Wait until a block includes it.");
   }
 

@@ -39,7 +39,17 @@ public final class GovernanceRejections {
   public static final String GENESIS_NOT_REBUILT = "genesis-not-rebuilt";
   public static final String ALREADY_DECIDED = "already-decided";
 
-  private GovernanceRejections() {}
+  /** The accounts of a proposal are being downloaded, so waiting helps. */
+public record AccountsMissing(String found) implements Rejection {
+@Override public String code() { return ACCOUNTS_MISSING; }
+}
+
+/** The files that the journal records yield no genesis, so they may have been lost. */
+public record GenesisNotRebuilt(String found) implements Rejection {
+@Override public String code() { return GENESIS_NOT_REBUILT; }
+}
+
+private GovernanceRejections() {}
 
   // Rejections of any governance transaction.
 
@@ -260,8 +270,7 @@ public final class GovernanceRejections {
 
   /** Returns the refusal of a Yes while the proposal's {@code accounts} are being downloaded. */
   public static Rejection accountsMissing(String accounts) {
-    return Rejection.of(
-        ACCOUNTS_MISSING,
+    return new AccountsMissing(
         lenientFormat(
             "This node has the parameter files, but not yet the %s that they name. It requests"
                 + " the accounts from its peers; vote again once they have arrived.",
@@ -289,8 +298,7 @@ public final class GovernanceRejections {
   }
 
   static Rejection genesisNotRebuilt(Hash proposal) {
-    return Rejection.of(
-        GENESIS_NOT_REBUILT,
+    return new GenesisNotRebuilt(
         "This node has not rebuilt the genesis blocks of proposal "
             + proposal
             + ". Check its parameter files with `adn proposal verify`, then try again.");

@@ -4,7 +4,7 @@ import java.util.List;
 import org.alphadelta.core.Rejection;
 
 /**
- * The result of a {@link GovernorCommand}: a rejection, or the events to persist in order. The list
+ * The result of a {@link GovernorCommand}: a refusal, a delay, or the events to persist in order. The list
  * is empty if nothing changes.
  */
 public sealed interface GovernorDecision {
@@ -14,5 +14,8 @@ public sealed interface GovernorDecision {
     }
   }
 
-  record Refused(Rejection rejection) implements GovernorDecision {}
+  /** A Yes needs files or attestations that may arrive at any moment. */
+record Postponed(Rejection missing) implements GovernorDecision {}
+
+record Refused(Rejection rejection) implements GovernorDecision {}
 }

@@ -1,5 +1,6 @@
 package org.alphadelta.governance;
 
+import org.alphadelta.core.Rejection;
 import static org.alphadelta.governance.Actors.committee;
 import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -83,9 +84,9 @@ class GovernorStateTest {
   @Test
   void yesNeedsBothParameterFilesAndARebuildThatMatches() {
     observe();
-    assertThat(code(decideVote(Ballot.YES))).isEqualTo("parameters-not-pinned");
+    assertThat(missing(decideVote(Ballot.YES))).isEqualTo("parameters-not-pinned");
     take(state.decide(new GovernorCommand.PinParameters(CHAIN, terms.alphaParams(), 9)));
-    assertThat(code(decideVote(Ballot.YES))).isEqualTo("parameters-not-pinned");
+    assertThat(missing(decideVote(Ballot.YES))).isEqualTo("parameters-not-pinned");
     take(state.decide(new GovernorCommand.PinParameters(CHAIN, terms.deltaParams(), 9)));
     onDisk = Optional.of(expected());
     assertThat(code(decideVote(Ballot.YES))).isEqualTo("genesis-not-rebuilt");
@@ -106,7 +107,7 @@ class GovernorStateTest {
   void theDeltaFileAloneIsNotEnoughForAYes() {
     observe();
     take(state.decide(new GovernorCommand.PinParameters(CHAIN, terms.deltaParams(), 9)));
-    assertThat(code(decideVote(Ballot.YES))).isEqualTo("parameters-not-pinned");
+    assertThat(missing(decideVote(Ballot.YES))).isEqualTo("parameters-not-pinned");
   }
 
   @Test
@@ -251,10 +252,28 @@ class GovernorStateTest {
     take(state.decide(new GovernorCommand.RecordRebuild(CHAIN, id, alpha, delta)));
   }
 
-  private GovernorDecision decideVote(Ballot ballot) {
+  @Test
+void aYesWaitsOnlyForObstaclesThatPassByThemselves() {
+Rejection download = GovernanceRejections.accountsMissing("5 accounts");
+Rejection junk = GovernanceRejections.unusable("It is junk");
+Rejection founders = GovernanceRejections.attestationsMissing(1, List.of());
+observe();
+assertThat(decideVote(Ballot.YES, Optional.of(download), Optional.empty())).isEqualTo(new GovernorDecision.Postponed(download));
+assertThat(decideVote(Ballot.YES, Optional.of(junk), Optional.of(founders))).isEqualTo(new GovernorDecision.Refused(junk));
+
+pinAndRebuild(terms.alphaExpectedHash(), terms.deltaExpectedHash());
+assertThat(decideVote(Ballot.YES, Optional.empty(), Optional.of(founders))).isEqualTo(new GovernorDecision.Postponed(founders));
+assertThat(take(decideVote(Ballot.NO, Optional.of(junk), Optional.of(founders)))).hasSize(1);
+}
+
+private static String missing(GovernorDecision decision) { return ((GovernorDecision.Postponed) decision).missing().code(); }
+
+private GovernorDecision decideVote(Ballot ballot) { return decideVote(ballot, Optional.empty(), Optional.empty()); }
+
+private GovernorDecision decideVote(Ballot ballot, Optional<Rejection> obstacle, Optional<Rejection> uncertifiable) {
     return state.decide(
         new GovernorCommand.CastVote(
-            polls.context(), polls.state, v(2), id, ballot, onDisk, Optional.empty()));
+            polls.context(), polls.state, v(2), id, ballot, onDisk, obstacle, uncertifiable));
   }
 
   private GovernorDecision decideReadiness() {

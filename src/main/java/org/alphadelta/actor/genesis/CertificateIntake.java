@@ -112,7 +112,7 @@ final class CertificateIntake {
     search
         .offered(from, found.certificates())
         // The first honest offers always lack support, which is no reason for a warning.
-        .filter(why -> !why.code().equals(ImportedUpgrade.UNSUPPORTED))
+        .filter(why -> !(why instanceof ImportedUpgrade.Unsupported))
         .ifPresent(
             why ->
                 LogCode.GENESIS_CERTIFICATE_INVALID.log(

@@ -79,7 +79,7 @@ final class HeldCertificates {
             && disk.list(environment.home().rivalCertificates()).size() < MAX_EVIDENCE;
     boolean contests =
         contested.isEmpty()
-            && verdict.why().code().equals(Trust.OWN_CONTRADICTED)
+            && verdict.why() instanceof Trust.OwnContradicted
             && !trust.pins().retires(rival.source().chain())
             && !disk.exists(environment.home().genesis(UpgradeCertificates.source(rival)));
     if (!wanted && !contests) {

@@ -31,10 +31,12 @@ import org.alphadelta.wire.PeerMessage;
  * source chains.
  */
 final class ImportedUpgrade {
-  /** The rejection code for a certificate that too few of the new validators support. */
-  static final String UNSUPPORTED = "certificate-unsupported";
+  /** Too few of the new validators support a certificate so far. */
+record Unsupported(String found) implements Rejection {
+@Override public String code() { return "certificate-unsupported"; }
+}
 
-  private static final int PATIENCE_TICKS = 10_000 / ParameterRequests.TICK_MILLIS;
+private static final int PATIENCE_TICKS = 10_000 / ParameterRequests.TICK_MILLIS;
 
   /** How long peers are still asked for their offers once the upgrade is proven: ten minutes. */
   private static final long OFFER_TICKS = 600_000 / ParameterRequests.TICK_MILLIS;
@@ -108,7 +110,7 @@ final class ImportedUpgrade {
     members.add(from, history);
     if (!members.vouchFor(history)) {
       return Optional.of(
-          Rejection.of(UNSUPPORTED, "At most a third of the new validators have offered it."));
+          new Unsupported( "At most a third of the new validators have offered it."));
     }
     if (verify(certificate) instanceof UpgradeVerdict.Refused(Rejection why)) {
       from.close(GoodbyeReason.MISBEHAVED, why.sentence());

@@ -73,7 +73,7 @@ final class OfferCheck {
     return trust
         .update(known -> known.shown(claim))
         .check(claim, snapshot.header())
-        .filter(why -> !why.code().equals(Trust.BEFORE_CHECKPOINT) && !(why instanceof Dispute));
+        .filter(why -> !(why instanceof Trust.BeforeCheckpoint) && !(why instanceof Dispute));
   }
 
   /** Judges a verified snapshot by all that is known now. */
@@ -90,7 +90,7 @@ final class OfferCheck {
     if (doubt.isEmpty()) {
       return new Proven();
     }
-    if (!doubt.get().code().equals(Trust.BEFORE_CHECKPOINT)) {
+    if (!(doubt.get() instanceof Trust.BeforeCheckpoint)) {
       return new Refuted(doubt.get());
     }
     Anchor checkpoint = now.checkpoint(header.chain(), header.height()).orElseThrow();

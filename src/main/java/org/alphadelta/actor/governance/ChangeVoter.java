@@ -251,7 +251,7 @@ public final class ChangeVoter
     Optional<SignerChannels> signer = SignerChannels.of(environment.keys());
     if (signer.isPresent()
         && journal.state().isSendingYes(vote.change())
-        && refused.filter(why -> why.code().equals(ChangeVoterState.STILL_SENDING)).isPresent()) {
+        && refused.filter(ChangeVoterState.StillSending.class::isInstance).isPresent()) {
       long created = alpha.state().changes().get(vote.change()).orElseThrow().createdAtHeight();
       context.pipeToSelf(
           signer.get().whyYesStands(alpha.head().chain(), vote.change(), created),

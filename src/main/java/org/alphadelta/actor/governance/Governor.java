@@ -208,13 +208,13 @@ public final class Governor
       case Cast cast -> {
         // A Yes is final, so a waiting Yes must not take effect after a newer vote.
         takeEarly().ifPresent(yes -> refuse(yes.cast(), yes.missing()));
-        yield cast(journal, cast, refused -> waitOrRefuse(cast, refused));
+        yield cast(journal, cast, missing -> retryLater(cast, missing));
       }
       case SignerAnswered answered -> signerAnswered(journal, answered);
       case YesDue due ->
           takeEarly()
               .map(EarlyYes::cast)
-              .map(yes -> cast(journal, yes, refused -> refuse(yes, refused)))
+              .map(yes -> cast(journal, yes, missing -> refuse(yes, missing)))
               .orElseGet(() -> Effect().none());
       case ParametersStored stored -> stored(journal, stored);
       case Served served -> {
@@ -253,7 +253,7 @@ public final class Governor
   }
 
   private Effect<Linked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> cast(
-      Journaled<GovernorEvent, GovernorState> journal, Cast cast, Consumer<Rejection> whenRefused) {
+      Journaled<GovernorEvent, GovernorState> journal, Cast cast, Consumer<Rejection> whenPostponed) {
     Optional<Signer> self = environment.validator();
     Optional<Observe> chain = chainOf(cast.proposal());
     if (self.isEmpty() || chain.isEmpty()) {
@@ -269,32 +269,22 @@ public final class Governor
     }
     GovernanceSnapshot snapshot = chain.get().snapshot();
     PublicKey voter = environment.validatorIn(snapshot.source()).orElse(self.get()).publicKey();
-    return decided(
-        journal,
-        new GovernorCommand.CastVote(
-            snapshot.nextBlock(),
-            snapshot.state(),
-            voter,
-            cast.proposal(),
-            cast.ballot(),
-            cast.ballot() == Ballot.YES ? rebuilt(snapshot, cast.proposal()) : Optional.empty(),
-            attestations.check(snapshot)),
-        after -> duties.sendVote(chain.get(), cast),
-        refused -> {
-          if (self.get() instanceof RemoteSigner
-              && (answerRepeat(journal.state(), chain.get(), voter, cast)
-                  || askSigner(journal.state(), snapshot, voter, cast))) {
-            return;
-          }
-          Rejection reason = cause(cast.proposal(), refused);
-          if (reason.code().equals(GovernanceRejections.GENESIS_NOT_REBUILT)) {
-            duties.fetchBoth(snapshot, cast.proposal());
-          }
-          whenRefused.accept(reason);
-        });
-  }
+    // This comes first, because a failed attempt adds an obstacle.
+Optional<GenesisPairId> rebuilt = cast.ballot() == Ballot.YES ? rebuilt(snapshot, cast.proposal()) : Optional.empty();
+var vote = new GovernorCommand.CastVote(snapshot.nextBlock(), snapshot.state(), voter, cast.proposal(), cast.ballot(), rebuilt, Optional.ofNullable(obstacles().get(cast.proposal())), attestations.check(snapshot));
+return switch (journal.state().decide(vote)) {
+case GovernorDecision.Decided decided -> persistAll(journal, decided, after -> duties.sendVote(chain.get(), cast));
+case GovernorDecision.Postponed(Rejection missing) -> { whenPostponed.accept(missing); yield Effect().none(); }
+case GovernorDecision.Refused(Rejection why) -> {
+if (why instanceof GovernanceRejections.GenesisNotRebuilt) { duties.fetchBoth(snapshot, cast.proposal()); }
+boolean isHandled = self.get() instanceof RemoteSigner && (answerRepeat(journal.state(), chain.get(), voter, cast) || askSigner(journal.state(), snapshot, voter, cast));
+if (!isHandled) { refuse(cast, why); }
+yield Effect().none();
+}
+};
+}
 
-  /**
+/**
    * Answers a vote that the operator repeats after approving it at the signer. The node may have
    * resent it by then.
    *
@@ -362,14 +352,6 @@ public final class Governor
         .anyMatch(vote -> vote.proposal().equals(proposal) && vote.ballot() == ballot);
   }
 
-  /** Replaces a refusal for lack of files or of a genesis with its cause, if that is known. */
-  private Rejection cause(Hash proposal, Rejection refused) {
-    boolean unprepared =
-        refused.code().equals(GovernanceRejections.PARAMETERS_NOT_PINNED)
-            || refused.code().equals(GovernanceRejections.GENESIS_NOT_REBUILT);
-    return unprepared ? obstacles().getOrDefault(proposal, refused) : refused;
-  }
-
   private SortedMap<Hash, Rejection> obstacles() {
     SortedMap<Hash, Rejection> all = new TreeMap<>(obstructed);
     all.putAll(followUps.refused());
@@ -380,7 +362,7 @@ public final class Governor
   private void warn() {
     List<String> now =
         obstacles().entrySet().stream()
-            .filter(one -> !one.getValue().code().equals(GovernanceRejections.ACCOUNTS_MISSING))
+            .filter(one -> !(one.getValue() instanceof GovernanceRejections.AccountsMissing))
             .map(one -> "proposal " + one.getKey().brief() + ": " + one.getValue().sentence())
             .toList();
     if (!now.equals(warnings)) {
@@ -389,18 +371,9 @@ public final class Governor
     }
   }
 
-  private void waitOrRefuse(Cast cast, Rejection refused) {
-    if (refused.code().equals(GovernanceRejections.PARAMETERS_NOT_PINNED)
-        || refused.code().equals(GovernanceRejections.ACCOUNTS_MISSING)
-        || refused.code().equals(GovernanceRejections.ATTESTATIONS_MISSING)) {
-      early = Optional.of(new EarlyYes(cast, refused));
-      timers.startSingleTimer(new YesDue(), YES_TIMEOUT);
-    } else {
-      refuse(cast, refused);
-    }
-  }
+  private void retryLater(Cast cast, Rejection missing) { early = Optional.of(new EarlyYes(cast, missing)); timers.startSingleTimer(new YesDue(), YES_TIMEOUT); }
 
-  private void retryIfPrepared(GovernorState state) {
+private void retryIfPrepared(GovernorState state) {
     early
         .map(yes -> yes.cast().proposal())
         .filter(proposal -> state.rebuilt(proposal).isPresent())
@@ -448,31 +421,32 @@ public final class Governor
         refused -> {});
   }
 
-  /** Persists the events of a command together with their {@link FollowUpEvents}. */
+  /** Decides a command that cannot wait. */
   private Effect<Linked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> decided(
       Journaled<GovernorEvent, GovernorState> journal,
       GovernorCommand command,
       Consumer<GovernorState> then,
       Consumer<Rejection> refused) {
-    return switch (journal.state().decide(command)) {
-      case GovernorDecision.Refused refusal -> {
-        refused.accept(refusal.rejection());
-        yield Effect().none();
-      }
-      case GovernorDecision.Decided decided -> {
-        List<GovernorEvent> events = new ArrayList<>(decided.events());
+    switch (journal.state().decide(command)) {
+case GovernorDecision.Decided decided -> { return persistAll(journal, decided, then); }
+case GovernorDecision.Postponed(Rejection missing) -> refused.accept(missing);
+case GovernorDecision.Refused(Rejection why) -> refused.accept(why);
+}
+return Effect().none();
+}
+
+/** Persists the events of a decision together with their {@link FollowUpEvents}. */
+private Effect<Linked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> persistAll(Journaled<GovernorEvent, GovernorState> journal, GovernorDecision.Decided decided, Consumer<GovernorState> then) {
+List<GovernorEvent> events = new ArrayList<>(decided.events());
         events.addAll(forgotten.adopted(journal.state(), events, snapshots()));
         events.addAll(followUps.of(journal.state(), events, snapshots()));
-        yield persist(
+        return persist(
             journal,
             events,
             after -> {
               duties.track(after, snapshots().stream().map(GovernanceSnapshot::pair).toList());
               warn();
-              then.accept(after);
-            });
-      }
-    };
+              then.accept(after); });
   }
 
   private List<GovernanceSnapshot> snapshots() {

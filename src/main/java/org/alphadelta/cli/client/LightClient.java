@@ -199,7 +199,7 @@ public final class LightClient {
 
   /** Like {@link #check}, for a caller that proves the header under its {@link #checkpoint}. */
   public Optional<Rejection> checkAncestor(History claim, Header header) {
-    return check(claim, header).filter(why -> !why.code().equals(Trust.BEFORE_CHECKPOINT));
+    return check(claim, header).filter(why -> !(why instanceof Trust.BeforeCheckpoint));
   }
 
   /** Checks that the state in a chain's genesis is not known to be out of date. */

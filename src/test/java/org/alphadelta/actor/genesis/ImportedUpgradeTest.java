@@ -70,7 +70,7 @@ class ImportedUpgradeTest {
   void aCertificateOfOtherKeysNeedsTheOffersOfAThirdOfTheNewCommittee() {
     UpgradeCertificate foreign = signedBy(5, 13);
     for (int validator : List.of(9, 10, 1, 1)) {
-      assertThat(offer(validator, foreign)).hasValue(ImportedUpgrade.UNSUPPORTED);
+      assertThat(offer(validator, foreign)).hasValue("certificate-unsupported");
     }
     search.tick(Set.of());
     assertThat(((GenesisFetcher.Upgraded) reports.receiveMessage()).lacks().orElseThrow())
@@ -87,7 +87,7 @@ class ImportedUpgradeTest {
 
   @Test
   void signaturesOfTheNewCommitteeProveNothing() {
-    assertThat(offer(9, signedBy(1, 12))).hasValue(ImportedUpgrade.UNSUPPORTED);
+    assertThat(offer(9, signedBy(1, 12))).hasValue("certificate-unsupported");
     assertThat(isProven()).isFalse();
     assertThat(search.vouched()).isEmpty();
   }
