@@ -1,6 +1,5 @@
 package org.alphadelta;
 
-import org.alphadelta.core.Stopping;
 import static com.tngtech.archunit.base.DescribedPredicate.or;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
@@ -49,6 +48,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.config.BuildInfo;
+import org.alphadelta.core.Stopping;
 import org.alphadelta.core.chain.NetworkId;
 
 /** Enforces the layers that ARCHITECTURE.md lists, and what each layer may use. */
@@ -121,13 +121,24 @@ public class ArchitectureTest {
   }
 
   @ArchTest
-static final ArchRule brokenInvariantsAreSafetyStops = noClasses().that(
-resideInAnyPackage(PURE).or(resideInAnyPackage(in("store", "journal", "serial", "wire", "swap"))))
-.and().areNotAssignableTo(Stopping.class).should()
-.accessTargetWhere(perTarget("a plain IllegalStateException is thrown", target -> target.startsWith("java.lang.IllegalStateException.<init>") || target.contains("Preconditions.checkState(")))
-.because("only UnsafeState keeps a service manager from restarting the node");
+  static final ArchRule brokenInvariantsAreSafetyStops =
+      noClasses()
+          .that(
+              resideInAnyPackage(PURE)
+                  .or(resideInAnyPackage(in("store", "journal", "serial", "wire", "swap"))))
+          .and()
+          .areNotAssignableTo(Stopping.class)
+          .should()
+          .accessTargetWhere(
+              perTarget(
+                  "a plain IllegalStateException is thrown",
+                  target ->
+                      target.startsWith("java.lang.IllegalStateException.<init>")
+                          || target.contains("Preconditions.checkState(")))
+          .because("only UnsafeState keeps a service manager from restarting the node");
 
-@ArchTest static final ArchRule packagesFormNoCycle =
+  @ArchTest
+  static final ArchRule packagesFormNoCycle =
       slices().assignedFrom(new ByPackage("packages", name -> name)).should().beFreeOfCycles();
 
   /** A subpackage with its own layer must not stand on a package that uses its parent. */

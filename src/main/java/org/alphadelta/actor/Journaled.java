@@ -1,6 +1,5 @@
 package org.alphadelta.actor;
 
-import org.alphadelta.core.UnsafeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;

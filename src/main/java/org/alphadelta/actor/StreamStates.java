@@ -26,7 +26,7 @@ public final class StreamStates {
   /** Notes that an actor writes a stream, and returns the position that its replay must reach. */
   LinkChain open(String stream) {
     streams.add(stream);
-    return anchored(stream);
+    return end(stream);
   }
 
   /** Returns the names of all streams that have records or an actor, sorted. */

@@ -1,7 +1,8 @@
 package org.alphadelta.cluster;
 
-import org.alphadelta.core.Stopping;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Stopping;
+
 /**
  * Thrown when this machine has lost the seat (the right to sign) or cannot tell whether it still
  * holds it. The machine must stop signing.
@@ -13,5 +14,8 @@ public final class SeatLost extends RuntimeException implements Stopping {
     super("the seat is lost: " + reason);
   }
 
-@Override public int exitCode() { return ExitCode.UNREACHABLE; }
+  @Override
+  public int exitCode() {
+    return ExitCode.UNREACHABLE;
+  }
 }

@@ -1,11 +1,11 @@
 package org.alphadelta.cluster;
 
 import java.sql.SQLException;
-import org.alphadelta.core.UnsafeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoredEntry;

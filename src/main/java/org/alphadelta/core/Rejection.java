@@ -59,8 +59,6 @@ public interface Rejection {
     return expected.isEmpty() ? found : "found " + found + ", expected " + expected;
   }
 
-  /**
-   * The general-purpose rejection. The node only reports it, and clients read its code.
-   */
+  /** The general-purpose rejection. The node only reports it, and clients read its code. */
   record Plain(String code, String found, String expected) implements Rejection {}
 }

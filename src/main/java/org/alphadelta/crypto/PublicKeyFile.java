@@ -1,6 +1,5 @@
 package org.alphadelta.crypto;
 
-import org.alphadelta.core.UnsafeState;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.UnsafeState;
 
 /**
  * The file that stands in for a key file whose private keys are at a remote signer, or may be
@@ -34,7 +34,9 @@ public final class PublicKeyFile {
   }
 
   public static String text(List<PublicKey> keys) {
-    if (keys.size() > MAX_KEYS) { throw new UnsafeState(lenientFormat("a file can list at most %s keys", MAX_KEYS)); }
+    if (keys.size() > MAX_KEYS) {
+      throw new UnsafeState(lenientFormat("a file can list at most %s keys", MAX_KEYS));
+    }
     return keys.stream()
         .map(key -> KeyFile.PUBLIC_KEY_LINE + key.hex() + "\n")
         .collect(Collectors.joining());

@@ -1,6 +1,5 @@
 package org.alphadelta.genesis;
 
-import org.alphadelta.core.UnsafeState;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.ArrayList;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 
@@ -97,7 +97,9 @@ public final class GenesisState {
   public List<GenesisEvent> accept(
       GenesisPair pair, List<SignedAttestation> counted, Optional<SignedAttestation> own) {
     GenesisPairId id = pair.id();
-    if (conflict(id).isPresent()) { throw new UnsafeState(lenientFormat("another genesis than %s is already accepted", id)); }
+    if (conflict(id).isPresent()) {
+      throw new UnsafeState(lenientFormat("another genesis than %s is already accepted", id));
+    }
     List<GenesisEvent> events = new ArrayList<>();
     if (!hasAccepted(id)) {
       events.add(

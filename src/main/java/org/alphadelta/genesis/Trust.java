@@ -48,16 +48,22 @@ public final class Trust {
   public static final String BEFORE_CHECKPOINT = "before-checkpoint";
 
   /** The history may be validly signed, but this node's chains rest on another. */
-public record OwnContradicted(String found, String expected) implements Rejection {
-@Override public String code() { return OWN_CONTRADICTED; }
-}
+  public record OwnContradicted(String found, String expected) implements Rejection {
+    @Override
+    public String code() {
+      return OWN_CONTRADICTED;
+    }
+  }
 
-/** The block is unproven, but hash links to the checkpoint can still prove it. */
-public record BeforeCheckpoint(String found) implements Rejection {
-@Override public String code() { return BEFORE_CHECKPOINT; }
-}
+  /** The block is unproven, but hash links to the checkpoint can still prove it. */
+  public record BeforeCheckpoint(String found) implements Rejection {
+    @Override
+    public String code() {
+      return BEFORE_CHECKPOINT;
+    }
+  }
 
-private final Pins pins;
+  private final Pins pins;
   private final KnownHistories known;
 
   /** The verified certificates that nothing rules out: one for each generation, and one rival. */

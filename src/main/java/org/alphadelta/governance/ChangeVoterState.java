@@ -45,11 +45,14 @@ public record ChangeVoterState(
   public static final String STILL_SENDING = "still-sending";
 
   /** Only an unsent command is in the way, which a remote signer may have dismissed. */
-public record StillSending(String found) implements Rejection {
-@Override public String code() { return STILL_SENDING; }
-}
+  public record StillSending(String found) implements Rejection {
+    @Override
+    public String code() {
+      return STILL_SENDING;
+    }
+  }
 
-public ChangeVoterState after(ChangeEvent event) {
+  public ChangeVoterState after(ChangeEvent event) {
     return switch (event) {
       case ChangeRequested e ->
           with(

@@ -1,11 +1,11 @@
 package org.alphadelta.governance;
 
-import org.alphadelta.core.UnsafeState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.GovernorCommand.Observe;
 

@@ -40,16 +40,22 @@ public final class GovernanceRejections {
   public static final String ALREADY_DECIDED = "already-decided";
 
   /** The accounts of a proposal are being downloaded, so waiting helps. */
-public record AccountsMissing(String found) implements Rejection {
-@Override public String code() { return ACCOUNTS_MISSING; }
-}
+  public record AccountsMissing(String found) implements Rejection {
+    @Override
+    public String code() {
+      return ACCOUNTS_MISSING;
+    }
+  }
 
-/** The files that the journal records yield no genesis, so they may have been lost. */
-public record GenesisNotRebuilt(String found) implements Rejection {
-@Override public String code() { return GENESIS_NOT_REBUILT; }
-}
+  /** The files that the journal records yield no genesis, so they may have been lost. */
+  public record GenesisNotRebuilt(String found) implements Rejection {
+    @Override
+    public String code() {
+      return GENESIS_NOT_REBUILT;
+    }
+  }
 
-private GovernanceRejections() {}
+  private GovernanceRejections() {}
 
   // Rejections of any governance transaction.
 

@@ -26,7 +26,7 @@ public sealed interface GovernorCommand {
    *     caller must compute them from the local parameter files for each vote, to prove that the
    *     node still has those files.
    * @param obstacle why the proposal's accounts or genesis are missing, if that is known
- * @param uncertifiable why this node could not build the upgrade's certificate, which forbids a
+   * @param uncertifiable why this node could not build the upgrade's certificate, which forbids a
    *     Yes
    */
   record CastVote(
@@ -36,7 +36,8 @@ public sealed interface GovernorCommand {
       Hash proposal,
       Ballot ballot,
       Optional<GenesisPairId> rebuilt,
-      Optional<Rejection> obstacle, Optional<Rejection> uncertifiable)
+      Optional<Rejection> obstacle,
+      Optional<Rejection> uncertifiable)
       implements GovernorCommand {}
 
   /**

@@ -4,8 +4,8 @@ import java.util.List;
 import org.alphadelta.core.Rejection;
 
 /**
- * The result of a {@link GovernorCommand}: a refusal, a delay, or the events to persist in order. The list
- * is empty if nothing changes.
+ * The result of a {@link GovernorCommand}: a refusal, a delay, or the events to persist in order.
+ * The list is empty if nothing changes.
  */
 public sealed interface GovernorDecision {
   record Decided(List<GovernorEvent> events) implements GovernorDecision {
@@ -15,7 +15,7 @@ public sealed interface GovernorDecision {
   }
 
   /** A Yes needs files or attestations that may arrive at any moment. */
-record Postponed(Rejection missing) implements GovernorDecision {}
+  record Postponed(Rejection missing) implements GovernorDecision {}
 
-record Refused(Rejection rejection) implements GovernorDecision {}
+  record Refused(Rejection rejection) implements GovernorDecision {}
 }

@@ -5,15 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
-import org.alphadelta.governance.GovernorDecision.Postponed;
-import org.alphadelta.governance.GovernanceRejections.AccountsMissing;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.governance.GovernanceRejections.AccountsMissing;
 import org.alphadelta.governance.GovernorDecision.Decided;
+import org.alphadelta.governance.GovernorDecision.Postponed;
 import org.alphadelta.governance.GovernorDecision.Refused;
 import org.alphadelta.governance.GovernorEvent.GenesisRebuilt;
 import org.alphadelta.governance.GovernorEvent.ParametersPinned;
@@ -211,8 +210,10 @@ public final class GovernorState {
     List<GovernorEvent> events = new ArrayList<>();
     if (c.ballot() == Ballot.YES) {
       Optional<GovernorDecision> unprepared = checkPrepared(c);
-if (unprepared.isPresent()) { return unprepared.get(); }
-// Readiness will attest the journaled hashes, so replace them if an earlier build computed
+      if (unprepared.isPresent()) {
+        return unprepared.get();
+      }
+      // Readiness will attest the journaled hashes, so replace them if an earlier build computed
       // different ones.
       GenesisPairId now = c.rebuilt().orElseThrow();
       GenesisRebuilt own = new GenesisRebuilt(chain, c.proposal(), now.alpha(), now.delta(), true);
@@ -275,26 +276,36 @@ if (unprepared.isPresent()) { return unprepared.get(); }
         : decided(event);
   }
 
-  /** Returns why a Yes must wait or is refused. A known obstacle is named in place of its effect. */
-private Optional<GovernorDecision> checkPrepared(GovernorCommand.CastVote c) {
-ProposalTerms terms = c.state().proposal(c.proposal()).orElseThrow().terms();
-Optional<GovernorDecision> obstructed = c.obstacle().map(why -> why instanceof AccountsMissing ? new Postponed(why) : new Refused(why));
-for (ChainKind kind : ChainKind.values()) {
-Cid file = kind == ChainKind.ALPHA ? terms.alphaParams() : terms.deltaParams();
-if (!pinned.containsKey(file)) {
-return Optional.of(obstructed.orElse(new Postponed(GovernanceRejections.parametersNotPinned(kind, file))));
-}}
-if (c.rebuilt().isEmpty() || !rebuilt.containsKey(c.proposal())) {
-return Optional.of(obstructed.orElse(new Refused(GovernanceRejections.genesisNotRebuilt(c.proposal()))));
-}
-Hash alpha = c.rebuilt().get().alpha();
-Hash delta = c.rebuilt().get().delta();
-return alpha.equals(terms.alphaExpectedHash()) && delta.equals(terms.deltaExpectedHash())
-? c.uncertifiable().map(Postponed::new)
-: Optional.of(new Refused(GovernanceRejections.genesisDiffers(alpha, delta, terms.alphaExpectedHash(), terms.deltaExpectedHash())));
-}
+  /**
+   * Returns why a Yes must wait or is refused. A known obstacle is named in place of its effect.
+   */
+  private Optional<GovernorDecision> checkPrepared(GovernorCommand.CastVote c) {
+    ProposalTerms terms = c.state().proposal(c.proposal()).orElseThrow().terms();
+    Optional<GovernorDecision> obstructed =
+        c.obstacle()
+            .map(why -> why instanceof AccountsMissing ? new Postponed(why) : new Refused(why));
+    for (ChainKind kind : ChainKind.values()) {
+      Cid file = kind == ChainKind.ALPHA ? terms.alphaParams() : terms.deltaParams();
+      if (!pinned.containsKey(file)) {
+        return Optional.of(
+            obstructed.orElse(new Postponed(GovernanceRejections.parametersNotPinned(kind, file))));
+      }
+    }
+    if (c.rebuilt().isEmpty() || !rebuilt.containsKey(c.proposal())) {
+      return Optional.of(
+          obstructed.orElse(new Refused(GovernanceRejections.genesisNotRebuilt(c.proposal()))));
+    }
+    Hash alpha = c.rebuilt().get().alpha();
+    Hash delta = c.rebuilt().get().delta();
+    return alpha.equals(terms.alphaExpectedHash()) && delta.equals(terms.deltaExpectedHash())
+        ? c.uncertifiable().map(Postponed::new)
+        : Optional.of(
+            new Refused(
+                GovernanceRejections.genesisDiffers(
+                    alpha, delta, terms.alphaExpectedHash(), terms.deltaExpectedHash())));
+  }
 
-private static GovernorDecision decided(GovernorEvent event) {
+  private static GovernorDecision decided(GovernorEvent event) {
     return new Decided(List.of(event));
   }
 

@@ -1,11 +1,11 @@
 package org.alphadelta.governance;
 
-import org.alphadelta.core.UnsafeState;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.LongFunction;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.CommitteeHistory;
 import org.pcollections.TreePMap;
@@ -113,8 +113,7 @@ public final class RatifierState {
           new RatifierEvent.ProposalClosed(
               chain, id, height, block, governors, publics, proposal.status(), decided);
       case OPEN ->
-          throw new UnsafeState(
-              "governance state has a closing height for open proposal " + id);
+          throw new UnsafeState("governance state has a closing height for open proposal " + id);
     };
   }
 }

@@ -1,10 +1,10 @@
 package org.alphadelta.home;
 
-import org.alphadelta.core.UnsafeState;
 import com.google.common.primitives.Longs;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.inspect.read.AkkaKey;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoredEntry;
@@ -59,8 +59,7 @@ public final class JournalCopy {
         1,
         entry -> {
           if (!(entry instanceof StoredEntry.Recorded recorded)) {
-            throw new UnsafeState(
-                "a verified journal contains an unreadable entry: " + entry);
+            throw new UnsafeState("a verified journal contains an unreadable entry: " + entry);
           }
           highest[0] = recorded.sequence();
           journal.put(AkkaKey.record(number, highest[0]), AkkaEnvelope.of(recorded.record()));

@@ -1,6 +1,7 @@
 package org.alphadelta.journal;
 
 import org.alphadelta.core.UnsafeState;
+
 /** Reports that a running node has read something from its journal that it did not write. */
 public final class JournalDamage extends UnsafeState {
   /** The code of the HTTP problem that reports this damage. */

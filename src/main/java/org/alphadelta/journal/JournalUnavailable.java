@@ -1,7 +1,8 @@
 package org.alphadelta.journal;
 
-import org.alphadelta.core.Stopping;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Stopping;
+
 /** Reports that the database with a cluster's journal has not answered. */
 public final class JournalUnavailable extends IllegalStateException implements Stopping {
   private static final long serialVersionUID = 1;
@@ -10,5 +11,8 @@ public final class JournalUnavailable extends IllegalStateException implements S
     super("The journal is in the cluster's database, which this machine cannot read now.", cause);
   }
 
-@Override public int exitCode() { return ExitCode.UNREACHABLE; }
+  @Override
+  public int exitCode() {
+    return ExitCode.UNREACHABLE;
+  }
 }

@@ -1,12 +1,12 @@
 package org.alphadelta.journal;
 
-import org.alphadelta.core.UnsafeState;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Encoded;
@@ -60,8 +60,8 @@ public record LinkChain(@Field(1) String stream, @Field(2) long sequence, @Field
   /**
    * Returns the stream's position (last sequence number and hash) after {@code linked} is appended.
    *
-   * @throws UnsafeState if the record is not the stream's next one or has a wrong hash;
-   *     the caller must then write nothing more to the journal
+   * @throws UnsafeState if the record is not the stream's next one or has a wrong hash; the caller
+   *     must then write nothing more to the journal
    */
   public LinkChain after(Linked<?> linked) {
     JournalRecord record = linked.record();

@@ -1,12 +1,12 @@
 package org.alphadelta.ledger;
 
-import org.alphadelta.core.UnsafeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.Committee;
@@ -38,8 +38,7 @@ public interface BlockStore {
    * @param next the committee of the next height, which {@link #committee} can then find
    * @param state the new state, derived from the state that this store returned last
    * @return the same state, read lazily from this store
-   * @throws UnsafeState if the blocks are not the next ones or the disk fails; the caller
-   *     must stop
+   * @throws UnsafeState if the blocks are not the next ones or the disk fails; the caller must stop
    */
   ChainState append(BlockBatch batch, Committee next, ChainState state);
 

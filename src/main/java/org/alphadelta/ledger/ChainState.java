@@ -1,6 +1,5 @@
 package org.alphadelta.ledger;
 
-import org.alphadelta.core.UnsafeState;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.Suppliers;
@@ -18,6 +17,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.codec.Canonical;
@@ -130,7 +130,9 @@ public final class ChainState {
    */
   public ChainState in(List<StateTree> stored) {
     ChainState same = new ChainState(network, kind, stored, governance, recent.enabled());
-    if (!same.equals(this)) { throw new UnsafeState(lenientFormat("found %s in the store, expected %s", same, this)); }
+    if (!same.equals(this)) {
+      throw new UnsafeState(lenientFormat("found %s in the store, expected %s", same, this));
+    }
     return same;
   }
 
@@ -274,7 +276,10 @@ public final class ChainState {
   /** Adds the changed entries of one proposal: itself, its votes, readiness reports and closure. */
   private void putGovernance(
       Proposal proposal, GovernanceState next, Map<String, SortedMap<Bytes, Bytes>> changes) {
-    if (kind != ChainKind.ALPHA) { throw new UnsafeState(lenientFormat("only Alpha has governance state, but it changed on %s", kind)); }
+    if (kind != ChainKind.ALPHA) {
+      throw new UnsafeState(
+          lenientFormat("only Alpha has governance state, but it changed on %s", kind));
+    }
     GovernanceState before = governance();
     Hash id = proposal.id();
     if (!proposal.equals(before.proposals().get(id))) {

@@ -1,9 +1,9 @@
 package org.alphadelta.serial;
 
-import org.alphadelta.core.UnsafeState;
 import akka.serialization.SerializerWithStringManifest;
 import java.io.NotSerializableException;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalFormat;

@@ -1,7 +1,7 @@
 package org.alphadelta.wire;
 
-import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.UnsafeState;
 
 /**
  * Encodes messages as frames: a 4-byte big-endian length, then the envelope. {@link FrameReader}
@@ -16,8 +16,7 @@ public final class Frames {
   /**
    * Encodes one message as a frame.
    *
-   * @throws UnsafeState if the message exceeds its kind's size limit, which is a bug in
-   *     the caller
+   * @throws UnsafeState if the message exceeds its kind's size limit, which is a bug in the caller
    */
   public static Bytes encode(WireMessage message) {
     Bytes content = new Envelope(message).canonical();

@@ -1,6 +1,5 @@
 package org.alphadelta.wire;
 
-import org.alphadelta.core.UnsafeState;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
@@ -8,6 +7,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.UnsafeState;
 
 /**
  * One side of a connection's handshake, as a pure function of state and message. The caller

@@ -29,9 +29,6 @@ import org.alphadelta.store.leveldb.LevelEngine;
 /** One run of a node's actor system, with production settings, a real journal and manual timers. */
 public final class ActorSystemRun implements AutoCloseable {
   public static final EventCodecs CODECS = NodeEvents.codecs();
-  public static final Journaling JOURNALING =
-      new Journaling(
-          CODECS, InstantSource.system(), position -> {}, new StreamStates(JournalAnchor.EMPTY));
   public static final Duration PATIENCE = Duration.ofSeconds(30);
 
   /**
@@ -111,5 +108,10 @@ public final class ActorSystemRun implements AutoCloseable {
   @Override
   public void close() {
     kit.shutdownTestKit();
+  }
+
+  public static Journaling journaling() {
+    return new Journaling(
+        CODECS, InstantSource.system(), position -> {}, new StreamStates(JournalAnchor.EMPTY));
   }
 }

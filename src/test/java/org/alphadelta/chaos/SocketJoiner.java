@@ -66,7 +66,7 @@ public final class SocketJoiner implements AutoCloseable {
                 new FollowRule(true, Optional.empty(), network -> true, other -> false, false),
                 snapshots ? GenesisFetcher.Start.SNAPSHOT : GenesisFetcher.Start.GENESIS,
                 1),
-            ActorSystemRun.JOURNALING,
+            ActorSystemRun.journaling(),
             new GenesisFetcher.Links(node.getRef(), connections, store)),
         "genesis");
   }

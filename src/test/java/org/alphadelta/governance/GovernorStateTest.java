@@ -1,6 +1,5 @@
 package org.alphadelta.governance;
 
-import org.alphadelta.core.Rejection;
 import static org.alphadelta.governance.Actors.committee;
 import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.Records;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -253,24 +253,32 @@ class GovernorStateTest {
   }
 
   @Test
-void aYesWaitsOnlyForObstaclesThatPassByThemselves() {
-Rejection download = GovernanceRejections.accountsMissing("5 accounts");
-Rejection junk = GovernanceRejections.unusable("It is junk");
-Rejection founders = GovernanceRejections.attestationsMissing(1, List.of());
-observe();
-assertThat(decideVote(Ballot.YES, Optional.of(download), Optional.empty())).isEqualTo(new GovernorDecision.Postponed(download));
-assertThat(decideVote(Ballot.YES, Optional.of(junk), Optional.of(founders))).isEqualTo(new GovernorDecision.Refused(junk));
+  void aYesWaitsOnlyForObstaclesThatPassByThemselves() {
+    Rejection download = GovernanceRejections.accountsMissing("5 accounts");
+    Rejection junk = GovernanceRejections.unusable("It is junk");
+    Rejection founders = GovernanceRejections.attestationsMissing(1, List.of());
+    observe();
+    assertThat(decideVote(Ballot.YES, Optional.of(download), Optional.empty()))
+        .isEqualTo(new GovernorDecision.Postponed(download));
+    assertThat(decideVote(Ballot.YES, Optional.of(junk), Optional.of(founders)))
+        .isEqualTo(new GovernorDecision.Refused(junk));
 
-pinAndRebuild(terms.alphaExpectedHash(), terms.deltaExpectedHash());
-assertThat(decideVote(Ballot.YES, Optional.empty(), Optional.of(founders))).isEqualTo(new GovernorDecision.Postponed(founders));
-assertThat(take(decideVote(Ballot.NO, Optional.of(junk), Optional.of(founders)))).hasSize(1);
-}
+    prepare();
+    assertThat(decideVote(Ballot.YES, Optional.empty(), Optional.of(founders)))
+        .isEqualTo(new GovernorDecision.Postponed(founders));
+    assertThat(take(decideVote(Ballot.NO, Optional.of(junk), Optional.of(founders)))).hasSize(1);
+  }
 
-private static String missing(GovernorDecision decision) { return ((GovernorDecision.Postponed) decision).missing().code(); }
+  private static String missing(GovernorDecision decision) {
+    return ((GovernorDecision.Postponed) decision).missing().code();
+  }
 
-private GovernorDecision decideVote(Ballot ballot) { return decideVote(ballot, Optional.empty(), Optional.empty()); }
+  private GovernorDecision decideVote(Ballot ballot) {
+    return decideVote(ballot, Optional.empty(), Optional.empty());
+  }
 
-private GovernorDecision decideVote(Ballot ballot, Optional<Rejection> obstacle, Optional<Rejection> uncertifiable) {
+  private GovernorDecision decideVote(
+      Ballot ballot, Optional<Rejection> obstacle, Optional<Rejection> uncertifiable) {
     return state.decide(
         new GovernorCommand.CastVote(
             polls.context(), polls.state, v(2), id, ballot, onDisk, obstacle, uncertifiable));

@@ -1,6 +1,5 @@
 package org.alphadelta.swap;
 
-import org.alphadelta.core.UnsafeState;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -26,6 +25,7 @@ import org.alphadelta.actor.UpgradeProtocol.Supported;
 import org.alphadelta.actor.WithTimers;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.Streams;

@@ -1,6 +1,5 @@
 package org.alphadelta.swap;
 
-import org.alphadelta.core.UnsafeState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.stream.Stream;
 import org.alphadelta.actor.UpgradeProtocol.Occasion;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;

@@ -1,6 +1,5 @@
 package org.alphadelta.swap;
 
-import org.alphadelta.core.UnsafeState;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -9,6 +8,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
@@ -268,9 +268,7 @@ public final class SwapFiles {
         directory(pair)
             .genesis()
             .orElseThrow(
-                () ->
-                    new UnsafeState(
-                        "the genesis of " + pair + " is missing from its directory"));
+                () -> new UnsafeState("the genesis of " + pair + " is missing from its directory"));
     Optional<Rejection> broken = GenesisGenerator.check(genesis);
     if (broken.isPresent()) {
       throw new StoreDamage(environment.home().genesis(pair), 0, broken.get().sentence());

@@ -1,6 +1,5 @@
 package org.alphadelta.swap;
 
-import org.alphadelta.core.UnsafeState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +34,7 @@ import org.alphadelta.config.Launcher;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.UpgradeCertificates;

@@ -1,9 +1,9 @@
 package org.alphadelta.swap;
 
-import org.alphadelta.core.UnsafeState;
 import java.util.Optional;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.UpgradeCertificate;

@@ -8,7 +8,9 @@ import akka.actor.typed.Signal;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -86,9 +88,23 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
    * any other proposal, unless that was approved.
    *
    * @param approved the parameter files of all approved proposals
+   * @param newest the newest pair whose state the sender has journaled since it started
    */
-  public record Track(List<OpenProposal> open, Set<Cid> approved, ActorRef<Report> replyTo)
-      implements Command {}
+  public record Track(
+      List<OpenProposal> open, Set<Cid> approved, GenesisPairId newest, ActorRef<Report> replyTo)
+      implements Command {
+
+    /**
+     * Adds the proposals that the sender cannot know yet. A new term's journal may be far behind,
+     * and catches up one pair at a time.
+     */
+    Track after(Track before) {
+      Set<Cid> allApproved = ImmutableSet.copyOf(Sets.union(before.approved, approved));
+      return before.newest.isLaterThan(newest)
+          ? new Track(before.open, allApproved, before.newest, replyTo)
+          : new Track(open, allApproved, newest, replyTo);
+    }
+  }
 
   /**
    * An open proposal and its two parameter files. {@code supported} is true if this validator has
@@ -138,6 +154,9 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
 
   /** The certificates of a peer that has refused this node's handshake. */
   private record Refused(List<UpgradeCertificate> certificates) implements Command {}
+
+  /** A subscriber has stopped, because its term has ended. */
+  private record Gone(ActorRef<?> subscriber) implements Command {}
 
   private record FetchDue() implements Command {}
 
@@ -319,11 +338,19 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
         publish();
       }
       case Track track -> updateFiles(() -> files.track(track));
-      case Fetch fetch -> updateFiles(() -> files.require(fetch.cid(), fetch.replyTo()));
+      case Fetch fetch -> {
+        watch(fetch.replyTo());
+        updateFiles(() -> files.require(fetch.cid(), fetch.replyTo()));
+      }
+      case Gone(ActorRef<?> gone) -> {
+        certificateFollowers.remove(gone);
+        files.forget(gone);
+      }
       case Keep keep -> files.keep(keep.pinned());
       case FetchState(StateFetcher.Command wanted) -> fetcher.tell(wanted);
       case AccountsChecked(StateFetcher.Checked result) -> updateFiles(() -> files.checked(result));
       case FollowCertificates follow -> {
+        watch(follow.replyTo());
         certificateFollowers.add(follow.replyTo());
         follow.replyTo().tell(new CertificatesHeld(certificates.all()));
       }
@@ -349,6 +376,10 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
           gateways.receive(report).ifPresent(this::take);
     }
     return this;
+  }
+
+  private void watch(ActorRef<?> actor) {
+    getContext().watchWith(actor, new Gone(actor));
   }
 
   private void onEvent(PeerConnection.Event event) {

@@ -32,11 +32,14 @@ import org.alphadelta.wire.PeerMessage;
  */
 final class ImportedUpgrade {
   /** Too few of the new validators support a certificate so far. */
-record Unsupported(String found) implements Rejection {
-@Override public String code() { return "certificate-unsupported"; }
-}
+  record Unsupported(String found) implements Rejection {
+    @Override
+    public String code() {
+      return "certificate-unsupported";
+    }
+  }
 
-private static final int PATIENCE_TICKS = 10_000 / ParameterRequests.TICK_MILLIS;
+  private static final int PATIENCE_TICKS = 10_000 / ParameterRequests.TICK_MILLIS;
 
   /** How long peers are still asked for their offers once the upgrade is proven: ten minutes. */
   private static final long OFFER_TICKS = 600_000 / ParameterRequests.TICK_MILLIS;
@@ -109,8 +112,7 @@ private static final int PATIENCE_TICKS = 10_000 / ParameterRequests.TICK_MILLIS
     Hash history = Sha256.plain(certificate.history().canonical());
     members.add(from, history);
     if (!members.vouchFor(history)) {
-      return Optional.of(
-          new Unsupported( "At most a third of the new validators have offered it."));
+      return Optional.of(new Unsupported("At most a third of the new validators have offered it."));
     }
     if (verify(certificate) instanceof UpgradeVerdict.Refused(Rejection why)) {
       from.close(GoodbyeReason.MISBEHAVED, why.sentence());

@@ -34,6 +34,7 @@ import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.CastBallot;
 import org.alphadelta.governance.GovernanceRejections;
@@ -115,11 +116,15 @@ public final class Governor
   /**
    * The actors that the governor talks to. {@code upgrade} is empty in a build without upgrade
    * code.
+   *
+   * @param ours the keys of the node's validator, even in a term that may not sign. The genesis
+   *     store needs to know their Yes votes.
    */
   public record Links(
       ActorRef<Notification> node,
       ActorRef<GenesisStore.Command> genesisStore,
-      Optional<ActorRef<UpgradeProtocol.Command>> upgrade) {}
+      Optional<ActorRef<UpgradeProtocol.Command>> upgrade,
+      Optional<ValidatorKeys> ours) {}
 
   private final Links links;
   private final NodeEnvironment environment;
@@ -253,7 +258,9 @@ public final class Governor
   }
 
   private Effect<Linked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> cast(
-      Journaled<GovernorEvent, GovernorState> journal, Cast cast, Consumer<Rejection> whenPostponed) {
+      Journaled<GovernorEvent, GovernorState> journal,
+      Cast cast,
+      Consumer<Rejection> whenPostponed) {
     Optional<Signer> self = environment.validator();
     Optional<Observe> chain = chainOf(cast.proposal());
     if (self.isEmpty() || chain.isEmpty()) {
@@ -270,21 +277,42 @@ public final class Governor
     GovernanceSnapshot snapshot = chain.get().snapshot();
     PublicKey voter = environment.validatorIn(snapshot.source()).orElse(self.get()).publicKey();
     // This comes first, because a failed attempt adds an obstacle.
-Optional<GenesisPairId> rebuilt = cast.ballot() == Ballot.YES ? rebuilt(snapshot, cast.proposal()) : Optional.empty();
-var vote = new GovernorCommand.CastVote(snapshot.nextBlock(), snapshot.state(), voter, cast.proposal(), cast.ballot(), rebuilt, Optional.ofNullable(obstacles().get(cast.proposal())), attestations.check(snapshot));
-return switch (journal.state().decide(vote)) {
-case GovernorDecision.Decided decided -> persistAll(journal, decided, after -> duties.sendVote(chain.get(), cast));
-case GovernorDecision.Postponed(Rejection missing) -> { whenPostponed.accept(missing); yield Effect().none(); }
-case GovernorDecision.Refused(Rejection why) -> {
-if (why instanceof GovernanceRejections.GenesisNotRebuilt) { duties.fetchBoth(snapshot, cast.proposal()); }
-boolean isHandled = self.get() instanceof RemoteSigner && (answerRepeat(journal.state(), chain.get(), voter, cast) || askSigner(journal.state(), snapshot, voter, cast));
-if (!isHandled) { refuse(cast, why); }
-yield Effect().none();
-}
-};
-}
+    Optional<GenesisPairId> rebuilt =
+        cast.ballot() == Ballot.YES ? rebuilt(snapshot, cast.proposal()) : Optional.empty();
+    var vote =
+        new GovernorCommand.CastVote(
+            snapshot.nextBlock(),
+            snapshot.state(),
+            voter,
+            cast.proposal(),
+            cast.ballot(),
+            rebuilt,
+            Optional.ofNullable(obstacles().get(cast.proposal())),
+            attestations.check(snapshot));
+    return switch (journal.state().decide(vote)) {
+      case GovernorDecision.Decided decided ->
+          persistAll(journal, decided, after -> duties.sendVote(chain.get(), cast));
+      case GovernorDecision.Postponed(Rejection missing) -> {
+        whenPostponed.accept(missing);
+        yield Effect().none();
+      }
+      case GovernorDecision.Refused(Rejection why) -> {
+        if (why instanceof GovernanceRejections.GenesisNotRebuilt) {
+          duties.fetchBoth(snapshot, cast.proposal());
+        }
+        boolean isHandled =
+            self.get() instanceof RemoteSigner
+                && (answerRepeat(journal.state(), chain.get(), voter, cast)
+                    || askSigner(journal.state(), snapshot, voter, cast));
+        if (!isHandled) {
+          refuse(cast, why);
+        }
+        yield Effect().none();
+      }
+    };
+  }
 
-/**
+  /**
    * Answers a vote that the operator repeats after approving it at the signer. The node may have
    * resent it by then.
    *
@@ -371,9 +399,12 @@ yield Effect().none();
     }
   }
 
-  private void retryLater(Cast cast, Rejection missing) { early = Optional.of(new EarlyYes(cast, missing)); timers.startSingleTimer(new YesDue(), YES_TIMEOUT); }
+  private void retryLater(Cast cast, Rejection missing) {
+    early = Optional.of(new EarlyYes(cast, missing));
+    timers.startSingleTimer(new YesDue(), YES_TIMEOUT);
+  }
 
-private void retryIfPrepared(GovernorState state) {
+  private void retryIfPrepared(GovernorState state) {
     early
         .map(yes -> yes.cast().proposal())
         .filter(proposal -> state.rebuilt(proposal).isPresent())
@@ -428,25 +459,31 @@ private void retryIfPrepared(GovernorState state) {
       Consumer<GovernorState> then,
       Consumer<Rejection> refused) {
     switch (journal.state().decide(command)) {
-case GovernorDecision.Decided decided -> { return persistAll(journal, decided, then); }
-case GovernorDecision.Postponed(Rejection missing) -> refused.accept(missing);
-case GovernorDecision.Refused(Rejection why) -> refused.accept(why);
-}
-return Effect().none();
-}
+      case GovernorDecision.Decided decided -> {
+        return persistAll(journal, decided, then);
+      }
+      case GovernorDecision.Postponed(Rejection missing) -> refused.accept(missing);
+      case GovernorDecision.Refused(Rejection why) -> refused.accept(why);
+    }
+    return Effect().none();
+  }
 
-/** Persists the events of a decision together with their {@link FollowUpEvents}. */
-private Effect<Linked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> persistAll(Journaled<GovernorEvent, GovernorState> journal, GovernorDecision.Decided decided, Consumer<GovernorState> then) {
-List<GovernorEvent> events = new ArrayList<>(decided.events());
-        events.addAll(forgotten.adopted(journal.state(), events, snapshots()));
-        events.addAll(followUps.of(journal.state(), events, snapshots()));
-        return persist(
-            journal,
-            events,
-            after -> {
-              duties.track(after, snapshots().stream().map(GovernanceSnapshot::pair).toList());
-              warn();
-              then.accept(after); });
+  /** Persists the events of a decision together with their {@link FollowUpEvents}. */
+  private Effect<Linked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> persistAll(
+      Journaled<GovernorEvent, GovernorState> journal,
+      GovernorDecision.Decided decided,
+      Consumer<GovernorState> then) {
+    List<GovernorEvent> events = new ArrayList<>(decided.events());
+    events.addAll(forgotten.adopted(journal.state(), events, snapshots()));
+    events.addAll(followUps.of(journal.state(), events, snapshots()));
+    return persist(
+        journal,
+        events,
+        after -> {
+          duties.track(after, snapshots().stream().map(GovernanceSnapshot::pair).toList());
+          warn();
+          then.accept(after);
+        });
   }
 
   private List<GovernanceSnapshot> snapshots() {

@@ -104,7 +104,7 @@ final class GovernorDuties {
    * from the journal, so it covers all chains, and no file is deleted before the journal records
    * why.
    *
-   * @param running the chain pairs that this node runs
+   * @param running the chain pairs that this node runs; not empty
    */
   void track(GovernorState state, List<GenesisPairId> running) {
     List<GenesisStore.OpenProposal> open = new ArrayList<>();
@@ -118,7 +118,9 @@ final class GovernorDuties {
         open.add(new GenesisStore.OpenProposal(proposal.id(), files, yes));
       }
     }
-    GenesisStore.Track next = new GenesisStore.Track(open, approved, parameters);
+    GenesisPairId newest =
+        running.stream().reduce((one, other) -> other.isLaterThan(one) ? other : one).orElseThrow();
+    GenesisStore.Track next = new GenesisStore.Track(open, approved, newest, parameters);
     if (!tracked.equals(Optional.of(next))) {
       tracked = Optional.of(next);
       links.genesisStore().tell(next);
@@ -140,7 +142,7 @@ final class GovernorDuties {
   }
 
   private List<PublicKey> ownKeys() {
-    return environment.keys().stream()
+    return links.ours().stream()
         .flatMap(keys -> keys.all().stream())
         .map(Signer::publicKey)
         .toList();

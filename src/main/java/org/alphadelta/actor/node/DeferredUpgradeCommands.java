@@ -1,6 +1,5 @@
 package org.alphadelta.actor.node;
 
-import org.alphadelta.core.UnsafeState;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.alphadelta.actor.UpgradeProtocol;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.GenesisPairId;
 
 /**
@@ -68,17 +68,19 @@ final class DeferredUpgradeCommands {
   /**
    * Queues an instruction, unless it is already queued.
    *
-   * @throws UnsafeState if the queue is full, because dropping an instruction would lose
-   *     a journaled step
+   * @throws UnsafeState if the queue is full, because dropping an instruction would lose a
+   *     journaled step
    */
   void keep(UpgradeProtocol.Notification order) {
     if (waiting.contains(order)) {
       return;
     }
-    if (waiting.size() >= MAX_WAITING) { throw new UnsafeState(lenientFormat("Cannot defer the upgrade instruction %s behind %s: the queue holds at most %s",
-        order,
-        waiting,
-        MAX_WAITING)); }
+    if (waiting.size() >= MAX_WAITING) {
+      throw new UnsafeState(
+          lenientFormat(
+              "Cannot defer the upgrade instruction %s behind %s: the queue holds at most %s",
+              order, waiting, MAX_WAITING));
+    }
     waiting.add(order);
   }
 

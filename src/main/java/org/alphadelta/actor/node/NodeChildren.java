@@ -87,7 +87,10 @@ record NodeChildren(
             peers,
             new OpenRelays(),
             spawnGovernor(
-                node, setup, new Governor.Links(listeners.governor(), genesisStore, upgrade)),
+                node,
+                setup,
+                new Governor.Links(
+                    listeners.governor(), genesisStore, upgrade, setup.environment().keys())),
             onDisk(
                 node,
                 Ratifier.create(listeners.ratifier(), setup.journaling(), assembler),

@@ -35,6 +35,11 @@ final class RecentOffenders {
     }
   }
 
+  /** Notes that the next report of a stream is a replay, perhaps of another journal. */
+  void expectReplay(String stream) {
+    known.remove(stream);
+  }
+
   List<PublicKey> now() {
     foundMillis.values().removeIf(found -> clock.millis() - found > RECENT.toMillis());
     return List.copyOf(foundMillis.keySet());

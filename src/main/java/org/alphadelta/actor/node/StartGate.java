@@ -1,11 +1,11 @@
 package org.alphadelta.actor.node;
 
-import org.alphadelta.core.UnsafeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.genesis.GenesisFetcher;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
@@ -99,8 +99,7 @@ record StartGate(
         first
             .filter(p -> p.id().equals(now))
             .or(() -> home.stream().filter(p -> p.id().equals(now)).findFirst())
-            .orElseThrow(
-                () -> new UnsafeState("the home directory has no genesis for " + now));
+            .orElseThrow(() -> new UnsafeState("the home directory has no genesis for " + now));
     return new Start(pair, predecessors(pair, home), upgraded.isPresent());
   }
 

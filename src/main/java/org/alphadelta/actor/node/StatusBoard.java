@@ -183,6 +183,14 @@ final class StatusBoard {
             .toList();
   }
 
+  /** Forgets the reports of the last term's actors. Their successors report only changes. */
+  void newTerm() {
+    aboutProposals = List.of();
+    foreseen.clear();
+    noUpgrade();
+    evidence.keySet().forEach(kind -> offenders.expectReplay(Streams.evidence(kind)));
+  }
+
   void foreseen(UpgradeProtocol.Foreseen now) {
     foreseen.put(now.source(), now.obstacles());
   }

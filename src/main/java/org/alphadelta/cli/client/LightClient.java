@@ -211,8 +211,7 @@ public final class LightClient {
                     .checkpoint(chain, 1)
                     .map(
                         block ->
-                            Rejection.of(
-                                Trust.BEFORE_CHECKPOINT,
+                            new Trust.BeforeCheckpoint(
                                 lenientFormat(
                                     "The genesis of %s comes before block %s, which is pinned or changes the committee.",
                                     chain, block.height()))))

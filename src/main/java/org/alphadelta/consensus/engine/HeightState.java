@@ -1,6 +1,5 @@
 package org.alphadelta.consensus.engine;
 
-import org.alphadelta.core.UnsafeState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,6 +28,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.Committee;
 
 /**
@@ -337,8 +337,7 @@ final class HeightState {
   Effect.ValidateBlock validation(Hash value) {
     Bytes body = bodies.get(value);
     if (body == null) {
-      throw new UnsafeState(
-          "cannot validate block " + value + " because its body is missing");
+      throw new UnsafeState("cannot validate block " + value + " because its body is missing");
     }
     boolean fresh = driver.isFresh(value);
     validating.put(value, new ValidationRequest(timedRound(), fresh));

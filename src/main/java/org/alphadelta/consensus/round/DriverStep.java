@@ -1,6 +1,5 @@
 package org.alphadelta.consensus.round;
 
-import org.alphadelta.core.UnsafeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +16,7 @@ import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.UnsafeState;
 
 /**
  * Computes one step of a {@link Driver}. It applies one input, then applies the rules of the

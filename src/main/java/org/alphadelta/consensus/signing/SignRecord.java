@@ -1,11 +1,11 @@
 package org.alphadelta.consensus.signing;
 
-import org.alphadelta.core.UnsafeState;
 import java.util.Optional;
 import org.alphadelta.consensus.message.ConsensusRejections;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Canonical;

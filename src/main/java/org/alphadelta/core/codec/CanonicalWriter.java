@@ -1,8 +1,8 @@
 package org.alphadelta.core.codec;
 
-import org.alphadelta.core.UnsafeState;
 import java.util.Arrays;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.UnsafeState;
 
 /**
  * Writes the protobuf wire format in its canonical form. Fields are in ascending order. Zero
@@ -95,8 +95,7 @@ public final class CanonicalWriter {
 
   private void ascend(int field) {
     if (field < lastField) {
-      throw new UnsafeState(
-          "field " + field + " must be written before field " + lastField);
+      throw new UnsafeState("field " + field + " must be written before field " + lastField);
     }
     lastField = field;
   }

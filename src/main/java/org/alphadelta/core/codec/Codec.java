@@ -1,12 +1,12 @@
 package org.alphadelta.core.codec;
 
-import org.alphadelta.core.UnsafeState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.UnsafeState;
 
 /**
  * Defines the canonical binary encoding of a type: its fields, its constructor and its maximum
@@ -52,8 +52,8 @@ public abstract class Codec<T> {
   /**
    * Encodes a value so that {@link #decode} accepts it.
    *
-   * @throws UnsafeState if the value, a nested message or a list exceeds its limit. That
-   *     is a bug in the code that built it: a decoded value always fits.
+   * @throws UnsafeState if the value, a nested message or a list exceeds its limit. That is a bug
+   *     in the code that built it: a decoded value always fits.
    */
   public final Bytes encode(T value) {
     CanonicalWriter out = new CanonicalWriter();

@@ -1,9 +1,9 @@
 package org.alphadelta.core.codec;
 
-import org.alphadelta.core.UnsafeState;
 import java.lang.reflect.RecordComponent;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.UnsafeState;
 
 /** Reads what a type declares about its encoding. */
 final class Declarations {

@@ -1,6 +1,5 @@
 package org.alphadelta.core.codec;
 
-import org.alphadelta.core.UnsafeState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.alphadelta.core.UnsafeState;
 
 /**
  * Maps each subtype of a sealed type to a field number, a schema name and a codec, like a protobuf
@@ -64,8 +64,7 @@ public final class Family<V> {
 
     public <W extends V> Builder<V> with(int number, String name, Class<W> type, Codec<W> codec) {
       if (!cases.isEmpty() && number <= cases.getLast().number) {
-        throw new UnsafeState(
-            "field numbers must ascend, found " + number + " of " + sealed);
+        throw new UnsafeState("field numbers must ascend, found " + number + " of " + sealed);
       }
       cases.add(new Case<>(number, name, type, codec));
       return this;
@@ -80,8 +79,7 @@ public final class Family<V> {
       Set<Class<?>> missing = members(sealed);
       cases.forEach(c -> missing.remove(c.type));
       if (!missing.isEmpty() || cases.isEmpty()) {
-        throw new UnsafeState(
-            "no field number is assigned to " + missing + " of " + sealed);
+        throw new UnsafeState("no field number is assigned to " + missing + " of " + sealed);
       }
       return new Family<>(sealed, cases);
     }
@@ -125,8 +123,7 @@ public final class Family<V> {
         return;
       }
     }
-    throw new UnsafeState(
-        "no field number is assigned to " + value.getClass() + " of " + sealed);
+    throw new UnsafeState("no field number is assigned to " + value.getClass() + " of " + sealed);
   }
 
   List<Codec.Line> lines() {

@@ -1,10 +1,10 @@
 package org.alphadelta.core.codec;
 
-import org.alphadelta.core.UnsafeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.codec.Codec.Line;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package org.alphadelta.core.codec;
 
-import org.alphadelta.core.UnsafeState;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -10,6 +9,7 @@ import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.ValidatorId;
 
 /**

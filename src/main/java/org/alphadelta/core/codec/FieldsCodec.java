@@ -1,10 +1,10 @@
 package org.alphadelta.core.codec;
 
-import org.alphadelta.core.codec.Codec.Line;
-import org.alphadelta.core.UnsafeState;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import org.alphadelta.core.UnsafeState;
+import org.alphadelta.core.codec.Codec.Line;
 
 /**
  * The codec of a message: it reads the fields in ascending order and passes them to the

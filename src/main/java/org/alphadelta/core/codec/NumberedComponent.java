@@ -1,6 +1,5 @@
 package org.alphadelta.core.codec;
 
-import org.alphadelta.core.UnsafeState;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
@@ -12,6 +11,7 @@ import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.ValidatorId;
 
 /** Finds the encoding of a record component, by the rules that {@link Field} lists. */

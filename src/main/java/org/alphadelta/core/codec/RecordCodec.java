@@ -1,12 +1,12 @@
 package org.alphadelta.core.codec;
 
-import org.alphadelta.core.codec.Codec.Line;
-import org.alphadelta.core.UnsafeState;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.alphadelta.core.UnsafeState;
+import org.alphadelta.core.codec.Codec.Line;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  *
  * <p>The record is inspected when the codec is first used, so a process pays only for the types
- * that it reads or writes. That use throws an {@link UnsafeState} if the record is
- * declared wrongly.
+ * that it reads or writes. That use throws an {@link UnsafeState} if the record is declared
+ * wrongly.
  */
 public final class RecordCodec<T extends Record> extends Codec<T> {
   private final Class<T> record;

@@ -1,9 +1,9 @@
 package org.alphadelta.core.codec;
 
-import org.alphadelta.core.codec.Codec.Line;
-import org.alphadelta.core.UnsafeState;
 import java.util.ArrayList;
 import java.util.List;
+import org.alphadelta.core.UnsafeState;
+import org.alphadelta.core.codec.Codec.Line;
 
 /** The codec of a sealed type whose subtypes use different field numbers. */
 final class UnionCodec<T> extends Codec<T> {

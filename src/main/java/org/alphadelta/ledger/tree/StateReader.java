@@ -1,7 +1,7 @@
 package org.alphadelta.ledger.tree;
 
-import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.ledger.tree.StateNode.Stored;
 
 /** Loads the stored nodes of one {@link StateTree}. */

@@ -1,6 +1,5 @@
 package org.alphadelta.ledger.tree;
 
-import org.alphadelta.core.UnsafeState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,6 +13,7 @@ import java.util.function.BiConsumer;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.ledger.tree.StateNode.Branch;
 import org.alphadelta.ledger.tree.StateNode.Empty;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
@@ -31,8 +31,7 @@ public final class StateTree {
       new StateTree(
           new Empty(),
           stored -> {
-            throw new UnsafeState(
-                "an in-memory tree cannot load the stored node " + stored);
+            throw new UnsafeState("an in-memory tree cannot load the stored node " + stored);
           },
           List.of());
 
@@ -111,8 +110,7 @@ public final class StateTree {
       }
       case Empty empty -> {}
       case Stored stored ->
-          throw new UnsafeState(
-              "the store returned a reference instead of a node: " + stored);
+          throw new UnsafeState("the store returned a reference instead of a node: " + stored);
     }
   }
 
@@ -193,8 +191,7 @@ public final class StateTree {
         yield Branch.of(zero, one);
       }
       case Stored stored ->
-          throw new UnsafeState(
-              "the store returned a reference instead of a node: " + stored);
+          throw new UnsafeState("the store returned a reference instead of a node: " + stored);
     };
   }
 

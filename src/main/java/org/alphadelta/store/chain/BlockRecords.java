@@ -1,6 +1,5 @@
 package org.alphadelta.store.chain;
 
-import org.alphadelta.core.UnsafeState;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.nio.BufferUnderflowException;
@@ -19,6 +18,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.CanonicalWriter;
@@ -75,12 +75,17 @@ final class BlockRecords {
   static byte[] pack(CertifiedBlock certified, List<PublicKey> members) {
     Block block = certified.block();
     CommitCertificate certificate = certified.certificate();
-    if (certificate.height() != block.height() || !certificate.value().equals(block.hash())) { throw new UnsafeState(lenientFormat("block %s has the certificate of another block",
-        block.height())); }
+    if (certificate.height() != block.height() || !certificate.value().equals(block.hash())) {
+      throw new UnsafeState(
+          lenientFormat("block %s has the certificate of another block", block.height()));
+    }
     BitSet signers = new BitSet();
     for (VoteSignature vote : certificate.signatures()) {
       int index = Collections.binarySearch(members, vote.validator());
-      if (index < 0) { throw new UnsafeState(lenientFormat("a signer of block %s is not in its committee", block.height())); }
+      if (index < 0) {
+        throw new UnsafeState(
+            lenientFormat("a signer of block %s is not in its committee", block.height()));
+      }
       signers.set(index);
     }
     byte[] bitmap = signers.toByteArray();

@@ -1,6 +1,5 @@
 package org.alphadelta.store.chain;
 
-import org.alphadelta.core.UnsafeState;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
@@ -651,8 +651,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
         height == 0
             ? get(BlockKeys.ORIGIN)
                 .map(Hash::of)
-                .orElseThrow(
-                    () -> new UnsafeState(database.directory() + " has no genesis yet"))
+                .orElseThrow(() -> new UnsafeState(database.directory() + " has no genesis yet"))
             : header(height).orElseThrow().hash();
     if (header.height() != height + 1
         || !header.previous().equals(parent)

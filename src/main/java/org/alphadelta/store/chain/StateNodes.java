@@ -1,6 +1,5 @@
 package org.alphadelta.store.chain;
 
-import org.alphadelta.core.UnsafeState;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.nio.BufferUnderflowException;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateNode.Branch;
 import org.alphadelta.ledger.tree.StateNode.Empty;
@@ -198,11 +198,9 @@ final class StateNodes {
           case Stored stored -> stored.number();
           case Empty empty -> 0;
           case Leaf leaf ->
-              throw new UnsafeState(
-                  "cannot refer to a node that is not stored yet: " + leaf);
+              throw new UnsafeState("cannot refer to a node that is not stored yet: " + leaf);
           case Branch branch ->
-              throw new UnsafeState(
-                  "cannot refer to a node that is not stored yet: " + branch);
+              throw new UnsafeState("cannot refer to a node that is not stored yet: " + branch);
         };
     put(bytes.putLong(number), child.hash().bytes());
   }

@@ -1,6 +1,5 @@
 package org.alphadelta.store.disk;
 
-import org.alphadelta.core.UnsafeState;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -9,6 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.codec.Codec;
 
 /**

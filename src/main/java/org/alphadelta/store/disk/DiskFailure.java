@@ -1,13 +1,13 @@
 package org.alphadelta.store.disk;
 
-import org.alphadelta.core.Stopping;
-import org.alphadelta.core.ExitCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Stopping;
 
 /**
  * A failed disk operation, for example because of a full disk, missing permissions or an I/O error.
@@ -64,5 +64,8 @@ public final class DiskFailure extends UncheckedIOException implements Stopping 
     return file;
   }
 
-@Override public int exitCode() { return ExitCode.SAFETY_STOP; }
+  @Override
+  public int exitCode() {
+    return ExitCode.SAFETY_STOP;
+  }
 }

@@ -1,6 +1,5 @@
 package org.alphadelta.store.disk;
 
-import org.alphadelta.core.UnsafeState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -18,6 +17,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.ProcessLocal;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.UnsafeState;
 
 /**
  * Ensures that only one process uses a home, through an operating system lock on the file {@code

@@ -1,6 +1,5 @@
 package org.alphadelta.store.disk;
 
-import org.alphadelta.core.UnsafeState;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.UnsafeState;
 
 /**
  * Stores one small value durably in a preallocated file with two fixed-size areas, called slots.

@@ -1,7 +1,7 @@
 package org.alphadelta.store.disk;
 
-import org.alphadelta.core.UnsafeState;
 import java.nio.file.Path;
+import org.alphadelta.core.UnsafeState;
 
 /**
  * A store was used after its owner had closed it. Readers on other threads meet this when a chain

@@ -1,8 +1,8 @@
 package org.alphadelta.store.disk;
 
-import org.alphadelta.core.UnsafeState;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
+import org.alphadelta.core.UnsafeState;
 
 /**
  * Reports that a file in the node's home is corrupt and cannot be restored automatically. The node

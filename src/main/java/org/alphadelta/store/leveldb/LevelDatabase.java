@@ -1,6 +1,5 @@
 package org.alphadelta.store.leveldb;
 
-import org.alphadelta.core.UnsafeState;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.Throwables;
@@ -18,6 +17,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.StoreClosed;
@@ -184,7 +184,10 @@ public final class LevelDatabase implements AutoCloseable {
   }
 
   private <T> T write(DB db, Function<WriteBatch, T> filling) {
-    if (failed) { throw new UnsafeState(lenientFormat("%s refuses writes because an earlier write failed", directory)); }
+    if (failed) {
+      throw new UnsafeState(
+          lenientFormat("%s refuses writes because an earlier write failed", directory));
+    }
     failed = true;
     try (WriteBatch batch = db.createWriteBatch()) {
       T written = filling.apply(batch);
@@ -276,8 +279,10 @@ public final class LevelDatabase implements AutoCloseable {
       used = true;
       DB db = open;
       return use.apply(db != null ? db : holding(committing, this::reopened));
-    } catch (UnsafeState own) { throw own; } catch (DBException | IllegalStateException e) {
-// The Java engine reports a failed check of its tables as an IllegalStateException.
+    } catch (UnsafeState own) {
+      throw own;
+    } catch (DBException | IllegalStateException e) {
+      // The Java engine reports a failed check of its tables as an IllegalStateException.
       throw isCorruption(e)
           ? unreadable(e)
           : new UnsafeState("LevelDB in " + directory + ": " + e.getMessage(), e);

@@ -1,9 +1,9 @@
 package org.alphadelta.store.leveldb;
 
-import org.alphadelta.core.UnsafeState;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.store.disk.DiskFailure;
 import org.fusesource.leveldbjni.JniDBFactory;
 import org.iq80.leveldb.CompressionType;
@@ -90,7 +90,11 @@ public enum LevelEngine {
         return open(directory, true);
       }
     } catch (IOException e) {
-      throw new DiskFailure("open LevelDB", directory, e); } catch (IllegalStateException failedCheck) { throw new UnsafeState("LevelDB in " + directory + ": " + failedCheck.getMessage(), failedCheck); }
+      throw new DiskFailure("open LevelDB", directory, e);
+    } catch (IllegalStateException failedCheck) {
+      throw new UnsafeState(
+          "LevelDB in " + directory + ": " + failedCheck.getMessage(), failedCheck);
+    }
   }
 
   /** Only with paranoid checks does the native engine refuse to compact a damaged table. */

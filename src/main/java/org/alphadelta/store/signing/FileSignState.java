@@ -1,6 +1,5 @@
 package org.alphadelta.store.signing;
 
-import org.alphadelta.core.UnsafeState;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.util.function.UnaryOperator;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.consensus.signing.SignState;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.store.disk.Disk;

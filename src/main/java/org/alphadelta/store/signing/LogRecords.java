@@ -1,6 +1,5 @@
 package org.alphadelta.store.signing;
 
-import org.alphadelta.core.UnsafeState;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.nio.ByteBuffer;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.consensus.engine.LogEntry;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.store.disk.Checksum;
 import org.alphadelta.store.disk.DiskFile;
 import org.alphadelta.store.disk.StoreDamage;
@@ -105,9 +105,12 @@ final class LogRecords {
   }
 
   private static Bytes form(int mark, Bytes seed, long synced, byte kind, Bytes content) {
-    if (content.length() > MAX_CONTENT) { throw new UnsafeState(lenientFormat("a log record can hold at most %s bytes, but the entry has %s",
-        MAX_CONTENT,
-        content.length())); }
+    if (content.length() > MAX_CONTENT) {
+      throw new UnsafeState(
+          lenientFormat(
+              "a log record can hold at most %s bytes, but the entry has %s",
+              MAX_CONTENT, content.length()));
+    }
     ByteBuffer record = ByteBuffer.allocate(FRAME + content.length());
     record.putInt(mark).putInt(0).putInt(content.length()).putLong(synced).put(kind);
     record.put(content.toArray());

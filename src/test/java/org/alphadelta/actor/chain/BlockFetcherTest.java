@@ -73,7 +73,9 @@ class BlockFetcherTest extends ActorSystemTest {
     StoredChain chain =
         new StoredChain(PAIR.alpha(), head, store, new StoredAlphaView(origin, store));
     ActorRef<ChainLedger.Command> ledger =
-        life.kit.spawn(ChainLedger.create(environment, chain, pair.getRef()));
+        life.kit.spawn(
+            ChainLedger.create(
+                environment, chain, TroubleProbe.withoutReports(life, pair.getRef())));
     TestProbe<Consensus.EvidenceFound> evidence = life.probe();
     fetcher = life.kit.spawn(BlockFetcher.create(environment, head, ledger, evidence.getRef()));
   }

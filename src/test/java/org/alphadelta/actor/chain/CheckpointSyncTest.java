@@ -95,7 +95,9 @@ class CheckpointSyncTest extends ActorSystemTest {
     ledger =
         life.kit.spawn(
             ChainLedger.create(
-                environment, new StoredChain(PAIR.alpha(), head, store, alpha), pair.getRef()));
+                environment,
+                new StoredChain(PAIR.alpha(), head, store, alpha),
+                TroubleProbe.withoutReports(life, pair.getRef())));
     pair.expectMessageClass(ChainLedger.Advanced.class);
     TestProbe<Consensus.EvidenceFound> evidence = life.probe();
     fetcher = life.kit.spawn(BlockFetcher.create(environment, head, ledger, evidence.getRef()));

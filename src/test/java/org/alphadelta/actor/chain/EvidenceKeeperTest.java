@@ -50,7 +50,7 @@ class EvidenceKeeperTest extends RestartedActorTest {
     keeper =
         life.kit.spawn(
             EvidenceKeeper.create(
-                ChainKind.ALPHA, node.getRef(), Ed25519.verifier(), ActorSystemRun.JOURNALING),
+                ChainKind.ALPHA, node.getRef(), Ed25519.verifier(), ActorSystemRun.journaling()),
             "keeper");
   }
 

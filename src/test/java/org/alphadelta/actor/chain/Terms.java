@@ -29,7 +29,7 @@ final class Terms {
   static Term of(NodeEnvironment node, Optional<SharedBlocks> shared, Consumer<Stop> failed) {
     return new Term(
         node,
-        ActorSystemRun.JOURNALING,
+        ActorSystemRun.journaling(),
         (to, environment) -> Optional.empty(),
         shared.map(
             blocks ->

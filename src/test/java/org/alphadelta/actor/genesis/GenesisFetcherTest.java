@@ -74,7 +74,7 @@ class GenesisFetcherTest extends RestartedActorTest {
                     new FollowRule(true, Optional.empty(), network -> true, other -> false, false),
                     GenesisFetcher.Start.GENESIS,
                     0),
-                ActorSystemRun.JOURNALING,
+                ActorSystemRun.journaling(),
                 new GenesisFetcher.Links(
                     node.getRef(), dialer.getRef(), UnopposedPolls.before(life, store.getRef()))),
             "genesis");

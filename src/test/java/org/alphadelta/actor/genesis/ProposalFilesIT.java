@@ -37,6 +37,7 @@ import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ipfs.FakeGateway;
@@ -168,7 +169,7 @@ class ProposalFilesIT extends RestartedActorTest {
   }
 
   private void open(OpenProposal... proposals) {
-    store.tell(new GenesisStore.Track(List.of(proposals), Set.of(), governor));
+    store.tell(new GenesisStore.Track(List.of(proposals), Set.of(), PAIR.id(), governor));
   }
 
   /** Lets time pass for the actors until the condition holds. */
@@ -315,6 +316,26 @@ class ProposalFilesIT extends RestartedActorTest {
   }
 
   @Test
+  void aNewTermHearsEverythingAndDeletesNothingUntilItHasCaughtUp() {
+    OpenProposal small = proposal(serveAccounts(3, 1), 3);
+    OpenProposal large = proposal(hash("large"), 40_000);
+    GenesisPairId later = Pairs.successor(PAIR, 3, 1000).id();
+    store.tell(new GenesisStore.Track(List.of(small, large), Set.of(), later, governor));
+    awaitStored(small);
+    Rejection why = awaitObstacle(large, "proposal-over-budget");
+    TestProbe<GenesisStore.Report> next = life.probe();
+
+    store.tell(new GenesisStore.Track(List.of(), Set.of(), PAIR.id(), next.getRef()));
+
+    next.expectMessage(new GenesisStore.Obstacles(Map.of(large.id(), why)));
+    for (Cid file : small.files()) {
+      assertThat(next.expectMessageClass(GenesisStore.Stored.class).cid()).isEqualTo(file);
+    }
+    store.tell(new GenesisStore.Track(List.of(), Set.of(), later, next.getRef()));
+    until(() -> onDisk().isEmpty());
+  }
+
+  @Test
   void aClosedProposalCausesNoMoreRequests() {
     OpenProposal closed = proposal(hash("nobody has it"), 5);
     OpenProposal unknown =
@@ -437,7 +458,9 @@ class ProposalFilesIT extends RestartedActorTest {
     files.clear();
     outlines.clear();
 
-    store.tell(new GenesisStore.Track(List.of(sharing), Set.copyOf(approved.files()), governor));
+    store.tell(
+        new GenesisStore.Track(
+            List.of(sharing), Set.copyOf(approved.files()), PAIR.id(), governor));
 
     ParameterStore parameters = new ParameterStore(environment.disk(), environment.home());
     until(

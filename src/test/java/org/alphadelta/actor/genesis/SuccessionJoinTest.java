@@ -78,7 +78,7 @@ class SuccessionJoinTest extends RestartedActorTest {
                         follows, Optional.empty(), network -> true, other -> false, false),
                     GenesisFetcher.Start.GENESIS,
                     0),
-                ActorSystemRun.JOURNALING,
+                ActorSystemRun.journaling(),
                 new GenesisFetcher.Links(node.getRef(), peers, UnopposedPolls.before(life, store))),
             "genesis");
   }

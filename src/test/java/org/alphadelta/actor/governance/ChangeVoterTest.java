@@ -53,7 +53,7 @@ class ChangeVoterTest extends RestartedActorTest {
     pair = life.probe();
     operator = life.probe();
     NodeEnvironment environment = Pairs.machine(home, Pairs.pins(PAIR), Optional.of(self));
-    changeVoter = life.kit.spawn(ChangeVoter.create(environment, ActorSystemRun.JOURNALING));
+    changeVoter = life.kit.spawn(ChangeVoter.create(environment, ActorSystemRun.journaling()));
   }
 
   @Test

@@ -86,11 +86,12 @@ class GovernorTest extends RestartedActorTest {
         life.kit.spawn(
             Governor.create(
                 environment,
-                ActorSystemRun.JOURNALING,
+                ActorSystemRun.journaling(),
                 new Governor.Links(
                     told.getRef().narrow(),
                     told.getRef().narrow(),
-                    Optional.of(told.getRef().narrow()))),
+                    Optional.of(told.getRef().narrow()),
+                    Optional.of(ValidatorKeys.of(Actors.pair(SELF))))),
             "governor");
     assertThat(next()).isEqualTo(new Governor.Recovered());
     attestedBy(3);
@@ -163,6 +164,18 @@ class GovernorTest extends RestartedActorTest {
     observe();
 
     assertThat(orders()).contains(early);
+  }
+
+  @Test
+  void aStandbySupportsTheFilesOfItsValidatorsYes() {
+    environment = Pairs.observer(home, SOURCE);
+    restart();
+    Pairs.include(chains, SELF, new Payload.CastVote(proposal, Ballot.YES));
+
+    observe();
+
+    assertThat(tracked().open())
+        .containsExactly(new GenesisStore.OpenProposal(proposal, FILES, true));
   }
 
   private void cast(Hash of, Ballot ballot) {

@@ -44,7 +44,7 @@ class RatifierTest extends RestartedActorTest {
     assembler = life.probe();
     ratifier =
         life.kit.spawn(
-            Ratifier.create(node.getRef(), ActorSystemRun.JOURNALING, assembler.getRef()),
+            Ratifier.create(node.getRef(), ActorSystemRun.journaling(), assembler.getRef()),
             "ratifier");
     node.expectMessage(new Ratifier.Recovered());
   }

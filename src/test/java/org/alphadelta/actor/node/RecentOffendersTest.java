@@ -25,5 +25,11 @@ class RecentOffendersTest {
     assertThat(offenders.now()).containsExactly(fresh.offender());
     millis += RecentOffenders.RECENT.toMillis() + 1;
     assertThat(offenders.now()).isEmpty();
+
+    offenders.expectReplay("alpha");
+    offenders.kept(
+        "alpha",
+        List.of(new Offence.OnChain(ChainKind.ALPHA, samples.of(Evidence.DoubleVote.class))));
+    assertThat(offenders.now()).isEmpty();
   }
 }

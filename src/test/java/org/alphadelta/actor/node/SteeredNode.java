@@ -157,8 +157,8 @@ final class SteeredNode implements AutoCloseable {
             false),
         NoPeers.settings(nodeKey),
         Pairs.settings(nodeKey.publicKey()),
-        ActorSystemRun.JOURNALING,
-        new Term(environment, ActorSystemRun.JOURNALING, upgrades, Optional.empty(), stop),
+        ActorSystemRun.journaling(),
+        new Term(environment, ActorSystemRun.journaling(), upgrades, Optional.empty(), stop),
         "test",
         "0",
         new NodeStart(

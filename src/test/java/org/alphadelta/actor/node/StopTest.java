@@ -1,9 +1,6 @@
 package org.alphadelta.actor.node;
 
-import org.alphadelta.core.UnsafeState;
-import org.alphadelta.cluster.SeatLost;
-import akka.persistence.typed.internal.JournalFailureException;
-import  static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import akka.actor.ActorRef;
@@ -11,6 +8,7 @@ import akka.actor.PoisonPill;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.persistence.typed.internal.JournalFailureException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,7 +22,9 @@ import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.Stop;
 import org.alphadelta.actor.UpgradeProtocol;
+import org.alphadelta.cluster.SeatLost;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisPair;
@@ -81,19 +81,29 @@ class StopTest {
   }
 
   @Test
-void onlyOurOwnBrokenInvariantsAreSafetyStops() {
-assertThat(Stop.of("pair", new IllegalStateException("Queue full")).exitCode()).isEqualTo(FAILURE);
-assertThat(Stop.of("pair", new IllegalStateException("wrapped", new UnsafeState("x")))).isEqualTo(new Stop(SAFETY_STOP, "pair: x"));
-}
+  void onlyOurOwnBrokenInvariantsAreSafetyStops() {
+    assertThat(Stop.of("pair", new IllegalStateException("Queue full")).exitCode())
+        .isEqualTo(FAILURE);
+    assertThat(Stop.of("pair", new IllegalStateException("wrapped", new UnsafeState("x"))))
+        .isEqualTo(new Stop(SAFETY_STOP, "pair: x"));
+  }
 
-@Test
-void aLostSeatExplainsTheFailuresThatItCauses() {
-SeatLost lost = new SeatLost("m2 holds it");
-assertThat(List.of(lost, new UnsafeState("x", lost), new DiskFailure("write", directory, new IOException(lost)), new JournalFailureException("x", lost)))
-.allSatisfy(failure -> assertThat(Stop.of("pair", failure)).isEqualTo(new Stop(ExitCode.UNREACHABLE, "pair: " + lost.getMessage())));
-}
+  @Test
+  void aLostSeatExplainsTheFailuresThatItCauses() {
+    SeatLost lost = new SeatLost("m2 holds it");
+    assertThat(
+            List.of(
+                lost,
+                new UnsafeState("x", lost),
+                new DiskFailure("write", directory, new IOException(lost)),
+                new JournalFailureException("x", lost)))
+        .allSatisfy(
+            failure ->
+                assertThat(Stop.of("pair", failure))
+                    .isEqualTo(new Stop(ExitCode.UNREACHABLE, "pair: " + lost.getMessage())));
+  }
 
-/** Only the root actor writes the current-chain pointer. */
+  /** Only the root actor writes the current-chain pointer. */
   @Test
   void diskFailureInTheRootActorStopsTheNode() throws IOException {
     Stop why = stopOf(InterceptedDisk.of(new FileDisk(), StopTest::failAtThePointer), kit -> {});

@@ -136,7 +136,7 @@ public final class ListeningNode implements AutoCloseable {
   public static Term term(NodeEnvironment environment, Optional<Term.Tenure> tenure) {
     return new Term(
         environment,
-        ActorSystemRun.JOURNALING,
+        ActorSystemRun.journaling(),
         (node, own) -> Optional.empty(),
         tenure,
         stop -> {});

@@ -1,6 +1,5 @@
 package org.alphadelta.actor.peer.budget;
 
-import org.alphadelta.core.UnsafeState;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.Sets;
@@ -22,6 +21,7 @@ import java.util.stream.Stream;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.wire.PeerClass;
 
 /**
@@ -259,8 +259,11 @@ public final class PeerMemory {
     }
 
     private Lease request(Lease lease, BooleanSupplier awaited, Runnable granted) {
-      if (lease.bytes > lease.part.size.leases()) { throw new UnsafeState(lenientFormat("A frame needs %s bytes, which is more than the whole budget",
-          lease.bytes)); }
+      if (lease.bytes > lease.part.size.leases()) {
+        throw new UnsafeState(
+            lenientFormat(
+                "A frame needs %s bytes, which is more than the whole budget", lease.bytes));
+      }
       update(
           () -> {
             if (!closed) {
