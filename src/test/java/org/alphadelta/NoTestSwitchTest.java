@@ -41,6 +41,7 @@ class NoTestSwitchTest {
           "InBlocks",
           "InSeconds",
           "LogAppender",
+          "SeatJournal",
           "TagSerializer");
 
   /** Abstract: what every command, and every journaled actor, shares. Those of a tool do, too. */

@@ -396,7 +396,7 @@ final class ClusteredNode {
             new NodeStorage(
                 taken.shared().disk(),
                 home,
-                Map.of(),
+                Map.of("akka.persistence.journal.plugin", "adn-seat-journal"),
                 new NodeStorage.OtherMachines(
                     report(
                         Optional.of(

@@ -117,7 +117,7 @@ class SeededNodeBugsTest {
         crashes("HANDOVER", "kill at sync upgrade-info")),
     ONE_STATE_TAKEN_FOR_BOTH(
         "swap.SigningFiles",
-        "if (new ChainDirectory(environment.disk(), environment.home(), upgrade.target()).exists()) {",
+        "if (origin.mustHaveStates(upgrade.target())) {",
         "if (environment.disk().exists(environment.home().signState(upgrade.target().chain(ChainKind.ALPHA), validator))) {",
         crashes("HANDOVER", "kill at sync signing/.*state.new")),
     LEFTOVER_KEPT(
