@@ -1272,6 +1272,7 @@
       <properties>
         <adn.build>mainnet</adn.build>
         <adn.variant>src/inert</adn.variant>
+        <!-- No such folder exists: this only leaves out the tests of upgrades. -->
         <adn.variant.test>src/inert-test</adn.variant.test>
         <adn.flag.mainnet>mainnet</adn.flag.mainnet>
       </properties>

@@ -61,11 +61,11 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
   /** Looks for {@code -o json} in the arguments, because they may not have been parsed. */
   private static int report(Exception failure, CommandLine command, List<String> arguments) {
     if (JSON_OUTPUT.matcher(String.join("\0", arguments)).find()) {
-      OperatorError told = told(failure);
+      OperatorError problem = told(failure);
       ErrorJson error =
           new ErrorJson(
-              told.exitCode(),
-              String.join("\n", told.lines().stream().map(Printable::line).toList()));
+              problem.exitCode(),
+              String.join("\n", problem.lines().stream().map(Printable::line).toList()));
       command.getOut().println(Json.write(Map.of("error", error)).utf8());
       command.getOut().flush();
     }
@@ -74,13 +74,13 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
 
   /** Prints the failure, with a stack trace if it is unexpected, and returns its exit code. */
   public static int report(Throwable failure, PrintWriter err) {
-    OperatorError told = told(failure);
-    told.lines().forEach(line -> err.println(PREFIX + Printable.line(line)));
-    if (told.exitCode() == ExitCode.FAILURE && !(failure instanceof OperatorError)) {
+    OperatorError problem = told(failure);
+    problem.lines().forEach(line -> err.println(PREFIX + Printable.line(line)));
+    if (problem.exitCode() == ExitCode.FAILURE && !(failure instanceof OperatorError)) {
       trace(failure, err);
     }
     err.flush();
-    return told.exitCode();
+    return problem.exitCode();
   }
 
   /** Prints a stack trace in the JDK's format, but escapes control characters in the messages. */
@@ -128,14 +128,14 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
 
   private static OperatorError byType(Throwable failure) {
     return switch (failure) {
-      case OperatorError told -> told;
+      case OperatorError problem -> problem;
       case ConfigException config -> new OperatorError(ExitCode.USAGE, config.lines());
       case KeyFileException key -> OperatorError.usage(String.valueOf(key.getMessage()));
       case StoreDamage damage ->
           OperatorError.safetyStop("safety stop: " + String.valueOf(damage.getMessage()));
       case UncheckedIOException unchecked ->
-          told(Objects.requireNonNullElse(unchecked.getCause(), unchecked), unchecked);
-      case IOException io -> told(io, io);
+          ofFile(Objects.requireNonNullElse(unchecked.getCause(), unchecked), unchecked);
+      case IOException io -> ofFile(io, io);
       default -> new OperatorError(ExitCode.FAILURE, "unexpected failure: " + failure);
     };
   }
@@ -150,7 +150,7 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
     }
   }
 
-  private static OperatorError told(Throwable cause, Throwable shown) {
+  private static OperatorError ofFile(Throwable cause, Throwable shown) {
     return switch (cause) {
       case NoSuchFileException missing ->
           OperatorError.usage(missing.getFile() + ": no such file. Check the path.");

@@ -39,13 +39,13 @@ public final class LedgerRejections {
         "sequence " + wanted + ", the next for sender " + sender.brief());
   }
 
-  /** Rejects a transaction whose signature is not its sender's. */
   static Rejection secondProposal(PublicKey proposer) {
     return Rejection.of(
         "second-proposal",
         "A block may hold only one proposal of validator " + proposer.hex() + ".");
   }
 
+  /** Rejects a transaction whose signature is not its sender's. */
   public static Rejection badSignature(PublicKey sender) {
     return Rejection.of(
         "bad-signature",

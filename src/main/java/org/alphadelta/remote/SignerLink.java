@@ -39,6 +39,13 @@ import org.jspecify.annotations.Nullable;
  * A validator's link to its remote signer, for the life of the process. It listens for the signer,
  * and supplies the {@link ValidatorKeys} whether or not the signer is there. The newest connection
  * replaces the one before, so a restarted signer need not wait for a timeout.
+ *
+ * <pre>
+ * away      -> connected  a signer's hello has this version and one of the validator's keys
+ * connected -> connected  another connection sends such a hello
+ * connected -> away       the connection fails, or a request stays unanswered
+ * any       -> closed     the process ends
+ * </pre>
  */
 public final class SignerLink implements AutoCloseable {
   private static final Duration PING_INTERVAL = Duration.ofSeconds(1);

@@ -205,7 +205,7 @@ final class JournalBook {
         time,
         new NodeEvent.NodeStarted(
             "network-upgrades",
-            "1.0.0",
+            "0.2.0",
             SwapWorld.hash("configuration"),
             lastEnd,
             List.of(),

@@ -1,6 +1,5 @@
 package org.alphadelta.actor.chain;
 
-import static com.google.common.base.Preconditions.checkArgument;
 
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
@@ -78,6 +77,15 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     /** A joiner needs the snapshot's block, its proof and all later blocks. */
     boolean isPruned() {
       return view.store().pruned() >= height();
+    }
+  }
+
+  /** Ends a write that cannot be finished now. A later one may succeed. */
+  private static final class Abandoned extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    Abandoned(String reason) {
+      super(reason);
     }
   }
 
@@ -299,7 +307,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
           }
         }
       }
-    } catch (IllegalArgumentException | DiskFailure unfinished) {
+    } catch (Abandoned | IllegalArgumentException | DiskFailure unfinished) {
       LogCode.STORAGE_INHERITANCE_POSTPONED.log(
           "cannot write the accounts that {} inherits yet: {}",
           tree.heir(),
@@ -328,13 +336,18 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
           () -> {
             write(alpha.view().state());
             write(delta.view().state());
-            checkArgument(!alpha.isPruned() && !delta.isPruned(), PRUNED);
+            if (alpha.isPruned() || delta.isPruned()) {
+              throw new Abandoned(PRUNED);
+            }
             files.offer(pair, snapshot);
           });
       report(Optional.empty());
       LogCode.STORAGE_SNAPSHOT_WRITTEN.log(
           "snapshot written: alpha {}, delta {}", alpha.height(), delta.height());
-    } catch (IllegalArgumentException | IllegalStateException | DiskFailure unfinished) {
+    } catch (Abandoned
+        | IllegalArgumentException
+        | IllegalStateException
+        | DiskFailure unfinished) {
       report(Optional.of(String.valueOf(unfinished.getMessage())));
       LogCode.STORAGE_SNAPSHOT_SKIPPED.log(
           "skipped the snapshot at alpha height {}: {}", alpha.height(), unfinished.getMessage());
@@ -353,12 +366,11 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   }
 
   private static StateSnapshot snapshot(ChainLedger.View view) {
-    CertifiedBlock block =
-        view.certified(view.height()).orElseThrow(() -> new IllegalArgumentException(PRUNED));
+    CertifiedBlock block = view.certified(view.height()).orElseThrow(() -> new Abandoned(PRUNED));
     Optional<SplitProof> split =
         view.head().split().isEmpty() ? Optional.empty() : view.store().split();
     if (split.isPresent() != view.head().split().isPresent()) {
-      throw new IllegalArgumentException("the store has no proof of the committee split");
+      throw new Abandoned("the store has no proof of the committee split");
     }
     return StateSnapshot.of(block, view.state(), split, view.head().ancestors());
   }
@@ -373,11 +385,11 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
    */
   private void requireRunningAndFreeSpace() {
     if (shutdown.getShutdownReason().isPresent()) {
-      throw new IllegalArgumentException("the node is stopping");
+      throw new Abandoned("the node is stopping");
     }
     Optional<String> full = room.warning();
     if (full.isPresent()) {
-      throw new IllegalArgumentException(full.get());
+      throw new Abandoned(full.get());
     }
   }
 }

@@ -38,6 +38,17 @@ import org.alphadelta.wire.StateMessage;
  * search restarts and reuses unchanged chunks. A peer whose snapshot stalled gets a lower priority,
  * because anyone can offer a snapshot and then withhold its data. So does a peer that connected
  * after a stall, because it may be the same peer with a new key.
+ *
+ * <pre>
+ * new                  -> ended        no snapshot is wanted or needed
+ * new                  -> asking       otherwise
+ * asking               -> ended        no usable offer has come in time
+ * asking               -> linking      the best offer is chosen
+ * linking              -> downloading  its blocks are proven
+ * downloading          -> linking      a new checkpoint is known
+ * linking, downloading -> asking       the offer is refuted, or stalls
+ * downloading          -> ended        all trees are stored and verified
+ * </pre>
  */
 final class SnapshotSearch {
   /**

@@ -36,7 +36,12 @@ import org.alphadelta.core.condition.ConditionCode;
  * lose neither.
  */
 final class Consequences {
-  private record Rule(ConditionCode cause, Set<ConditionCode> effects) {}
+  /** Says whether one instance of a cause explains one instance of an effect. */
+  interface Link {
+    boolean explains(Facts facts, Condition cause, Condition effect);
+  }
+
+  private record Rule(ConditionCode cause, Link link, Set<ConditionCode> effects) {}
 
   /** The deepest causes come first. An effect explains nothing further. */
   private static final List<Rule> RULES =
@@ -52,33 +57,71 @@ final class Consequences {
               LINK_SLOW,
               NEW_QUORUM_MISSING,
               NODE_BEHIND),
-          rule(DATABASE_TROUBLE, NOT_SIGNING, CHAIN_STALLED, MARGIN_LOST, NO_COMMITTEE_PEERS),
+          rule(DATABASE_TROUBLE, NOT_SIGNING, NO_COMMITTEE_PEERS),
+          withholdsVote(DATABASE_TROUBLE),
+          rule(CHAIN_BARRED, SIGNER_REFUSES),
+          withholdsVote(CHAIN_BARRED),
           rule(
               CHAIN_BARRED,
-              SIGNER_REFUSES,
+              (facts, cause, effect) -> isOnLeftChains(facts),
               CHAIN_STALLED,
               MARGIN_LOST,
               NO_COMMITTEE_PEERS,
               OTHER_NETWORK,
-              SENTRY_DOWN,
+              SENTRY_DOWN),
+          rule(
+              CHAIN_BARRED,
+              (facts, cause, effect) -> isOnLeftChains(facts) && facts.peers().connected() == 0,
               NODE_BEHIND),
-          rule(SIGNER_AWAY, NOT_SIGNING, CHAIN_STALLED, MARGIN_LOST, NO_COMMITTEE_PEERS),
-          rule(SIGNER_REFUSES, NOT_SIGNING, CHAIN_STALLED, MARGIN_LOST),
+          rule(SIGNER_AWAY, NOT_SIGNING, NO_COMMITTEE_PEERS),
+          withholdsVote(SIGNER_AWAY),
+          rule(SIGNER_REFUSES, NOT_SIGNING),
+          withholdsVote(SIGNER_REFUSES),
           rule(HISTORIES_DIFFER, NODE_BEHIND),
           rule(BLOCKS_PRUNED, NODE_BEHIND),
           rule(OTHER_NETWORK, CHAIN_STALLED, NO_COMMITTEE_PEERS, NODE_BEHIND),
-          rule(SENTRY_DOWN, TOO_FEW_PEERS, CHAIN_STALLED, NO_COMMITTEE_PEERS, NODE_BEHIND),
+          rule(
+              SENTRY_DOWN,
+              (facts, cause, effect) -> facts.peers().connected() == 0,
+              TOO_FEW_PEERS,
+              CHAIN_STALLED,
+              NO_COMMITTEE_PEERS,
+              NODE_BEHIND),
           rule(TOO_FEW_PEERS, CHAIN_STALLED, NO_COMMITTEE_PEERS, NODE_BEHIND),
-          rule(NOT_SIGNING, CHAIN_STALLED, MARGIN_LOST),
-          rule(CHAIN_STALLED, NO_COMMITTEE_PEERS, MARGIN_LOST, LINKS_MISSING),
-          rule(NO_COMMITTEE_PEERS, NOT_SIGNING),
-          rule(INHERITANCE_AWAITED, UPGRADE_STALLED),
-          rule(MARGIN_LOST, LINKS_MISSING));
+          withholdsVote(NOT_SIGNING),
+          sameValidators(CHAIN_STALLED, NO_COMMITTEE_PEERS, MARGIN_LOST, LINKS_MISSING),
+          rule(
+              NO_COMMITTEE_PEERS,
+              (facts, cause, effect) ->
+                  facts.chains().stream()
+                      .anyMatch(chain -> chain.name().equals(effect.subject()) && maySign(chain)),
+              NOT_SIGNING),
+          rule(
+              INHERITANCE_AWAITED,
+              (facts, cause, effect) -> cause.subject().startsWith(effect.subject()),
+              UPGRADE_STALLED),
+          sameValidators(MARGIN_LOST, LINKS_MISSING));
 
   private Consequences() {}
 
   private static Rule rule(ConditionCode cause, ConditionCode... effects) {
-    return new Rule(cause, Set.of(effects));
+    return rule(cause, (facts, any, effect) -> true, effects);
+  }
+
+  private static Rule rule(ConditionCode cause, Link link, ConditionCode... effects) {
+    return new Rule(cause, link, Set.of(effects));
+  }
+
+  private static Rule withholdsVote(ConditionCode code) {
+    return rule(
+        code, (facts, cause, effect) -> endsWithOwnVote(facts, effect), CHAIN_STALLED, MARGIN_LOST);
+  }
+
+  private static Rule sameValidators(ConditionCode code, ConditionCode... effects) {
+    return rule(
+        code,
+        (facts, cause, effect) -> cause.validators().containsAll(effect.validators()),
+        effects);
   }
 
   /**
@@ -97,7 +140,7 @@ final class Consequences {
           one ->
               one.cause().isEmpty()
                   && rule.effects().contains(one.code())
-                  && causes.stream().anyMatch(cause -> explains(facts, cause, one));
+                  && causes.stream().anyMatch(cause -> rule.link().explains(facts, cause, one));
       all =
           all.stream()
               .flatMap(one -> follows.test(one) ? asEffect(one, rule.cause()) : Stream.of(one))
@@ -110,28 +153,6 @@ final class Consequences {
     boolean stays =
         effect.code() == CHAIN_STALLED || effect.severity().compareTo(cause.severity()) < 0;
     return stays ? Stream.of(effect.causedBy(cause)) : Stream.empty();
-  }
-
-  private static boolean explains(Facts facts, Condition cause, Condition effect) {
-    return switch (cause.code()) {
-      case DATABASE_TROUBLE, SIGNER_AWAY, SIGNER_REFUSES, NOT_SIGNING ->
-          endsWithOwnVote(facts, effect);
-      case CHAIN_BARRED ->
-          switch (effect.code()) {
-            case SIGNER_REFUSES -> true;
-            case CHAIN_STALLED, MARGIN_LOST ->
-                isOnLeftChains(facts) || endsWithOwnVote(facts, effect);
-            case NODE_BEHIND -> isOnLeftChains(facts) && facts.peers().connected() == 0;
-            default -> isOnLeftChains(facts);
-          };
-      case CHAIN_STALLED, MARGIN_LOST -> cause.validators().containsAll(effect.validators());
-      case SENTRY_DOWN -> facts.peers().connected() == 0;
-      case NO_COMMITTEE_PEERS ->
-          facts.chains().stream()
-              .anyMatch(chain -> chain.name().equals(effect.subject()) && maySign(chain));
-      case INHERITANCE_AWAITED -> cause.subject().startsWith(effect.subject());
-      default -> true;
-    };
   }
 
   /** The peers of such a node have moved on, so their absence is no fault. */
@@ -153,10 +174,6 @@ final class Consequences {
     long others =
         effect.validators().stream().filter(key -> !facts.self().equals(Optional.of(key))).count();
     long spare = effect.number("committee").orElse(0L) - effect.number("needed").orElse(0L);
-    return switch (effect.code()) {
-      case CHAIN_STALLED -> others <= spare;
-      case MARGIN_LOST -> others < spare;
-      default -> true;
-    };
+    return effect.code() == CHAIN_STALLED ? others <= spare : others < spare;
   }
 }

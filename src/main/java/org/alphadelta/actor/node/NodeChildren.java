@@ -95,7 +95,7 @@ record NodeChildren(
                 node,
                 Ratifier.create(listeners.ratifier(), setup.journaling(), assembler),
                 "ratifier"),
-            onDisk(node, ChangeVoter.create(environment, setup.journaling()), "committee-clerk"),
+            onDisk(node, ChangeVoter.create(environment, setup.journaling()), "change-voter"),
             upgrade,
             keepers(node, setup, listeners.evidence()));
     node.watch(peers);

@@ -30,12 +30,7 @@ public enum NodePhase implements Labeled {
   /** The chains are running and an upgrade is in progress. */
   SWITCHING,
   /** An activated upgrade cannot continue. */
-  BLOCKED,
-  /**
-   * An upgrade to mainnet has been handed over to the mainnet build. A running node never reports
-   * this phase, because it exits first.
-   */
-  HANDED_OVER;
+  BLOCKED;
 
   @Override
   public String toString() {

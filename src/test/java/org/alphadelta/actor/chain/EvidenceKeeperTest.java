@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.alphadelta.actor.ActorSystemRun;
+import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.RestartedActorTest;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.Evidence;
@@ -93,6 +94,26 @@ class EvidenceKeeperTest extends RestartedActorTest {
   /** Returns the evidence in the keeper's next notification. */
   private List<Evidence> kept() {
     return node.expectMessageClass(EvidenceKeeper.Notification.class).evidence();
+  }
+
+  @Test
+  void aLaterTermMustReplayWhatAnEarlierOneHasWritten() {
+    kept();
+    life.kit.stop(keeper);
+    Journaling lasting = ActorSystemRun.journaling();
+    keeper =
+        life.kit.spawn(
+            EvidenceKeeper.create(ChainKind.ALPHA, node.getRef(), Ed25519.verifier(), lasting));
+    kept();
+    tells(twice(1, 1));
+    kept();
+    life.close();
+    life = new ActorSystemRun(home.resolve("emptied"));
+    node = life.probe();
+
+    node.expectTerminated(
+        life.kit.spawn(
+            EvidenceKeeper.create(ChainKind.ALPHA, node.getRef(), Ed25519.verifier(), lasting)));
   }
 
   @Test
