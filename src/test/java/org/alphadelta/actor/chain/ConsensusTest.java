@@ -143,6 +143,24 @@ class ConsensusTest extends ActorSystemTest {
   }
 
   @Test
+  void asksAMemberAgainWhenItsConnectionIsAnnouncedAgain() {
+    FakePeer member = member(2).connects();
+    consensus.tell(new Consensus.Start(1, FOUR));
+    member.connects();
+    for (int query = 0; query < 2; query++) {
+      assertThat(member.hears(PeerMessage.ConsensusFrame.class).message())
+          .isEqualTo(new ConsensusMessage.HeightQuery(1));
+    }
+  }
+
+  @Test
+  void onlyAcknowledgesFramesBetweenTerms() {
+    consensus.tell(new Consensus.Start(1, FOUR));
+    consensus.tell(new Consensus.End(() -> {}));
+    member(2).connects().says(nilVote(2)).isHandled(1);
+  }
+
+  @Test
   void thePauseIncludesTheTimeForWhichAStandbyHadTheBlock() throws Exception {
     Duration pause = Duration.ofMinutes(30);
     AtomicLong nanos = new AtomicLong();

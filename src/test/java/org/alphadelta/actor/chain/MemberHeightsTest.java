@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
@@ -97,6 +99,17 @@ class MemberHeightsTest {
     assertThat(heights.ageMillis(CHAIN, 10)).isEqualTo(700);
     assertThat(heights.ageMillis(CHAIN, 11)).isZero();
     assertThat(heights.ageMillis(DELTA, 10)).isZero();
+  }
+
+  @Test
+  void aNewTermHasNoVotesOrDuties() {
+    heights.stored(CHAIN, COMMITTEE, 10);
+    heights.voted(CHAIN, new Position(11, 0, SigningStep.PRECOMMIT));
+    heights.owes(CHAIN, 0, 1_000);
+    heights.newTerm();
+    assertThat(heights.votes()).isEmpty();
+    assertThat(heights.duties()).isEmpty();
+    assertThat(heights.pollNewVote()).isFalse();
   }
 
   @Test

@@ -210,6 +210,15 @@ class MempoolTest extends ActorSystemTest {
   }
 
   @Test
+  void offersPendingTransactionsAgainWhenItsRoleChanges() {
+    FakePeer peer = peer("configured");
+    add(pay(2, 0));
+    peer.reads(TransactionGossip.class);
+    mempool.tell(new Mempool.StopSigning(() -> {}));
+    assertThat(peer.reads(TransactionGossip.class)).isEqualTo(gossip(pay(2, 0)));
+  }
+
+  @Test
   void ownTransactionsTakeTheNextSequenceNumbers() {
     mempool.tell(
         new Mempool.Submit(Draft.of(TestChains.pay(Actors.v(4), 1)), Optional.of(sender.getRef())));
