@@ -27,6 +27,7 @@ import org.alphadelta.actor.Watchdog;
 import org.alphadelta.actor.WithTimers;
 import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -338,7 +339,10 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       state = state.attached();
       keepEvidence();
     }
-    PairTerm now = attached().filter(same -> same.term().equals(attach.term())).orElseThrow();
+    PairTerm now =
+        attached()
+            .filter(same -> same.term().equals(attach.term()))
+            .orElseThrow(() -> new UnsafeState("two terms overlap on " + pair.id()));
     if ((attach.withDelta() && now.grantDelta()) || isNew) {
       resumeTerm();
     }

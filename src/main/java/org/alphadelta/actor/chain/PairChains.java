@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.alphadelta.actor.CommandResult;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.Inheritance;
 
@@ -44,7 +45,8 @@ final class PairChains {
   }
 
   OpenChain get(ChainKind kind) {
-    return find(kind).orElseThrow();
+    return find(kind)
+        .orElseThrow(() -> new UnsafeState(kind + " of " + opener.pair().id() + " is not open"));
   }
 
   Map<ChainKind, OpenChain> open() {

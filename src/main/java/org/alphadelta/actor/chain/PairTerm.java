@@ -12,6 +12,7 @@ import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.consensus.signing.SafetyViolation;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.Trust;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.ledger.OwnSignatures;
@@ -209,7 +210,8 @@ final class PairTerm {
     }
     quietPolls++;
     PairState next = rules.state();
-    for (UpgradeCertificate upgrade : term.environment().trust().get().line().certificates()) {
+    Trust trust = chains.opener().environment().node().trust().get();
+    for (UpgradeCertificate upgrade : trust.line().certificates()) {
       if (UpgradeCertificates.source(upgrade).equals(rules.pair())) {
         next = leaveIfBarred(upgrade, rules) ? next.closedElsewhere() : next;
         leaveIfChosen(upgrade, rules);
