@@ -8,6 +8,7 @@ import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.config.Setting;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.inspect.verify.SemanticCheck;
 import org.alphadelta.journal.EventCodec;
@@ -43,5 +44,14 @@ public final class Upgrades {
   public static UpgradeProtocol.Upgrades succession(
       Journaling journaling, Predicate<NetworkId> runs) {
     return (node, machine) -> Optional.empty();
+  }
+
+  static UpgradeProtocol.Upgrades following(
+      UpgradeProtocol.Holder holder, Predicate<NetworkId> runs) {
+    return (node, environment) -> Optional.empty();
+  }
+
+  static boolean hasCompleted(List<Journaled<?, ?>> journal, GenesisPairId target) {
+    return false;
   }
 }

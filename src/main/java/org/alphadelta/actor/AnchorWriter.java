@@ -1,6 +1,5 @@
 package org.alphadelta.actor;
 
-import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -8,6 +7,8 @@ import java.util.function.Consumer;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.LinkChain;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.AnchorFile;
 
 /**
@@ -39,18 +40,17 @@ public final class AnchorWriter implements Consumer<LinkChain>, AutoCloseable {
     this.anchor = JournalAnchor.CODEC.decode(file.content()).orThrow();
   }
 
+  /** Opens a home's anchor file, or creates an empty one. Check the home first. */
+  public static AnchorWriter open(Disk disk, HomeLayout home, Consumer<RuntimeException> failed) {
+    return new AnchorWriter(
+        AnchorFile.open(disk, home)
+            .orElseGet(() -> AnchorFile.create(disk, home, JournalAnchor.EMPTY.canonical())),
+        failed);
+  }
+
   /** Returns the newest known record of each stream, whether or not it is in the file yet. */
   public synchronized JournalAnchor current() {
     return anchor;
-  }
-
-  /**
-   * Returns the last record hash of each stream of the node's previous journal, if a new journal
-   * has replaced it. The new journal records these hashes to link itself to the previous one. After
-   * that, the list is empty.
-   */
-  public synchronized List<LinkChain> before() {
-    return anchor.before();
   }
 
   /**
@@ -88,6 +88,9 @@ public final class AnchorWriter implements Consumer<LinkChain>, AutoCloseable {
    */
   @Override
   public void close() {
+    if (thread.isShutdown()) {
+      return;
+    }
     thread.shutdown();
     try {
       if (thread.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {

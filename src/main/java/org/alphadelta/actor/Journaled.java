@@ -72,4 +72,13 @@ public record Journaled<E extends Canonical, B>(
         linked.event() instanceof SkippedEvent ? state : transition.apply(state, linked.event()),
         transition);
   }
+
+  /** Returns the state of this type among the states of a journal's streams. */
+  public static <S> Optional<S> find(List<Journaled<?, ?>> streams, Class<S> type) {
+    return streams.stream()
+        .<Object>map(Journaled::state)
+        .filter(type::isInstance)
+        .map(type::cast)
+        .findFirst();
+  }
 }

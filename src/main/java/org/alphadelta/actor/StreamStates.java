@@ -29,6 +29,11 @@ public final class StreamStates {
     return end(stream);
   }
 
+  /** Returns the ends of the previous journal, if this one replaces it and has not begun. */
+  public List<LinkChain> before() {
+    return atStart.before();
+  }
+
   /** Returns the names of all streams that have records or an actor, sorted. */
   public List<String> streams() {
     return List.copyOf(streams);

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
-import java.util.function.Function;
 import org.alphadelta.actor.machine.HolderPort;
 import org.alphadelta.actor.node.LiveNode;
 import org.alphadelta.actor.node.Node;
@@ -34,16 +33,6 @@ record HttpPorts(
     HttpPort.Binder<?> binder) {
   private static final int TOKEN_BYTES = 32;
   private static final SecureRandom RANDOM = new SecureRandom();
-
-  /**
-   * The part that a node's admin routes play in a cluster.
-   *
-   * @param holder where a standby forwards the validator's requests
-   * @param share lets the standbys use the holder's routes, and returns the action that ends this
-   */
-  record AdminRole(Optional<HolderPort> holder, Optional<Function<AdminServer, Runnable>> share) {
-    static final AdminRole ALONE = new AdminRole(Optional.empty(), Optional.empty());
-  }
 
   /** The address of the public port, and the routes of the admin port. */
   record Opened(ListenAddress rest, AdminServer admin) {}

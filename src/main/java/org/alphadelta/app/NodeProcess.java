@@ -1,9 +1,7 @@
 package org.alphadelta.app;
 
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
-import akka.actor.typed.javadsl.Behaviors;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -19,11 +17,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.alphadelta.actor.AnchorWriter;
-import org.alphadelta.actor.Hang;
 import org.alphadelta.actor.JournalLog;
 import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.NodeEnvironment;
@@ -35,6 +32,7 @@ import org.alphadelta.actor.Term;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.Watchdog;
 import org.alphadelta.actor.chain.ChainSettings;
+import org.alphadelta.actor.chain.MemberHeights;
 import org.alphadelta.actor.node.ArchivedChains;
 import org.alphadelta.actor.node.LiveNode;
 import org.alphadelta.actor.node.Node;
@@ -47,8 +45,6 @@ import org.alphadelta.api.RestSettings;
 import org.alphadelta.api.http.BindFailure;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cluster.HeldSeat;
-import org.alphadelta.cluster.SeatJournal;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.IpfsKeys;
 import org.alphadelta.config.NodeConfig;
@@ -62,17 +58,15 @@ import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
-import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.crypto.PemTls;
+import org.alphadelta.crypto.SyncedFiles;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.crypto.VerifiedSignatures;
 import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.Pins;
-import org.alphadelta.journal.JournalAnchor;
-import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.metrics.NodeMetrics;
 import org.alphadelta.store.chain.ChainDirectory;
@@ -83,7 +77,6 @@ import org.alphadelta.store.disk.Underway;
 import org.alphadelta.store.genesis.ParameterStore;
 import org.alphadelta.store.leveldb.LevelEngine;
 import org.alphadelta.store.leveldb.NativeLibrary;
-import org.alphadelta.store.signing.AnchorFile;
 
 /**
  * Runs one node: starts the actor system and the HTTP ports, and stops both. The caller holds the
@@ -100,7 +93,7 @@ final class NodeProcess {
   private final StartSettings settings;
   private final Optional<ValidatorKeys> validator;
   private final Optional<ValidatorId> self;
-  private final NodeStorage storage;
+  private final Optional<ClusterLinks> cluster;
   private final HomeLayout home;
   private final FreeSpaceCheck freeSpace;
   private final Disk disk;
@@ -121,24 +114,13 @@ final class NodeProcess {
   private final Socket chosenPort = new Socket();
 
   private volatile NetworkId network;
-  private Optional<HeldSeat> seat = Optional.empty();
 
-  /**
-   * The keys of a node. The node key identifies it to peers, and the validator key signs votes.
-   *
-   * @param self the validator that this node belongs to; present even on a clustered validator's
-   *     standby machine, where {@code validator} is empty
-   */
-  record Keys(KeyPair node, Optional<ValidatorKeys> validator, Optional<ValidatorId> self) {
-    Keys(KeyPair node, Optional<ValidatorKeys> validator) {
-      this(node, validator, validator.map(ValidatorKeys::identity));
-    }
-  }
+  /** The node key identifies a node to peers, and the validator keys sign votes. */
+  record Keys(KeyPair node, Optional<ValidatorKeys> validator) {}
 
   /**
    * What a node starts with: the build of adn, the configuration, and the validators that the
-   * operator trusts to vouch for the genesis ({@code pins}). All nodes of a process share {@code
-   * metrics} and {@code watchdog}.
+   * operator trusts to vouch for the genesis ({@code pins}).
    */
   record Definition(
       CliContext context,
@@ -159,22 +141,22 @@ final class NodeProcess {
   /**
    * Prepares a node without starting it.
    *
-   * @param wiring supplies everything but the disk, which is part of {@code storage}
-   * @param upgrades creates the actor that carries out upgrades
+   * @param upgrades creates the actor that carries out upgrades, or follows them on a standby
    */
   NodeProcess(
       Definition definition,
       Keys keys,
-      NodeStorage storage,
+      Optional<ClusterLinks> cluster,
       NodeWiring wiring,
       Function<Journaling, UpgradeProtocol.Upgrades> upgrades) {
     this.context = definition.context();
     this.upgrades = upgrades;
-    this.storage = storage;
+    this.cluster = cluster;
     this.metrics = definition.metrics();
     this.watchdog = definition.watchdog();
-    this.disk = new TimedDisk(storage.disk(), metrics.disk(), MonotonicClock.system());
-    this.home = storage.home();
+    this.disk = new TimedDisk(wiring.disk(), metrics.disk(), MonotonicClock.system());
+    this.home =
+        cluster.isPresent() ? definition.config().home().follower() : definition.config().home();
     this.verifier = new VerifiedSignatures(wiring.verifier());
     this.wiring = wiring;
     this.clock = wiring.clock();
@@ -185,16 +167,12 @@ final class NodeProcess {
     this.nodeKey = keys.node();
     this.settings = new StartSettings(context, config, nodeKey);
     this.validator = keys.validator();
-    this.self = keys.self();
+    this.self = validator.map(ValidatorKeys::identity);
     this.freeSpace = FreeSpaceCheck.of(home, config.settings().get(ConfigKeys.DISK_WARN));
     metrics.disk().watch(home.root(), freeSpace.folders());
     this.anchor =
-        new AnchorWriter(
-            // The journal anchor file (the newest record hashes) is created this late so that a
-            // failed start-up check leaves the home unchanged.
-            AnchorFile.open(disk, home)
-                .orElseGet(() -> AnchorFile.create(disk, home, JournalAnchor.EMPTY.canonical())),
-            e -> shutdown.begin(ExitCode.SAFETY_STOP, String.valueOf(e.getMessage())));
+        AnchorWriter.open(
+            disk, home, e -> shutdown.begin(ExitCode.SAFETY_STOP, String.valueOf(e.getMessage())));
     this.states = new StreamStates(anchor.current());
   }
 
@@ -245,24 +223,24 @@ final class NodeProcess {
         nodeKey.publicKey(),
         self.map(key -> new Address(network, key.firstKey())));
     Thread.ofPlatform().daemon().name("http-preload").start(HttpServer::preload);
-    storage.createJournalDirectory();
+    // LevelDB would not sync the directory's name, so a power cut could take the whole journal.
+    SyncedFiles.syncName(Files.createDirectories(home.journal()));
     chooseEngine().prepare(home.journal());
     CompletableFuture<Void> signatures =
         CompletableFuture.runAsync(
             NodeProcess::loadNativeSignatures,
             Thread.ofPlatform().daemon().name("native-load")::start);
     NodeTls tls = NodeTls.of(nodeKey);
-    PeerSettings peers = settings.peers(peerPort(), tls, storage.others().endpoints(), wiring);
+    PeerSettings peers = settings.peers(peerPort(), tls, wiring);
     FreeSpaceMonitor space = new FreeSpaceMonitor(freeSpace);
+    NodeSetup setup = setup(peers, recovered, space);
     ActorSystem<Node.Command> system =
-        ActorSystem.create(
-            bound(Node.create(setup(peers, recovered, space))), "adn", settings.akka(storage));
-
+        ActorSystem.create(Node.create(setup), "adn", settings.akka(home));
     shutdown.follow(system);
     space.start(system, shortage -> shutdown.begin(ExitCode.NO_ROOM, shortage));
     try (Underway starting = Underway.longWork("the start of the node")) {
       signatures.join();
-      open(system, peers, rest);
+      open(system, setup, rest);
     } catch (BindFailure e) {
       return unopened(system, new Stop(e.exitCode(), String.valueOf(e.getMessage())));
     } catch (CompletionException e) {
@@ -326,24 +304,6 @@ final class NodeProcess {
     return chosenPort.getLocalPort();
   }
 
-  NodeProcess holding(HeldSeat held) {
-    seat = Optional.of(held);
-    return this;
-  }
-
-  private Behavior<Node.Command> bound(Behavior<Node.Command> node) {
-    return Behaviors.setup(
-        actor -> {
-          seat.ifPresent(held -> SeatJournal.bind(actor.getSystem(), held));
-          return node;
-        });
-  }
-
-  /** Tells the node that it has lost the seat, and with it the right to write the journal. */
-  void fence() {
-    shutdown.fence();
-  }
-
   /** Starts an orderly shutdown. If one is already in progress, its reason is kept. */
   void end(Stop why) {
     shutdown.begin(why);
@@ -384,8 +344,9 @@ final class NodeProcess {
     return new Stop(ExitCode.FAILURE, "the node did not start: " + cause);
   }
 
-  private void open(ActorSystem<Node.Command> system, PeerSettings peers, RestSettings restSettings)
+  private void open(ActorSystem<Node.Command> system, NodeSetup setup, RestSettings restSettings)
       throws IOException {
+    PeerSettings peers = setup.peers();
     Node.Services services =
         answered(
             system,
@@ -418,17 +379,17 @@ final class NodeProcess {
                 Stream.of(home, home.archive())
                     .flatMap(place -> ChainDirectory.dropped(disk, place).stream())
                     .toList(),
-                storage.others().journal()));
+                cluster.map(ClusterLinks::journal).orElse(UnaryOperator.identity())));
     HttpPorts.Opened ports =
         new HttpPorts(context, config, home, shutdown, wiring.http())
-            .open(system, node, storage.others().admin().holder(), restSettings);
-    storage
-        .others()
-        .admin()
-        .share()
-        .ifPresent(share -> shutdown.onBegin(share.apply(ports.admin())));
+            .open(system, node, cluster.map(ClusterLinks::holder), restSettings);
     ProcessLog.listening(
         network, peers.listen(), config.rest().scheme() + ports.rest(), restSettings.hasConsole());
+    cluster.ifPresent(
+        links ->
+            links
+                .opened()
+                .accept(new ClusterLinks.OpenNode(system, setup, ports.admin(), shutdown)));
   }
 
   /**
@@ -450,39 +411,12 @@ final class NodeProcess {
     try {
       shutdown.end(system);
       anchor.close();
-      awaitStop(() -> watchdog.stuck().isEmpty());
+
       Files.deleteIfExists(home.admin());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException | IOException e) {
       LogCode.NODE_UNCLEAN_STOP.log("the node did not shut down cleanly: " + e);
-      if (config.clustered() && e instanceof TimeoutException) {
-        try (Underway stopping = Underway.actor("system")) {
-          awaitStop(system.getWhenTerminated().toCompletableFuture()::isDone);
-        }
-        end(system);
-      }
-    }
-  }
-
-  /**
-   * Waits for a part of a clustered machine's node to stop. The next node must never start beside a
-   * thread that may still write this one's files.
-   *
-   * @throws OperatorError if the process must exit, because a disk or an actor hangs
-   */
-  void awaitStop(BooleanSupplier stopped) {
-    Optional<Hang> fatal = config.clustered() ? watchdog.await(stopped) : Optional.empty();
-    if (fatal.isPresent()) {
-      String line =
-          "the node cannot stop, because "
-              + fatal.get().sentence()
-              + ". See "
-              + ConditionCode.NODE_STUCK.page();
-      throw shutdown
-          .safetyStop()
-          .map(why -> OperatorError.safetyStop(why.line() + "; " + line))
-          .orElseGet(() -> new OperatorError(ExitCode.FAILURE, line));
     }
   }
 
@@ -501,16 +435,12 @@ final class NodeProcess {
             .with(budget)
             .with(metrics)
             .with(IpfsKeys.gateways(config.settings(), context.shell().environment()));
-    // A standby's storage is in follower/, which has no keys.
+    // A cluster's machine keeps its own records in follower/, which has no keys.
     List<PublicKey> own =
         self.isPresent() ? config.home().validatorKeyFiles().publicKeys() : List.of();
     var names = new AtomicReference<>(ValidatorNames.NONE.withOwn(own));
     Journaling journaling =
         new Journaling(context.codecs(), clock, anchor, states)
-            .at(
-                seat.isPresent()
-                    ? new Journaling.Place("adn-seat-journal", "#1")
-                    : Journaling.Place.LOCAL)
             .withListener(new JournalLog(context.codecs(), () -> network, names::get));
     return new NodeSetup(
         environment,
@@ -518,7 +448,7 @@ final class NodeProcess {
             config.settings().get(ConfigKeys.GENESIS_FOLLOW) == NodeConfig.Follow.SUCCESSION,
             self,
             context::runs,
-            storage.others().heights()::holderRuns,
+            cluster.map(ClusterLinks::line),
             isArchive),
         peers,
         new ChainSettings(
@@ -531,30 +461,19 @@ final class NodeProcess {
             nodeKey.publicKey(),
             clock,
             MonotonicClock.system(),
-            storage.others().heights()),
-        journaling,
+            cluster
+                .map(ClusterLinks::heights)
+                .orElseGet(() -> new MemberHeights(MonotonicClock.system()))),
         new Term(
-            environment,
+            cluster.isPresent() ? environment.withKeys(Optional.empty()) : environment,
             journaling,
             upgrades.apply(journaling),
-            storage
-                .others()
-                .seat()
-                .change()
-                .filter(NodeEvent.SeatTaken.class::isInstance)
-                .map(
-                    taken ->
-                        new Term.Tenure(
-                            (NodeEvent.SeatTaken) taken, storage.others().blocks(), () -> true)),
+            Optional.empty(),
             shutdown::begin),
         context.build().kind().label(),
         context.build().version(),
-        new NodeStart(
-            settings.digest(),
-            settings::changedKeys,
-            recovered,
-            anchor.before(),
-            storage.others().seat()),
+        new NodeStart(settings.digest(), settings::changedKeys, recovered),
+        () -> cluster.map(links -> links.seat().get()),
         space::volumes,
         watchdog,
         names,

@@ -4,7 +4,6 @@ import akka.Done;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorSystem;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -25,7 +24,13 @@ final class NodeShutdown {
   private static final Duration JOURNAL_TIMEOUT = Duration.ofSeconds(2);
 
   private final CompletableFuture<Stop> reason = new CompletableFuture<>();
-  private volatile boolean isFenced;
+  private volatile CompletableFuture<Done> termEnded =
+      CompletableFuture.completedFuture(Done.getInstance());
+
+  /** Gives a holder a moment to end its term before the stop is journaled. */
+  void after(CompletableFuture<Done> end) {
+    termEnded = end;
+  }
 
   void begin(int exitCode, String why) {
     begin(new Stop(exitCode, why));
@@ -35,17 +40,8 @@ final class NodeShutdown {
     reason.complete(why);
   }
 
-  /** Leaves the stop out of the journal, whose database would refuse it. */
-  void fence() {
-    isFenced = true;
-  }
-
-  /** Returns the reason if a safety stop has begun. */
-  Optional<Stop> safetyStop() {
-    return Optional.of(reason)
-        .filter(CompletableFuture::isDone)
-        .map(CompletableFuture::join)
-        .filter(why -> why.exitCode() == ExitCode.SAFETY_STOP);
+  boolean hasBegun() {
+    return reason.isDone();
   }
 
   /** Runs a short action as soon as a shutdown is requested, or now if it has been. */
@@ -65,7 +61,14 @@ final class NodeShutdown {
   void follow(ActorSystem<Node.Command> system) {
     CoordinatedShutdown phases = CoordinatedShutdown.get(system);
     phases.addTask(
-        CoordinatedShutdown.PhaseBeforeServiceUnbind(), "journal-the-end", () -> journal(system));
+        CoordinatedShutdown.PhaseBeforeServiceUnbind(),
+        "journal-the-end",
+        () ->
+            termEnded
+                .copy()
+                .completeOnTimeout(
+                    Done.getInstance(), JOURNAL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .thenCompose(done -> journal(system)));
     phases.addTask(
         CoordinatedShutdown.PhaseActorSystemTerminate(),
         "reason-to-end",
@@ -124,9 +127,6 @@ final class NodeShutdown {
    */
   private CompletionStage<Done> journal(ActorSystem<Node.Command> system) {
     Stop why = reason.getNow(reasonOf(CoordinatedShutdown.get(system)));
-    if (isFenced || why.exitCode() == ExitCode.UNREACHABLE) {
-      return CompletableFuture.completedFuture(Done.getInstance());
-    }
     return Replies.<Node.Command, Done>ask(
             system, replyTo -> new Node.Ending(why, replyTo), JOURNAL_TIMEOUT, system.scheduler())
         .exceptionally(silence -> Done.getInstance());

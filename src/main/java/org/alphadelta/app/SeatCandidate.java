@@ -3,7 +3,6 @@ package org.alphadelta.app;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Map;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.HeldSeat;
 import org.alphadelta.cluster.MachinePoller;
@@ -54,9 +53,13 @@ final class SeatCandidate {
   record Taken(HeldSeat seat, SharedHome shared, String reason) {}
 
   SeatCandidate(
-      NodeStorage local, Database database, MachinePoller machines, ValidatorKeys validator) {
-    this.home = local.home();
-    this.disk = local.disk();
+      Disk disk,
+      HomeLayout home,
+      Database database,
+      MachinePoller machines,
+      ValidatorKeys validator) {
+    this.home = home;
+    this.disk = disk;
     this.database = database;
     this.machines = machines;
     this.validator = validator;
@@ -135,7 +138,8 @@ final class SeatCandidate {
         throw seat.lose("a machine that has the source chains must finish the upgrade");
       }
       for (int poll = 1;
-          !shared.hasGenesis(validator.identity()) || !shared.hasBlocks(Map.of());
+          !shared.hasGenesis(validator.identity())
+              || !shared.hasBlocks(machines.heights().heights());
           poll++) {
         seat.check();
         Thread.sleep(CATCH_UP);

@@ -178,7 +178,7 @@ final class StartCommand extends AdnCommand {
         return new NodeProcess(
                 new NodeProcess.Definition(context(), config, pins),
                 new NodeProcess.Keys(nodeKey, source.keys()),
-                NodeStorage.local(disk, existing),
+                Optional.empty(),
                 wiring,
                 journaling -> Upgrades.succession(journaling, context()::runs))
             .run(recovered);
@@ -302,7 +302,7 @@ final class StartCommand extends AdnCommand {
       return new NodeProcess(
               new NodeProcess.Definition(context(), config, pins, true),
               new NodeProcess.Keys(KeyPair.generate(shell().random()), Optional.empty()),
-              NodeStorage.local(disk, existing),
+              Optional.empty(),
               wiring,
               journaling -> (node, environment) -> earlier.map(first -> swappedTo(served, node)))
           .run(recovered);

@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.alphadelta.actor.peer.HeapShare;
-import org.alphadelta.actor.peer.KnownEndpoints;
 import org.alphadelta.actor.peer.PeerSettings;
 import org.alphadelta.actor.peer.SentrySettings;
 import org.alphadelta.cli.CliContext;
@@ -30,6 +29,7 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.serial.AdnSerialization;
 import org.alphadelta.store.chain.Retention;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.leveldb.LevelEngine;
 import org.alphadelta.wire.ListenAddress;
 
@@ -45,7 +45,7 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
         config.settings().get(ConfigKeys.P2P_MAX_PEERS));
   }
 
-  PeerSettings peers(int port, NodeTls tls, KnownEndpoints endpoints, NodeWiring wiring) {
+  PeerSettings peers(int port, NodeTls tls, NodeWiring wiring) {
     Map<ListenAddress, Optional<PublicKey>> named = new LinkedHashMap<>();
     List<PeerAddress> sentries = config.settings().get(ConfigKeys.P2P_SENTRIES);
     for (PeerAddress peer : Iterables.concat(config.p2p().peers(), sentries)) {
@@ -62,7 +62,6 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
                 .flatMap(sentry -> sentry.nodeKey().stream())
                 .collect(Collectors.toSet()),
             Set.copyOf(config.settings().get(ConfigKeys.P2P_GUARDED_PEERS))),
-        endpoints,
         heapShare(),
         HANDSHAKE,
         SILENCE,
@@ -100,8 +99,9 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
             .toList();
   }
 
-  ActorSystemSetup akka(NodeStorage storage) {
-    Map<String, Object> values = new LinkedHashMap<>(storage.akka());
+  ActorSystemSetup akka(HomeLayout home) {
+    Map<String, Object> values = new LinkedHashMap<>();
+    values.put("akka.persistence.journal.leveldb.dir", home.journal().toString());
     values.put(
         "akka.persistence.journal.leveldb.native", LevelEngine.current() == LevelEngine.NATIVE);
     // A clustered machine has its own shutdown hook, which waits for a gap between votes.

@@ -30,6 +30,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -71,7 +72,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
 
   /**
    * How long this machine leaves the seat to others after it has lost it twice for the same reason,
-   * with no signature in between. Each attempt restarts the node.
+   * with no signature in between.
    */
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(5);
 
@@ -124,7 +125,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private volatile Optional<String> diskFailure = Optional.empty();
   private Optional<Long> beatAt = Optional.empty();
 
-  /** The heights of the last votes of this process's stopped nodes. */
+  /** The heights of the last votes of this process's earlier terms. */
   private final Map<ChainId, Long> formerVotes = new ConcurrentHashMap<>();
 
   private volatile boolean firstVoteReported;
@@ -133,7 +134,9 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private SeatStatus.Roster roster = SeatStatus.Roster.UNKNOWN;
   private volatile SeatStatus status;
   private volatile Optional<String> server = Optional.empty();
-  private volatile MemberHeights heights = new MemberHeights(clock);
+  private volatile List<UpgradeCertificate> certificates = List.of();
+  private volatile Optional<String> upgradeObstacle = Optional.empty();
+  private final MemberHeights heights = new MemberHeights(clock);
   private volatile List<ListenAddress> addresses = List.of();
   private volatile Optional<Listed> self = Optional.empty();
   private volatile List<Listed> listed = List.of();
@@ -191,20 +194,28 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     return status;
   }
 
-  /**
-   * Creates and returns an empty tracker of the heights that the committee members have reached.
-   * The poller writes the tracker's heights into this machine's heartbeat. Call this each time the
-   * process starts its node, whether as a standby or to sign. The new tracker replaces the previous
-   * one.
-   */
-  public MemberHeights nextHeights() {
+  /** Returns the tracker that the node fills, and from which the heartbeats are made. */
+  public MemberHeights heights() {
+    return heights;
+  }
+
+  /** Returns the upgrade certificates that the holders have stored, unverified. */
+  public List<UpgradeCertificate> certificates() {
+    return certificates;
+  }
+
+  /** Forgets the duties and the troubles of the node's last term, which must have ended. */
+  public void newTerm() {
     heights.votes().forEach((chain, voted) -> formerVotes.put(chain, voted.last()));
-    heights = heights.next();
-    heights.setCluster(identity.keys());
+    heights.newTerm();
     firstVoteReported = false;
     lack = Optional.empty();
     diskFailure = Optional.empty();
-    return heights;
+  }
+
+  /** Records why this standby could not continue the holder's upgrade, or that it could. */
+  public void cannotUpgrade(Optional<String> reason) {
+    upgradeObstacle = reason;
   }
 
   /** Returns whether a machine of the validator is running, as of the last poll. */
@@ -250,6 +261,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     Optional<String> why =
         whyUnfit()
             .or(() -> diskFailure)
+            .or(() -> upgradeObstacle)
             .or(
                 () ->
                     lack.filter(last -> last.heights().equals(heights.heights())).map(Lack::reason))
@@ -635,9 +647,8 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     holderHeights =
         poll.holder().map(MachineRow::heights).orElse(Map.of()).entrySet().stream()
             .collect(Collectors.toMap(chain -> Hash.ofHex(chain.getKey()), Map.Entry::getValue));
-    MemberHeights now = heights;
-    if (!now.holderChains().equals(holderHeights.keySet())) {
-      now.setHolderChains(holderHeights.keySet(), session.certificates());
+    if (!olderHolderHeights.keySet().containsAll(holderHeights.keySet())) {
+      certificates = session.certificates();
     }
     if (status.held()) {
       session.forgetStoredBlocks(heartbeats.silentFor(ABSENCE));

@@ -4,7 +4,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
@@ -14,15 +13,14 @@ import org.alphadelta.core.chain.NetworkId;
  * @param follows whether the operator allows following upgrades ({@code adn.genesis.follow})
  * @param validator this node's validator, if any
  * @param runs tests whether this build can run a network
- * @param holderRuns tests whether the machine that holds this cluster's seat runs a pair. A standby
- *     learns from that where its operator has taken the validator.
+ * @param cluster is present on a cluster's machine
  * @param isArchive whether this process only serves chains that its home has left
  */
 public record FollowRule(
     boolean follows,
     Optional<ValidatorId> validator,
     Predicate<NetworkId> runs,
-    Predicate<GenesisPairId> holderRuns,
+    Optional<ClusterLine> cluster,
     boolean isArchive) {
 
   /** Returns whether the committee has this node's validator, with whichever key. */

@@ -75,6 +75,11 @@ public final class GenesisState {
         .isPresent();
   }
 
+  /** Returns the accepted pair of the latest generation. */
+  public Optional<GenesisPairId> newest() {
+    return accepted.values().stream().map(GenesisEvent::pair).max(GenesisPairId.BY_SUCCESSION);
+  }
+
   public DoubleAttestations contradictions() {
     return contradictions;
   }

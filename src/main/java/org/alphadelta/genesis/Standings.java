@@ -18,7 +18,7 @@ import org.alphadelta.ledger.ChainHead;
  * cannot run the new network. A Yes, {@code adn upgrade follow} and a pin file of a later
  * generation each override these. A recovery on later chains overrides the first.
  *
- * @param keys this process's validator keys; empty on an observer and on a standby machine
+ * @param keys the keys of this node's validator, whether or not it may sign now
  * @param current the verified pair to which the node has moved last, if any
  */
 public record Standings(
@@ -92,7 +92,6 @@ public record Standings(
       boolean swaps =
           holdsKeyIn(upgrade.committee()) && works.test(UpgradeCertificates.source(upgrade));
       if (isRecoveredBeyond(upgrades.subList(i, upgrades.size()), works)
-          || followsHolder(upgrades.subList(i, upgrades.size()))
           || (!swaps && follows(upgrade.terms()) && !stays(upgrade))) {
         joined = i + 1;
       } else if (!hasSwapped(upgrade, works)) {
@@ -104,6 +103,7 @@ public record Standings(
 
   /**
    * An operator who recovers a stayer into an empty home chooses its chains by naming their nodes.
+   * A cluster's machine likewise joins the chains to which its stayer has followed.
    */
   private boolean isRecoveredBeyond(List<UpgradeCertificate> rest, Predicate<GenesisPairId> works) {
     UpgradeCertificate first = rest.getFirst();
@@ -111,21 +111,6 @@ public record Standings(
         && rule.runs().test(first.terms().targetNetwork())
         && !works.test(UpgradeCertificates.source(first))
         && rest.stream().map(one -> UpgradeCertificates.successor(one.terms())).anyMatch(works);
-  }
-
-  /**
-   * Returns whether this is a standby machine whose validator had stayed at the first of these
-   * upgrades, and has followed since.
-   */
-  private boolean followsHolder(List<UpgradeCertificate> upgrades) {
-    UpgradeCertificate first = upgrades.getFirst();
-    return keys.isEmpty()
-        && stays(first)
-        && rule.runs().test(first.terms().targetNetwork())
-        && (of(UpgradeCertificates.source(first)) == Standing.LEFT
-            || upgrades.stream()
-                .map(one -> UpgradeCertificates.successor(one.terms()))
-                .anyMatch(rule.holderRuns()));
   }
 
   /** A recovery can give a stayer a signing state for chains to which it has never moved. */
@@ -144,11 +129,14 @@ public record Standings(
 
   /**
    * A replaced validator shares its identity with its replacement, so the identity counts only
-   * where the keys are unknown: on a standby machine, and until a remote signer has named them.
+   * where the keys are unknown: on a cluster's machine, which may lack a rotated key, and until a
+   * remote signer has named them.
    */
   private boolean stays(GenesisPairId source, Committee stayers) {
+    boolean mayLackKey = rule.cluster().filter(line -> !line.isReplaced()).isPresent();
     boolean areKeysUnknown =
-        keys.map(own -> own.mayBeIncomplete() && of(source) != Standing.LEFT).orElse(true);
+        keys.map(own -> (own.mayBeIncomplete() || mayLackKey) && of(source) != Standing.LEFT)
+            .orElse(true);
     return holdsKeyIn(stayers) || (areKeysUnknown && rule.isIn(stayers));
   }
 

@@ -11,7 +11,6 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.Standing;
-import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.store.chain.ChainDirectory;
@@ -23,7 +22,6 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
-import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.genesis.GenesisFiles;
 import org.alphadelta.store.genesis.GenesisSummary;
 
@@ -138,21 +136,6 @@ public record LeftChains(Disk disk, HomeLayout home) {
         .map(id -> new Stored(id, home))
         .filter(pair -> !isGone(pair))
         .forEach(this::delete);
-  }
-
-  /**
-   * Gives a cluster machine's standby role the certificates that lead past the dropped chains. If
-   * the machine held the seat in those upgrades, that role would otherwise start on the dropped
-   * chains.
-   */
-  public void informStandby() {
-    CertificateStore standby = new CertificateStore(disk, home.follower());
-    for (GenesisPairId dropped : ChainDirectory.dropped(disk, home)) {
-      new CertificateStore(disk, home)
-          .all().stream()
-              .filter(upgrade -> !UpgradeCertificates.source(upgrade).isLaterThan(dropped))
-              .forEach(standby::keep);
-    }
   }
 
   /** Joiners verify certificates with these files, which only an open chain would write again. */

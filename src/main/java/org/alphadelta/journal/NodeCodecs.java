@@ -56,10 +56,7 @@ final class NodeCodecs {
           new EventCodec<>(
               "node.stopped.1",
               NodeStopped.class,
-              e ->
-                  e.goesOn()
-                      ? "The node restarts within its process: " + e.cause() + "."
-                      : "Stopped with exit code " + e.exitCode() + ": " + e.reason() + "."),
+              e -> "Stopped with exit code " + e.exitCode() + ": " + e.reason() + "."),
           new EventCodec<>(
               "node.sign-state-created.1",
               SignStateCreated.class,

@@ -88,22 +88,8 @@ public sealed interface NodeEvent extends Canonical {
    */
   record NodeStopped(@Field(1) int exitCode, @Field(2) String reason) implements NodeEvent {
 
-    /** Begins the reason if only the node restarts, because its machine takes or loses the seat. */
-    public static final String GOES_ON = "the process goes on: ";
-
-    public static final String TAKING_SEAT = GOES_ON + "taking the seat";
-
     public NodeStopped {
       reason = cut(reason);
-    }
-
-    public boolean goesOn() {
-      return reason.startsWith(GOES_ON);
-    }
-
-    /** Returns the reason without {@link #GOES_ON}. */
-    public String cause() {
-      return goesOn() ? reason.substring(GOES_ON.length()) : reason;
     }
   }
 

@@ -305,7 +305,7 @@ public final class Pairs {
   /** Returns the standings of a node that runs {@code pair} and follows no upgrade by itself. */
   public static Standings staying(GenesisPair pair) {
     return new Standings(
-        new FollowRule(false, Optional.empty(), any -> true, other -> false, false),
+        new FollowRule(false, Optional.empty(), any -> true, Optional.empty(), false),
         Optional.empty(),
         pins(pair),
         Optional.of(pair.id()));

@@ -20,13 +20,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
-import org.alphadelta.actor.Stop;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.config.NodeConfig;
-import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,16 +68,6 @@ class NodeShutdownTest {
 
     Adn.Outcome journal = Adn.run("journal", "show", "--home", home.toString());
     assertThat(journal.out()).contains("Stopped with exit code " + exitCode + ": " + why);
-  }
-
-  @Test
-  void aFencedNodeDoesNotTryToJournalItsStop() throws Exception {
-    NodeProcess node = node(home, new CompletableFuture<>());
-    node.fence();
-    node.end(new Stop(0, "fenced"));
-    assertThat(run(node)).isZero();
-    assertThat(Adn.run("journal", "show", "--home", home.toString()).out())
-        .doesNotContain("fenced");
   }
 
   /** A leftover watchdog could halt the test JVM during another test's garbage collection. */
@@ -151,7 +139,7 @@ class NodeShutdownTest {
     return new NodeProcess(
         new NodeProcess.Definition(context, config, HomeFiles.pins(config)),
         new NodeProcess.Keys(HomeFiles.nodeKey(config), Optional.empty()),
-        NodeStorage.local(new FileDisk(), home),
+        Optional.empty(),
         NodeWiring.standard(),
         journaling -> upgrades);
   }

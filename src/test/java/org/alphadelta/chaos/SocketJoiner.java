@@ -18,7 +18,6 @@ import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.genesis.GenesisFetcher;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.peer.HeapShare;
-import org.alphadelta.actor.peer.KnownEndpoints;
 import org.alphadelta.actor.peer.PeerInterceptor;
 import org.alphadelta.actor.peer.PeerSettings;
 import org.alphadelta.actor.peer.SentrySettings;
@@ -63,7 +62,7 @@ public final class SocketJoiner implements AutoCloseable {
         GenesisFetcher.create(
             new GenesisFetcher.Joiner(
                 environment,
-                new FollowRule(true, Optional.empty(), network -> true, other -> false, false),
+                new FollowRule(true, Optional.empty(), network -> true, Optional.empty(), false),
                 snapshots ? GenesisFetcher.Start.SNAPSHOT : GenesisFetcher.Start.GENESIS,
                 1),
             ActorSystemRun.journaling(),
@@ -82,7 +81,6 @@ public final class SocketJoiner implements AutoCloseable {
         Optional.empty(),
         dialed,
         SentrySettings.NONE,
-        new KnownEndpoints(),
         new HeapShare(1L << 30, 40, peers.size() + 1),
         Duration.ofSeconds(30),
         Duration.ofSeconds(60),

@@ -60,7 +60,7 @@ class StandingsTest {
             follows,
             key == 0 ? Optional.empty() : Optional.of(new ValidatorId(Actors.v(key))),
             network -> runsMainnet || network != NetworkId.MAINNET,
-            other -> false,
+            Optional.empty(),
             false);
     assertThat(
             standings(rule, key, Optional.empty())
@@ -70,17 +70,19 @@ class StandingsTest {
   }
 
   @Test
-  void aStandbyFollowsOnceItsValidatorHas() {
-    GenesisPairId target = FIRST.target().id();
-    FollowRule stays = following(4);
-    FollowRule moved =
-        new FollowRule(false, stays.validator(), stays.runs(), target::equals, false);
-
-    assertThat(standings(stays, 0, Optional.empty()).joined(LINE, any -> false))
-        .isEqualTo(LINE.first(0));
-    assertThat(standings(moved, 0, Optional.empty()).joined(LINE, any -> false))
-        .isEqualTo(LINE.first(1));
-    assertThat(standings(stays, 0, Optional.of(target)).joined(LINE, any -> false)).isEqualTo(LINE);
+  void aMachineWithoutItsValidatorsKeyStaysUnlessTheValidatorWasReplaced() {
+    record Line(boolean isReplaced, List<UpgradeCertificate> certificates) implements ClusterLine {
+      @Override
+      public boolean hasMovedTo(GenesisPairId pair) {
+        return false;
+      }
+    }
+    for (boolean isReplaced : List.of(false, true)) {
+      FollowRule rule =
+          Records.with(following(4), "cluster", Optional.of(new Line(isReplaced, List.of())));
+      assertThat(standings(rule, 9, Optional.empty()).joined(LINE, any -> false))
+          .isEqualTo(isReplaced ? LINE : LINE.first(0));
+    }
   }
 
   private static FollowRule following(int validator) {
@@ -88,7 +90,7 @@ class StandingsTest {
         true,
         Optional.of(new ValidatorId(Actors.v(validator))),
         any -> true,
-        other -> false,
+        Optional.empty(),
         false);
   }
 
@@ -115,7 +117,7 @@ class StandingsTest {
     Optional<GenesisPairId> current = Optional.of(source.id());
     TestChains chains = Pairs.chains(source);
     FollowRule testnetOnly =
-        new FollowRule(false, Optional.empty(), any -> false, any -> false, false);
+        new FollowRule(false, Optional.empty(), any -> false, Optional.empty(), false);
     Standings sentry = standings(testnetOnly, 0, current);
     assertThat(sentry.stopsAtInvalidBlock(source.id(), chains.alpha)).isTrue();
 
@@ -125,7 +127,8 @@ class StandingsTest {
     assertThat(sentry.stopsAtInvalidBlock(source.id(), chains.alpha)).isFalse();
     assertThat(standings(following(4), 4, current).stopsAtInvalidBlock(source.id(), chains.alpha))
         .isTrue();
-    FollowRule archive = new FollowRule(false, Optional.empty(), any -> false, any -> false, true);
+    FollowRule archive =
+        new FollowRule(false, Optional.empty(), any -> false, Optional.empty(), true);
     assertThat(sentry.endsAtSplit(source.id(), chains.alpha)).isFalse();
     assertThat(standings(archive, 0, current).endsAtSplit(source.id(), chains.alpha)).isTrue();
   }

@@ -181,7 +181,7 @@ class UpgradeAfterChangesTest {
     Succession line = new Succession(Pairs.pins(SOURCE), List.of(CERTIFICATE));
     FollowRule rule =
         new FollowRule(
-            true, Optional.of(new ValidatorId(v(2))), any -> true, other -> false, false);
+            true, Optional.of(new ValidatorId(v(2))), any -> true, Optional.empty(), false);
     Standings rotated =
         new Standings(
             rule, Optional.of(ValidatorKeys.of(Actors.pair(6))), line.pinned(), Optional.empty());

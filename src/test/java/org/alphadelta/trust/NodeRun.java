@@ -90,7 +90,7 @@ final class NodeRun {
             settings.follows(),
             settings.validator().map(ValidatorId::new),
             settings.pins().network()::equals,
-            other -> false,
+            Optional.empty(),
             false);
     configured =
         (int)

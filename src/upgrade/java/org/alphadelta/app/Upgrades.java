@@ -8,11 +8,13 @@ import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.config.Setting;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.inspect.verify.SemanticCheck;
 import org.alphadelta.journal.EventCodec;
 import org.alphadelta.swap.ChainSwap;
+import org.alphadelta.swap.StandbySwap;
 import org.alphadelta.swap.SuccessionCheck;
 import org.alphadelta.swap.SwapCodecs;
 import org.alphadelta.swap.cli.UpgradeCommand;
@@ -62,5 +64,16 @@ public final class Upgrades {
       Journaling journaling, Predicate<NetworkId> runs) {
     return (node, environment) ->
         Optional.of(ChainSwap.create(node, environment, journaling, runs));
+  }
+
+  /** Returns the factory of a standby's upgrade actor. */
+  static UpgradeProtocol.Upgrades following(
+      UpgradeProtocol.Holder holder, Predicate<NetworkId> runs) {
+    return (node, environment) -> Optional.of(StandbySwap.create(node, environment, holder, runs));
+  }
+
+  /** Returns whether a validator's journal has the whole upgrade to a pair. */
+  static boolean hasCompleted(List<Journaled<?, ?>> journal, GenesisPairId target) {
+    return StandbySwap.hasCompleted(journal, target);
   }
 }

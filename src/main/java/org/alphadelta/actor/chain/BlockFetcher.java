@@ -226,8 +226,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private void compareClock(PublicKey validator, PeerMessage.ChainStatus status) {
     // A standby must judge its clock by the same validators as its holder does.
     // That of a sole validator has only the holder.
-    boolean isOwn =
-        head.committee().size() > 1 && (own.test(validator) || heights.isOwnCluster(validator));
+    boolean isOwn = head.committee().size() > 1 && own.test(validator);
     if (head.kind() == ChainKind.ALPHA && status.clockMillis() > 0 && !isOwn) {
       memberClocks.announced(validator, status.clockMillis(), wallClock.millis(), clock.millis());
     }

@@ -22,9 +22,7 @@ import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.ValidatorKeys;
-import org.alphadelta.genesis.UpgradeCertificate;
 
 /**
  * Tracks this node's height on each chain, and the heights that other validators have announced
@@ -128,46 +126,9 @@ public final class MemberHeights {
   private boolean hasNewVote;
   private boolean isReplaced;
   private boolean isClockWrong;
-  private Optional<ValidatorKeys> cluster = Optional.empty();
-
-  /** The genesis hashes of the chains that the machine with this cluster's seat runs. */
-  private Set<Hash> holderChains = Set.of();
-
-  /** The validator's certificates, from when the holder opens a chain until the node takes them. */
-  private Optional<List<UpgradeCertificate>> holderUpgrades = Optional.empty();
 
   public MemberHeights(MonotonicClock clock) {
     this.clock = clock;
-  }
-
-  public synchronized Set<Hash> holderChains() {
-    return holderChains;
-  }
-
-  /** Records the holder's chains, by genesis hash, and the certificates that lead to them. */
-  public synchronized void setHolderChains(Set<Hash> now, List<UpgradeCertificate> upgrades) {
-    if (!holderChains.containsAll(now)) {
-      holderUpgrades = Optional.of(upgrades);
-    }
-    holderChains = Set.copyOf(now);
-  }
-
-  public synchronized boolean holderRuns(GenesisPairId pair) {
-    return holderChains.contains(pair.alpha());
-  }
-
-  /** Returns the validator's certificates if the holder has opened a chain since the last call. */
-  public synchronized Optional<List<UpgradeCertificate>> pollHolderUpgrades() {
-    Optional<List<UpgradeCertificate>> news = holderUpgrades;
-    holderUpgrades = Optional.empty();
-    return news;
-  }
-
-  /** Returns the tracker for the next node of this process. It keeps no announcement. */
-  public synchronized MemberHeights next() {
-    MemberHeights next = new MemberHeights(clock);
-    next.isReplaced = isReplaced;
-    return next;
   }
 
   /** Forgets the votes and duties of the term that has ended. */
@@ -354,15 +315,6 @@ public final class MemberHeights {
       }
     }
     return Optional.empty();
-  }
-
-  /** Records the validator to whose cluster this machine belongs. */
-  public synchronized void setCluster(ValidatorKeys validator) {
-    cluster = Optional.of(validator);
-  }
-
-  synchronized boolean isOwnCluster(PublicKey member) {
-    return cluster.filter(keys -> keys.holds(member)).isPresent();
   }
 
   synchronized void setClockWrong(boolean isWrong) {

@@ -55,9 +55,6 @@ final class CachedGenesisCheck {
       }
       case GenesisCache.Valid(CachedGenesis cached) when isRetired(cached.pair().id()) ->
           afterNewPins(journal);
-      case GenesisCache.Valid(CachedGenesis cached)
-          when succession.isProvenToOtherRole(cached.pair().id()) ->
-          new Missing("the upgrade that leads to the cached genesis must be verified again");
       case GenesisCache.Valid(CachedGenesis cached) when succession.joins(cached.pair()) ->
           usable(cached, journal);
       case GenesisCache.Valid(CachedGenesis cached) ->
@@ -68,7 +65,7 @@ final class CachedGenesisCheck {
   /** A genesis that {@link #read} will not use need not be checked, and is not damaged. */
   private Optional<Rejection> damage(CachedGenesis cached) {
     GenesisPairId id = cached.pair().id();
-    if (isRetired(id) || succession.isProvenToOtherRole(id)) {
+    if (isRetired(id)) {
       return Optional.empty();
     }
     Pins pins = succession.pinsOf(id);

@@ -15,7 +15,6 @@ import org.alphadelta.genesis.Succession;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.store.chain.ChainPointer;
-import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.signing.FileSignState;
 
@@ -25,6 +24,7 @@ final class FollowedSuccession {
   private final FollowRule rule;
   private Succession proven;
   private Succession joined;
+  private GenesisState journal = GenesisState.EMPTY;
 
   FollowedSuccession(NodeEnvironment environment, FollowRule rule) {
     this.environment = environment;
@@ -37,7 +37,8 @@ final class FollowedSuccession {
    * Returns whether this node should now join another generation. That is an earlier one if a
    * certificate has been ruled out or disputed.
    */
-  boolean follow() {
+  boolean follow(GenesisState now) {
+    journal = now;
     proven = durable(environment.trust().get().line());
     Optional<GenesisPairId> before = joined.newest();
     Optional<GenesisPairId> current =
@@ -46,7 +47,9 @@ final class FollowedSuccession {
         environment
             .standings(rule, current)
             .joined(proven, pair -> works(pair) && !hasBegunAfter(pair));
-    if (next.certificates().size() >= joined.certificates().size()
+    // A cluster's machine gives up its search if it has carried out the upgrade meanwhile.
+    if (rule.cluster().isPresent()
+        || next.certificates().size() >= joined.certificates().size()
         || !proven.certificates().containsAll(joined.certificates())) {
       joined = next;
     }
@@ -58,13 +61,20 @@ final class FollowedSuccession {
    * them. A cluster's machine that was added after an upgrade needs no earlier genesis.
    */
   private boolean hasBegunAfter(GenesisPairId pair) {
-    return Stream.concat(
-            proven.certificates().stream().map(UpgradeCertificates::source),
-            proven.newest().stream())
-        .filter(one -> environment.disk().exists(environment.home().genesis(one)))
+    return pairs()
+        .filter(this::isInHome)
         .findFirst()
         .filter(first -> first.isLaterThan(pair) && works(first))
         .isPresent();
+  }
+
+  private Stream<GenesisPairId> pairs() {
+    return Stream.concat(
+        proven.certificates().stream().map(UpgradeCertificates::source), proven.newest().stream());
+  }
+
+  private boolean isInHome(GenesisPairId pair) {
+    return environment.disk().exists(environment.home().genesis(pair));
   }
 
   /** After a restart, only the certificates on disk can justify the cached genesis. */
@@ -100,10 +110,22 @@ final class FollowedSuccession {
   }
 
   /**
-   * Returns whether this validator has a signing state for the chain pair. Without one it cannot
-   * sign on these chains.
+   * Returns whether this node would carry out its validator's upgrade of a pair step by step. A
+   * cluster's machine does so, unless it has missed an upgrade and must fetch a later genesis.
    */
   private boolean works(GenesisPairId pair) {
+    return rule.cluster().isEmpty()
+        ? hasSignState(pair)
+        : (isInHome(pair) || isFetched(pair))
+            && pairs().filter(one -> one.isLaterThan(pair)).noneMatch(this::isFetched);
+  }
+
+  private boolean isFetched(GenesisPairId pair) {
+    return journal.hasAccepted(pair)
+        || (!isInHome(pair) && rule.cluster().orElseThrow().hasMovedTo(pair));
+  }
+
+  private boolean hasSignState(GenesisPairId pair) {
     return environment
         .keys()
         .map(
@@ -124,19 +146,6 @@ final class FollowedSuccession {
 
   boolean joins(GenesisPair pair) {
     return joined.pins().areOf(pair.id());
-  }
-
-  /**
-   * Returns whether only this cluster machine's other role has the certificate that leads to a
-   * pair. Holder and standby share a genesis cache, but not their certificates.
-   */
-  boolean isProvenToOtherRole(GenesisPairId pair) {
-    HomeLayout own = environment.home();
-    HomeLayout other = own.equals(own.follower()) ? new HomeLayout(own.root()) : own.follower();
-    return proven.until(pair).isEmpty()
-        && new CertificateStore(environment.disk(), other)
-            .all().stream()
-                .anyMatch(one -> UpgradeCertificates.successor(one.terms()).equals(pair));
   }
 
   /** Returns the proven pins of a pair's generation, or else those of the pin file. */

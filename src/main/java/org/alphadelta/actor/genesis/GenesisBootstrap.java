@@ -103,6 +103,7 @@ final class GenesisBootstrap {
   private final Links links;
   private final NodeEnvironment environment;
   private final FollowedSuccession succession;
+  private final GenesisAcceptance acceptance;
   private final GenesisSearch search;
   private final AwaitedState state;
   private final ActorRef<InheritanceFound> inheritances;
@@ -123,6 +124,12 @@ final class GenesisBootstrap {
     this.links = links;
     this.environment = joiner.environment();
     this.succession = new FollowedSuccession(environment, joiner.rule());
+    // In a cluster, HolderGenesis does the part that needs the keys.
+    this.acceptance =
+        new GenesisAcceptance(
+            joiner.rule().cluster().isEmpty()
+                ? environment
+                : environment.withKeys(Optional.empty()));
     this.search = new GenesisSearch(environment.pins());
     this.state =
         new AwaitedState(
@@ -137,7 +144,7 @@ final class GenesisBootstrap {
     return switch (command) {
       case GenesisFetcher.Begin begin -> begin(journal);
       case GenesisFetcher.TickDue due -> tick(journal);
-      case GenesisFetcher.Reconsider changed -> Step.run(this::reconsider);
+      case GenesisFetcher.Reconsider changed -> reconsider(journal);
       case GenesisFetcher.Event(PeerConnection.Event event) -> Step.run(() -> onEvent(event));
       case GenesisFetcher.Checked(CheckedAttestations checked) -> checked(journal, checked);
       case GenesisFetcher.Accuse(DoubleAttestation evidence) ->
@@ -162,7 +169,7 @@ final class GenesisBootstrap {
     journal
         .accepted(environment.pins().network(), environment.pins().generation())
         .ifPresent(event -> environment.trust().update(known -> known.accepted(event.pair())));
-    succession.follow();
+    succession.follow(journal);
     search.begin(succession.joined());
     accused(journal);
     return switch (new CachedGenesisCheck(environment, succession).read(journal)) {
@@ -280,7 +287,7 @@ final class GenesisBootstrap {
 
   private Step polled(GenesisState journal, Verified genesis) {
     phase = new Searching();
-    if (succession.follow()) {
+    if (succession.follow(journal)) {
       return Step.run(this::retarget);
     }
     return environment.trust().get().dispute(genesis.pair().id()).isEmpty()
@@ -290,7 +297,7 @@ final class GenesisBootstrap {
 
   private Step accept(GenesisState journal, Verified genesis) {
     phase = new Accepting(genesis);
-    return switch (new GenesisAcceptance(environment).accept(genesis, journal)) {
+    return switch (acceptance.accept(genesis, journal)) {
       case GenesisAcceptance.Refused(String reason) -> Step.run(() -> stop(reason));
       case GenesisAcceptance.Postponed(String reason) -> {
         LogCode.SIGNER_AWAITED.log("cannot attest the genesis yet: {}", reason);
@@ -337,10 +344,16 @@ final class GenesisBootstrap {
     missing.forEach(this::fetchState);
   }
 
-  private void reconsider() {
-    if (!(phase instanceof Starting || phase instanceof Stopped) && succession.follow()) {
-      retarget();
+  private Step reconsider(GenesisState journal) {
+    if (phase instanceof Starting || phase instanceof Stopped || !succession.follow(journal)) {
+      return Step.NONE;
     }
+    // A search for a later genesis may have begun in place of the cached one.
+    return running.isEmpty()
+            && phase instanceof Searching
+            && journal.newest().filter(succession.joined().pins()::areOf).isPresent()
+        ? begin(journal)
+        : Step.run(this::retarget);
   }
 
   private void retarget() {

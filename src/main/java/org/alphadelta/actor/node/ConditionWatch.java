@@ -3,7 +3,9 @@ package org.alphadelta.actor.node;
 import akka.actor.typed.ActorRef;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.health.ConditionTracker;
 import org.alphadelta.actor.health.ConditionTracker.Change;
@@ -31,49 +33,60 @@ final class ConditionWatch {
   static final Duration INTERVAL = Duration.ofSeconds(1);
 
   private final ConditionTracker tracker = new ConditionTracker();
-  private final ActorRef<NodeJournal.Command> journal;
+  private final Outbox machine;
   private final NodeFeed feed;
   private final MonotonicClock clock;
-  private final boolean signs;
+  private final Map<String, NodeEvent> lasting = new LinkedHashMap<>();
+  private Optional<Outbox> validator = Optional.empty();
 
   /**
-   * The events that wait until the journal can be written. The node or its right to sign ends soon
-   * if that time does not come, and the tracker limits their rate.
+   * The events that wait until a journal can be written, because a report must not cause a failed
+   * write. The node or its term ends soon if that time does not come, and the tracker limits their
+   * rate.
    */
-  private final List<NodeEvent> unwritten = new ArrayList<>();
+  private record Outbox(ActorRef<NodeJournal.Command> journal, List<NodeEvent> unwritten) {
+    void add(List<NodeEvent> events, boolean canWrite) {
+      unwritten.addAll(events);
+      if (canWrite && !unwritten.isEmpty()) {
+        journal.tell(new NodeJournal.Happened(List.copyOf(unwritten)));
+        unwritten.clear();
+      }
+    }
+  }
 
   ConditionWatch(NodeSetup setup, ActorRef<NodeJournal.Command> journal, NodeFeed feed) {
     this.feed = feed;
-    this.journal = journal;
+    this.machine = new Outbox(journal, new ArrayList<>());
     this.clock = setup.peers().ticks();
-    this.signs = setup.environment().validator().isPresent();
+  }
+
+  /** While this machine holds the seat, its conditions are the validator's too. */
+  void shareWith(Optional<ActorRef<NodeJournal.Command>> journal) {
+    validator = journal.map(to -> new Outbox(to, new ArrayList<>(lasting.values())));
   }
 
   /** Evaluates the facts, and returns the active conditions. */
   List<Condition> update(Facts facts, ValidatorNames names) {
+    List<NodeEvent> events = new ArrayList<>();
     for (Change change : tracker.update(facts, clock.millis())) {
       log(change, names);
-      unwritten.add(event(change));
+      events.add(event(change));
+      switch (events.getLast()) {
+        case NodeEvent.ConditionStarted started -> lasting.put(started.key(), started);
+        case NodeEvent.ConditionEnded ended -> lasting.remove(ended.key());
+        default -> {}
+      }
     }
-    if (!unwritten.isEmpty() && canJournal(facts)) {
-      journal.tell(new NodeJournal.Conditions(List.copyOf(unwritten)));
-      unwritten.clear();
-    }
+    boolean hasRoom =
+        facts.machine().volumes().stream()
+            .allMatch(volume -> volume.freeMib() >= FreeSpaceCheck.FLOOR_MIB);
+    machine.add(events, hasRoom && facts.machine().hang().isEmpty());
+    validator.ifPresent(
+        shared ->
+            shared.add(events, hasRoom && facts.seat().flatMap(Facts.Seat::trouble).isEmpty()));
     List<Condition> active = tracker.active();
     feed.evaluated(active, facts.nowMillis());
     return active;
-  }
-
-  /**
-   * A failed or hung write stops the node, and a report must not cause that. The journal of the
-   * machine that signs for a clustered validator is in the database.
-   */
-  private boolean canJournal(Facts facts) {
-    boolean isInDatabase = signs && facts.seat().isPresent();
-    return (isInDatabase || facts.machine().hang().isEmpty())
-        && !(signs && facts.seat().flatMap(Facts.Seat::trouble).isPresent())
-        && facts.machine().volumes().stream()
-            .allMatch(volume -> volume.freeMib() >= FreeSpaceCheck.FLOOR_MIB);
   }
 
   private static NodeEvent event(Change change) {

@@ -23,7 +23,6 @@ import org.alphadelta.actor.chain.Mempool;
 import org.alphadelta.actor.chain.TransactionRelay;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.genesis.ServedGenesis;
-import org.alphadelta.actor.governance.Governor;
 import org.alphadelta.consensus.message.Offence;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
@@ -208,7 +207,7 @@ public final class LiveNode implements NodePort {
 
   @Override
   public CompletionStage<CommandResult> castVote(Hash proposal, Ballot ballot) {
-    return ask(services.governor(), replyTo -> new Governor.Cast(proposal, ballot, replyTo));
+    return ask(replyTo -> new NodeQueries.Cast(proposal, ballot, replyTo));
   }
 
   @Override

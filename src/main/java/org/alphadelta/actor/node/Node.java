@@ -18,27 +18,22 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.Stop;
-import org.alphadelta.actor.UpgradeProtocol;
+import org.alphadelta.actor.Term;
 import org.alphadelta.actor.Watchdog;
 import org.alphadelta.actor.chain.ChainPair;
-import org.alphadelta.actor.chain.EvidenceKeeper;
 import org.alphadelta.actor.chain.OpenRelays;
 import org.alphadelta.actor.genesis.GenesisFetcher;
 import org.alphadelta.actor.genesis.GenesisStore;
-import org.alphadelta.actor.governance.CertificateAssembler;
-import org.alphadelta.actor.governance.ChangeVoter;
-import org.alphadelta.actor.governance.Governor;
-import org.alphadelta.actor.governance.Ratifier;
 import org.alphadelta.actor.peer.mesh.PeerChange;
 import org.alphadelta.actor.peer.mesh.PeerLog;
 import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.genesis.ClusterLine;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.log.LogCode;
@@ -51,7 +46,8 @@ import org.alphadelta.store.disk.Underway;
  * earlier chain pairs.
  *
  * <p>{@link StartGate} lists the conditions for the start, and {@link NodePhase} lists the phases
- * and their transitions. When a child actor fails, the node stops with the matching exit code.
+ * and their transitions. {@link TermSwitch} runs the actors that decide for the validator. When a
+ * child actor fails, the node stops with the matching exit code.
  */
 public final class Node extends AbstractOnMessageBehavior<Node.Command> {
 
@@ -66,7 +62,6 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   /** Actors that live as long as the node, whichever chain pair it runs. */
   public record Services(
       ActorRef<Peers.Command> peers,
-      ActorRef<Governor.Command> governor,
       ActorRef<GenesisStore.Command> genesisStore,
       OpenRelays relays,
       NodeMetrics metrics,
@@ -80,20 +75,27 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
 
   private record FromPeers(PeerChange change) implements Command {}
 
-  private record FromGovernor(Governor.Notification notification) implements Command {}
+  /** Send this only when {@link EndTerm} has finished. */
+  public record BeginTerm(Term term) implements Command {}
 
-  private record FromRatifier(Ratifier.Notification notification) implements Command {}
+  /**
+   * Ends the running term, if any. {@code then} runs in this actor once nothing of it can write any
+   * more.
+   *
+   * @param isFenced whether the seat is already lost, so that its journal would refuse the reason
+   */
+  public record EndTerm(String reason, boolean isFenced, Runnable then) implements Command {}
 
-  private record FromUpgrade(UpgradeProtocol.Notification notification) implements Command {}
+  /** A pair has closed the signing files of the last term. */
+  record Detached() implements Command {}
 
-  private record FromFetcher(GenesisFetcher.Notification notification) implements Command {}
+  record FromTerm(LocalMessage notification) implements Command {}
 
-  /** A parameter file that a running upgrade was waiting for has been fetched and stored. */
-  private record Fetched(GenesisStore.Stored stored) implements Command {}
+  record FromFetcher(GenesisFetcher.Notification notification) implements Command {}
 
-  private record FromGenesisStore(GenesisStore.Notification notification) implements Command {}
+  record FromGenesisStore(GenesisStore.Notification notification) implements Command {}
 
-  private record FromKeeper(EvidenceKeeper.Notification notification) implements Command {}
+  private record KeysChanged() implements Command {}
 
   record FromPair(ChainPair.Notification notification) implements Command {}
 
@@ -115,10 +117,10 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   private final NodeFeed feed = new NodeFeed();
   private final NodeQueries queries;
   private final PairLauncher launcher;
-  private final DeferredUpgradeCommands deferred = new DeferredUpgradeCommands();
-  private final ActorRef<GenesisStore.Stored> fetched;
+  private final TermSwitch terms;
   private final Runnable unsubscribe;
   private String loggedProgress = "";
+  private List<UpgradeCertificate> ofCluster = List.of();
   private boolean failed;
 
   /**
@@ -145,29 +147,19 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
         Adapter.toTyped(Persistence.get(context.getSystem()).journalFor("", ConfigFactory.empty())),
         new JournalStopped());
     this.board = new StatusBoard(setup);
-    this.children =
-        NodeChildren.spawn(
-            context,
-            setup,
-            new NodeChildren.Listeners(
-                context.messageAdapter(GenesisStore.Notification.class, FromGenesisStore::new),
-                context.messageAdapter(GenesisFetcher.Notification.class, FromFetcher::new),
-                context.messageAdapter(Governor.Notification.class, FromGovernor::new),
-                context.messageAdapter(Ratifier.Notification.class, FromRatifier::new),
-                context.messageAdapter(UpgradeProtocol.Notification.class, FromUpgrade::new),
-                context.messageAdapter(EvidenceKeeper.Notification.class, FromKeeper::new)));
+    this.children = NodeChildren.spawn(context, setup);
     children
         .peers()
         .tell(new Peers.Report(context.messageAdapter(PeerChange.class, FromPeers::new)));
-    this.fetched = context.messageAdapter(GenesisStore.Stored.class, Fetched::new);
-    this.queries =
-        new NodeQueries(
-            context, children, pairs, board, new ConditionWatch(setup, children.journal(), feed));
-    this.launcher = new PairLauncher(context, setup, children, pairs, this::runDeferred);
-    this.unsubscribe =
-        setup
-            .environment()
-            .onKeyChange(() -> children.fetcher().tell(new GenesisFetcher.Reconsider()));
+    ConditionWatch conditions = new ConditionWatch(setup, children.journal(), feed);
+    this.launcher = new PairLauncher(context, setup, children, pairs);
+    this.terms =
+        new TermSwitch(
+            new RunningTerm.Machine(context, setup, children, pairs, launcher, board), conditions);
+    this.queries = new NodeQueries(context, children, terms, pairs, board, conditions);
+    terms.begin(setup.firstTerm());
+    ActorRef<Command> self = context.getSelf();
+    this.unsubscribe = setup.environment().onKeyChange(() -> self.tell(new KeysChanged()));
     this.nextEvaluation = Underway.actor("node");
   }
 
@@ -177,12 +169,15 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       unsubscribe.run();
       nextEvaluation.close();
     }
-    if (signal instanceof ChildFailed failure) {
-      return failed(Stop.of(failure.getRef().path().name(), failure.getCause()));
+    if (signal instanceof Terminated gone) {
+      String name = gone.getRef().path().name();
+      Stop why =
+          gone instanceof ChildFailed failure
+              ? Stop.of(name, failure.getCause())
+              : new Stop(ExitCode.FAILURE, name + " stopped unexpectedly");
+      return terms.stopped(gone.getRef(), why) ? this : failed(why);
     }
-    return signal instanceof Terminated gone
-        ? failed(new Stop(ExitCode.FAILURE, gone.getRef().path().name() + " stopped unexpectedly"))
-        : Behaviors.unhandled();
+    return Behaviors.unhandled();
   }
 
   private Behavior<Command> failed(Stop why) {
@@ -203,7 +198,11 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       nextEvaluation = Underway.actor("node");
     }
     boolean question =
-        command instanceof Asked || command instanceof AskServices || command instanceof Ending;
+        command instanceof Asked
+            || command instanceof AskServices
+            || command instanceof Ending
+            || command instanceof EndTerm
+            || command instanceof Detached;
     if (failed && (!question || command instanceof Asked(NodeQueries.Evaluate due))) {
       return this;
     }
@@ -217,7 +216,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   private Behavior<Command> handle(Command command) {
     switch (command) {
       case Asked(NodeQueries.Evaluate due) -> {
-        setup.chains().heights().pollHolderUpgrades().ifPresent(this::followHolder);
+        setup.follow().cluster().ifPresent(this::followHolder);
         queries.answer(due);
       }
       case Asked asked -> queries.answer(asked.query());
@@ -226,7 +225,6 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
               .tell(
                   new Services(
                       children.peers(),
-                      children.governor(),
                       children.genesisStore(),
                       children.relays(),
                       setup.environment().metrics(),
@@ -241,9 +239,14 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
         new PeerLog(board.network(), board.names()).log(change);
         feed.peers().add(change);
       }
-      case FromGovernor from -> onGovernor(from.notification());
-      case FromRatifier from -> onRatifier(from.notification());
-      case FromUpgrade from -> onUpgrade(from.notification());
+      case BeginTerm(Term term) -> terms.begin(term);
+      case EndTerm end -> terms.end(end);
+      case Detached pair -> terms.detached();
+      case FromTerm from -> terms.running().ifPresent(term -> term.on(from.notification()));
+      case KeysChanged changed -> {
+        children.fetcher().tell(new GenesisFetcher.Reconsider());
+        terms.running().ifPresent(RunningTerm::genesisChanged);
+      }
       case FromFetcher from -> onFetcher(from.notification());
 
       case FromGenesisStore from -> onGenesisStore(from.notification());
@@ -253,71 +256,18 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
         launcher.migrators().progressed(progress);
       }
       case ClosingFound(Hash source) -> launcher.migrators().closed(source);
-      case Fetched file -> children.retryUpgrade(UpgradeProtocol.Occasion.PARAMETERS);
-      case FromKeeper from -> board.kept(from.notification());
     }
     return this;
   }
 
   /** A standby's peers may lack the certificates, as sentries with a newer pin file do. */
-  private void followHolder(List<UpgradeCertificate> upgrades) {
-    children.genesisStore().tell(new GenesisStore.Certified(upgrades));
+  private void followHolder(ClusterLine cluster) {
+    if (!ofCluster.equals(cluster.certificates())) {
+      ofCluster = cluster.certificates();
+      children.genesisStore().tell(new GenesisStore.Certified(ofCluster));
+    }
     children.fetcher().tell(new GenesisFetcher.Reconsider());
-  }
-
-  private void onGovernor(Governor.Notification notification) {
-    switch (notification) {
-      case Governor.Recovered recovered -> launcher.update(StartGate::governorRecovered);
-      case Governor.Warnings(List<String> sentences) -> board.proposals(sentences);
-    }
-  }
-
-  private void onRatifier(Ratifier.Notification notification) {
-    switch (notification) {
-      case Ratifier.Recovered recovered -> launcher.update(StartGate::ratifierRecovered);
-    }
-  }
-
-  private void onUpgrade(UpgradeProtocol.Notification notification) {
-    if (deferred.waits(notification, pairs.current().isPresent())) {
-      deferred.keep(notification);
-      return;
-    }
-    switch (notification) {
-      case UpgradeProtocol.Recovered recovered -> launcher.upgradeRecovered(recovered.current());
-      case UpgradeProtocol.RetireSource retire -> {
-        children.assembler().tell(new CertificateAssembler.Left(retire.source()));
-        leave(retire.source(), retire.height());
-      }
-      case UpgradeProtocol.StartAlpha start -> {
-        launcher.startAlpha(start.pair(), start.attestation().stream().toList());
-      }
-      case UpgradeProtocol.StartDelta start ->
-          pairs.of(start.pair()).ifPresent(pair -> pair.tell(new ChainPair.StartDelta()));
-      case UpgradeProtocol.FetchParameters fetch ->
-          children.genesisStore().tell(new GenesisStore.Fetch(fetch.cid(), fetched));
-      case UpgradeProtocol.FindClosing find -> launcher.migrators().findClosing(find.target());
-      case UpgradeProtocol.Progress progress -> board.upgrade(progress);
-      case UpgradeProtocol.Foreseen foreseen -> board.foreseen(foreseen);
-      case UpgradeProtocol.NoUpgrade none -> board.noUpgrade();
-      case UpgradeProtocol.HandOver over ->
-          HandoverExit.schedule(getContext(), setup, children.peers(), over.proposal());
-    }
-  }
-
-  private void runDeferred() {
-    deferred.take().forEach(this::onUpgrade);
-  }
-
-  private void leave(GenesisPairId source, long height) {
-    pairs.retire(source, height);
-    pairs
-        .of(source)
-        .ifPresent(
-            pair -> {
-              deferred.leaves(source);
-              pair.tell(new ChainPair.LeaveAlpha(height));
-            });
+    terms.running().ifPresent(RunningTerm::recallChoice);
   }
 
   private void onFetcher(GenesisFetcher.Notification notification) {
@@ -338,6 +288,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       case GenesisFetcher.Contradicted contradicted ->
           setup.stop().accept(new Stop(ExitCode.SAFETY_STOP, contradicted.reason()));
     }
+    terms.running().ifPresent(RunningTerm::proceed);
   }
 
   private void fetching(GenesisFetcher.Progress progress) {
@@ -354,13 +305,14 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   private void verified(GenesisFetcher.Verified now) {
     board.verified(now);
     launcher.update(gate -> gate.genesisVerified(now));
+    terms.running().ifPresent(RunningTerm::genesisChanged);
   }
 
   private void onGenesisStore(GenesisStore.Notification notification) {
     switch (notification) {
       case GenesisStore.Serving now -> {
         board.serving(now);
-        children.governor().tell(new Governor.Served(now.pairs()));
+        terms.running().ifPresent(RunningTerm::genesisChanged);
       }
       case GenesisStore.Contested(Rejection difference) -> board.contested(difference);
       case GenesisStore.Awaiting(Optional<String> what) -> board.awaiting(what);
@@ -374,33 +326,20 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       case ChainPair.Advanced advanced -> {
         board.advanced(advanced);
         launcher.migrators().advanced(advanced);
-        if (advanced.kind() == ChainKind.ALPHA) {
-          children
-              .assembler()
-              .tell(new CertificateAssembler.Reached(advanced.pair(), advanced.view().height()));
-        }
         boolean isCurrent = pairs.current().filter(advanced.pair()::equals).isPresent();
-        if (advanced.isAttached()) {
-          children
-              .changeVoter()
-              .tell(
-                  new ChangeVoter.Observe(
-                      advanced.pair().alpha(),
-                      advanced.view().head(),
-                      advanced.freshness().isBehind(advanced.clockAheadMillis()),
-                      pairs.of(advanced.pair()).filter(pair -> isCurrent)));
-        }
+        terms
+            .running()
+            .filter(any -> advanced.isAttached())
+            .ifPresent(term -> term.advanced(advanced, isCurrent));
         feed.advanced(advanced.pair(), advanced.view(), isCurrent);
       }
-      case ChainPair.AlphaMarked marked -> {
-        deferred.marked(marked.pair());
-        runDeferred();
+      case ChainPair.AlphaMarked marked -> terms.running().ifPresent(term -> term.on(marked));
+      case ChainPair.Inherited(var pair, var proof, var replyTo) -> {
+        var event = NodeEvent.AccountsInherited.of(pair, proof);
+        children.journal().tell(new NodeJournal.Inherited(event, replyTo));
+        pairs.inherited(pair, event);
+        terms.running().ifPresent(term -> term.inherited(pair, event));
       }
-      case ChainPair.Inherited(var pair, var proof, var replyTo) ->
-          children
-              .journal()
-              .tell(
-                  new NodeJournal.Inherited(NodeEvent.AccountsInherited.of(pair, proof), replyTo));
       case ChainPair.Closed closed -> pairs.close(closed.pair());
       case ChainPair.RulesUnknown unknown ->
           setup.stop().accept(new Stop(ExitCode.WRONG_BUILD, unknown.reason()));

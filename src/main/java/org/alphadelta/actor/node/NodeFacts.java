@@ -24,6 +24,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.MissingKey;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.governance.Approval;
 import org.alphadelta.governance.ChangeProposal;
 import org.alphadelta.governance.GovernanceState;
@@ -37,11 +38,21 @@ import org.alphadelta.signer.SignerChannels;
 final class NodeFacts {
   private final NodeSetup setup;
   private final Map<ChainId, CatchUpMeter> meters = new HashMap<>();
+  private Optional<ValidatorKeys> keys = Optional.empty();
   private Facts.Usage heap = Facts.Usage.UNKNOWN;
   private Facts.Usage descriptors = Facts.Usage.UNKNOWN;
 
   NodeFacts(NodeSetup setup) {
     this.setup = setup;
+  }
+
+  void signWith(Optional<ValidatorKeys> ofTerm) {
+    keys = ofTerm;
+  }
+
+  /** Returns the validator's current key, if this node may sign now. */
+  Optional<Signer> signer() {
+    return keys.map(ValidatorKeys::current);
   }
 
   /** Takes the measurements that are too costly to repeat for each status request. */
@@ -51,17 +62,17 @@ final class NodeFacts {
   }
 
   long nowMillis() {
-    return setup.journaling().clock().millis();
+    return setup.firstTerm().journaling().clock().millis();
   }
 
   Facts.Machine machine() {
     Optional<Facts.Signer> signer =
-        setup.environment().validator().orElse(null) instanceof RemoteSigner remote
+        signer().orElse(null) instanceof RemoteSigner remote
             ? Optional.of(
                 new Facts.Signer(
                     remote.isConnected(),
                     remote.awaitingApproval(),
-                    SignerChannels.of(setup.environment().keys()).flatMap(SignerChannels::refusal)))
+                    SignerChannels.of(keys).flatMap(SignerChannels::refusal)))
             : Optional.empty();
     return new Facts.Machine(
         setup.volumes().get(), heap, descriptors, signer, setup.watchdog().hang());
@@ -69,9 +80,7 @@ final class NodeFacts {
 
   Optional<Facts.Seat> seat() {
     return setup
-        .start()
         .seat()
-        .status()
         .get()
         .map(
             seat ->
@@ -146,7 +155,7 @@ final class NodeFacts {
   }
 
   private long heightAtSigner(ChainPair.Advanced chain) {
-    return SignerChannels.of(setup.environment().keys()).stream()
+    return SignerChannels.of(keys).stream()
         .flatMap(signer -> signer.states().stream())
         .filter(state -> state.chain().equals(chain.view().head().chain()) && !state.isRaised())
         .mapToLong(state -> state.watermark().height())
@@ -160,10 +169,7 @@ final class NodeFacts {
         chain.view().signedHeight(),
         Math.max(Math.max(chain.votedHeight(), joined), heightAtSigner(chain)),
         chain.withheldHeight(),
-        setup
-            .environment()
-            .keys()
-            .flatMap(own -> own.get(self))
+        keys.flatMap(own -> own.get(self))
             .filter(MissingKey.class::isInstance)
             .map(Signer::publicKey),
         chain.bar());
@@ -171,14 +177,12 @@ final class NodeFacts {
 
   /** Returns the key with which this process can sign in a committee, if any. */
   Optional<PublicKey> keyIn(Committee committee) {
-    return setup.environment().keys().flatMap(own -> own.in(committee)).map(Signer::publicKey);
+    return keys.flatMap(own -> own.in(committee)).map(Signer::publicKey);
   }
 
   /** Returns the current key of this node's validator. A standby machine takes it from Alpha. */
   Optional<PublicKey> self(Optional<ChainHead> alpha) {
-    return setup
-        .environment()
-        .validator()
+    return signer()
         .map(Signer::publicKey)
         .or(() -> ownKey(alpha.map(ChainHead::committee).orElse(Committee.EMPTY)));
   }
@@ -216,7 +220,7 @@ final class NodeFacts {
    * that stays on the old chains is no archive.
    */
   private boolean isArchive() {
-    return setup.environment().validator().isEmpty()
+    return setup.follow().validator().isEmpty()
         && !setup.follow().follows()
         && setup.peers().sentries().privatePeers().isEmpty();
   }
@@ -231,10 +235,7 @@ final class NodeFacts {
         head.height(),
         head.state().governance(),
         head.committee(),
-        setup.environment().keys().stream()
-            .flatMap(keys -> keys.all().stream())
-            .map(Signer::publicKey)
-            .toList(),
+        keys.stream().flatMap(keys -> keys.all().stream()).map(Signer::publicKey).toList(),
         alpha.liveness().missing().stream().map(Liveness.Missing::validator).toList(),
         setup.environment().trust().get().followedUpgrades());
   }

@@ -43,29 +43,18 @@ record NodeHistory(
 
   /**
    * Describes how the node's previous run ended: with an exit code and a reason, or without a
-   * journaled stop. A holder that has lost the seat cannot journal its stop, and a standby's
-   * journal pauses while its machine holds the seat. Neither is a sign of a kill.
-   *
-   * @param change the taking or loss of the seat that has caused this start
+   * journaled stop. The journal of a validator that has left its cluster ends with its last
+   * holder's term.
    */
-  String lastEnd(Optional<NodeEvent> change) {
-    if (change.filter(NodeEvent.SeatLost.class::isInstance).isPresent()) {
-      return "this same process held the seat";
-    }
-    if (last.isEmpty()) {
-      return "nothing is recorded";
-    }
-    if (last.get() instanceof NodeEvent.NodeStopped stopped) {
-      if (stopped.reason().equals(NodeEvent.NodeStopped.TAKING_SEAT)) {
-        return "its process ended after it had taken the seat";
-      }
-      return stopped.goesOn()
-          ? "it left the seat (" + stopped.cause() + ")"
-          : "exit code " + stopped.exitCode() + ", " + stopped.reason();
-    }
-    return change.isPresent()
-        ? "it lost the seat before it could record its end"
-        : "no end is recorded, so it was killed or the machine stopped";
+  String lastEnd(boolean isClustered) {
+    return switch (last.orElse(null)) {
+      case null -> "nothing is recorded";
+      case NodeEvent.NodeStopped stopped ->
+          "exit code " + stopped.exitCode() + ", " + stopped.reason();
+      case NodeEvent.SeatLost lost when !isClustered ->
+          "machine " + lost.machine() + " left the seat (" + lost.reason() + ")";
+      default -> "no end is recorded, so it was killed or the machine stopped";
+    };
   }
 
   NodeHistory after(NodeEvent event) {

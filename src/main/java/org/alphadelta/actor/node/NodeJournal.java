@@ -12,6 +12,7 @@ import java.util.List;
 import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.JournaledBehavior;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.Term;
 import org.alphadelta.actor.WithTimers;
 import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.journal.Linked;
@@ -23,6 +24,9 @@ import org.alphadelta.store.signing.SigningFolder;
  * Journals each start and stop of the node, its conditions, inherited accounts, and changes to the
  * files in {@code signing/}, which prevent double signing. It polls that directory, so it also sees
  * changes that an operator made while the node was stopped.
+ *
+ * <p>The holder of a cluster's seat has a second one, for the validator's journal. That one records
+ * the start and the end of its term in place of the node's.
  */
 final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent, NodeHistory> {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
@@ -35,8 +39,8 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
    */
   private record Poll() implements Command {}
 
-  /** Conditions have started, changed or ended. */
-  record Conditions(List<NodeEvent> events) implements Command {}
+  /** Conditions have started, changed or ended, or the seat is lost. */
+  record Happened(List<NodeEvent> events) implements Command {}
 
   /** Journals a chain's inherited accounts, unless that is done, and then lets the chain run. */
   record Inherited(NodeEvent.AccountsInherited event, ActorRef<ChainPair.Command> replyTo)
@@ -45,7 +49,13 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
   /** The process is about to exit. The reply is sent once the stop is journaled. */
   record Ending(int exitCode, String reason, ActorRef<Done> replyTo) implements Command {}
 
+  /** The holder gives up the seat. The actor stops once that is journaled. */
+  record Leaving(NodeEvent.SeatLost event) implements Command {}
+
+  private record Left() implements Command {}
+
   private final ActorContext<Command> context;
+  private final Term term;
   private final NodeSetup setup;
   private final SigningFolder signing;
   private boolean started;
@@ -56,16 +66,18 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
     return Journaled.start(Streams.NODE, NodeHistory.EMPTY, NodeHistory::after);
   }
 
-  static Behavior<Command> create(NodeSetup setup) {
-    return WithTimers.setup((context, timers) -> new NodeJournal(context, timers, setup));
+  /** Creates the actor for the journal and the signing files of a term. */
+  static Behavior<Command> create(NodeSetup setup, Term term) {
+    return WithTimers.setup((context, timers) -> new NodeJournal(context, timers, setup, term));
   }
 
   private NodeJournal(
-      ActorContext<Command> context, TimerScheduler<Command> timers, NodeSetup setup) {
-    super(start(), setup.journaling());
+      ActorContext<Command> context, TimerScheduler<Command> timers, NodeSetup setup, Term term) {
+    super(start(), term.journaling());
+    this.term = term;
     this.context = context;
     this.setup = setup;
-    this.signing = new SigningFolder(setup.environment().home());
+    this.signing = new SigningFolder(term.environment().home());
     timers.startTimerWithFixedDelay(new Poll(), POLL_INTERVAL);
   }
 
@@ -82,9 +94,9 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
     List<NodeEvent> events = ended ? new ArrayList<>() : newEvents(journal.state());
     return switch (command) {
       case Poll poll -> persist(journal, events, after -> {});
-      case Conditions conditions -> {
+      case Happened happened -> {
         if (!ended) {
-          events.addAll(conditions.events());
+          events.addAll(happened.events());
         }
         yield persist(journal, events, after -> {});
       }
@@ -97,14 +109,16 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
         }
         yield persist(journal, events, after -> replyTo.tell(new ChainPair.Run(event.kind())));
       }
+      case Leaving leaving -> {
+        ended = true;
+        events.add(leaving.event());
+        yield persist(journal, events, after -> context.getSelf().tell(new Left()));
+      }
+      case Left left -> Effect().stop();
       case Ending ending -> {
         if (!ended) {
           ended = true;
-          var stopped = new NodeEvent.NodeStopped(ending.exitCode(), ending.reason());
-          if (setup.start().seat().change().orElse(null) instanceof NodeEvent.SeatTaken taken) {
-            events.add(new NodeEvent.SeatLost(taken.machine(), taken.epoch(), stopped.cause()));
-          }
-          events.add(stopped);
+          events.add(new NodeEvent.NodeStopped(ending.exitCode(), ending.reason()));
         }
         yield persist(journal, events, after -> ending.replyTo().tell(Done.getInstance()));
       }
@@ -121,20 +135,28 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
     if (!started) {
       started = true;
       if (history.last().isEmpty()) {
-        events.add(new NodeEvent.JournalBegan(setup.start().before()));
+        events.add(new NodeEvent.JournalBegan(term.journaling().states().before()));
       }
-      events.add(
-          new NodeEvent.NodeStarted(
-              setup.build(),
-              setup.version(),
-              setup.start().configuration(),
-              history.lastEnd(setup.start().seat().change()),
-              setup.start().recovered(),
-              setup.start().changedSettings().get()));
-      setup.start().seat().change().ifPresent(events::add);
+      if (term.tenure().isEmpty()) {
+        events.add(
+            start(history, setup.start().recovered(), setup.start().changedSettings().get()));
+      } else if (history.last().map(NodeEvent.NodeStopped.class::isInstance).orElse(true)) {
+        events.add(start(history, List.of(), List.of())); // nothing else may follow a stop
+      }
+      term.tenure().ifPresent(tenure -> events.add(tenure.taken()));
       events.addAll(history.interruptions());
     }
     events.addAll(history.changes(signing.entries()));
     return events;
+  }
+
+  private NodeEvent start(NodeHistory history, List<String> recovered, List<String> changed) {
+    return new NodeEvent.NodeStarted(
+        setup.build(),
+        setup.version(),
+        setup.start().configuration(),
+        history.lastEnd(setup.follow().cluster().isPresent()),
+        recovered,
+        changed);
   }
 }

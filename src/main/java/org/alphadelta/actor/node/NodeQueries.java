@@ -14,6 +14,7 @@ import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.actor.governance.CertificateAssembler;
 import org.alphadelta.actor.governance.ChangeVoter;
+import org.alphadelta.actor.governance.Governor;
 import org.alphadelta.actor.node.NodePort.Offence;
 import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.core.Hash;
@@ -23,6 +24,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.governance.Ballot;
 import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
@@ -34,6 +36,7 @@ import org.alphadelta.ledger.SignedTransaction;
 record NodeQueries(
     ActorContext<Node.Command> node,
     NodeChildren children,
+    TermSwitch terms,
     OpenPairs pairs,
     StatusBoard board,
     ConditionWatch conditions) {
@@ -54,13 +57,20 @@ record NodeQueries(
   record Broadcast(SignedTransaction transaction, boolean isLocal, ActorRef<CommandResult> replyTo)
       implements Query {}
 
-  record Submit(ChainKind kind, Draft draft, ActorRef<CommandResult> replyTo) implements Query {}
+  /** A request that only the actors of a term can carry out. */
+  sealed interface OfTerm extends Query {
+    ActorRef<CommandResult> replyTo();
+  }
 
-  record RetryUpgrade(ActorRef<CommandResult> replyTo) implements Query {}
+  record Cast(Hash proposal, Ballot ballot, ActorRef<CommandResult> replyTo) implements OfTerm {}
+
+  record Submit(ChainKind kind, Draft draft, ActorRef<CommandResult> replyTo) implements OfTerm {}
+
+  record RetryUpgrade(ActorRef<CommandResult> replyTo) implements OfTerm {}
 
   record FollowUpgrade(
       UpgradeCertificate certificate, boolean skipsClosing, ActorRef<CommandResult> replyTo)
-      implements Query {}
+      implements OfTerm {}
 
   /** The root actor's own periodic request to evaluate the conditions. It gets no reply. */
   record Evaluate() implements Query {}
@@ -85,15 +95,31 @@ record NodeQueries(
       case AskGenesis ask -> askGenesis(ask);
       case AskView request -> request(request);
       case Broadcast broadcast -> broadcast(broadcast);
+      case OfTerm request ->
+          terms
+              .running()
+              .ifPresentOrElse(
+                  term -> answer(request, term.actors()),
+                  () ->
+                      request
+                          .replyTo()
+                          .tell(CommandResult.notReady("The seat is changing hands. Try again.")));
+    }
+  }
+
+  private void answer(OfTerm request, TermActors term) {
+    switch (request) {
+      case Cast(Hash proposal, Ballot ballot, var replyTo) ->
+          term.governor().tell(new Governor.Cast(proposal, ballot, replyTo));
       case Submit(var kind, Draft draft, var replyTo)
           when draft.payload() instanceof Payload.ProposeChange asked ->
-          children.changeVoter().tell(new ChangeVoter.Propose(asked.change(), replyTo));
+          term.changeVoter().tell(new ChangeVoter.Propose(asked.change(), replyTo));
       case Submit(var kind, Draft draft, var replyTo)
           when draft.payload() instanceof Payload.VoteOnChange vote ->
-          children.changeVoter().tell(new ChangeVoter.Vote(vote.change(), vote.ballot(), replyTo));
+          term.changeVoter().tell(new ChangeVoter.Vote(vote.change(), vote.ballot(), replyTo));
       case Submit submit -> submit(submit);
-      case FollowUpgrade follow -> followUpgrade(follow);
-      case RetryUpgrade retry -> retry.replyTo().tell(retryUpgrade());
+      case FollowUpgrade follow -> followUpgrade(follow, term);
+      case RetryUpgrade retry -> retry.replyTo().tell(retryUpgrade(term));
     }
   }
 
@@ -150,9 +176,9 @@ record NodeQueries(
   }
 
   /** Upgrades are followed one at a time, so each must begin on the current chains. */
-  private void followUpgrade(FollowUpgrade follow) {
+  private void followUpgrade(FollowUpgrade follow, TermActors term) {
     Hash source = follow.certificate().source().hash();
-    if (children.upgrade().isEmpty()) {
+    if (term.upgrade().isEmpty()) {
       follow
           .replyTo()
           .tell(
@@ -164,8 +190,7 @@ record NodeQueries(
           .replyTo()
           .tell(CommandResult.notReady("The node does not run the source chains of this upgrade."));
     } else {
-      children
-          .assembler()
+      term.assembler()
           .tell(new CertificateAssembler.Follow(follow.certificate(), follow.replyTo()));
       if (follow.skipsClosing()
           && board.upgrade().equals(Optional.of(follow.certificate().proposal()))) {
@@ -174,9 +199,9 @@ record NodeQueries(
     }
   }
 
-  private CommandResult retryUpgrade() {
+  private CommandResult retryUpgrade(TermActors term) {
     Optional<Hash> proposal = board.upgrade();
-    return proposal.isPresent() && children.retryUpgrade(UpgradeProtocol.Occasion.OPERATOR)
+    return proposal.isPresent() && term.retryUpgrade(UpgradeProtocol.Occasion.OPERATOR)
         ? new CommandResult.Accepted(proposal.get())
         : new CommandResult.Refused(
             Rejection.of("no-upgrade", "This node has no upgrade to retry."));

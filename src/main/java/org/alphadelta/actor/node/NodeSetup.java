@@ -2,10 +2,10 @@ package org.alphadelta.actor.node;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Stop;
 import org.alphadelta.actor.Term;
@@ -20,6 +20,8 @@ import org.alphadelta.genesis.FollowRule;
 /**
  * The settings and dependencies with which a node starts.
  *
+ * @param firstTerm also has the machine's own journal, which lasts through all terms
+ * @param seat is empty unless the node is a cluster's machine
  * @param volumes returns the last measurement without waiting for a disk
  * @param names the operator's names for validators; the node adds the keys that its chains name
  * @param runs is called with the network of each chain pair that becomes current, because an
@@ -31,11 +33,11 @@ public record NodeSetup(
     FollowRule follow,
     PeerSettings peers,
     ChainSettings chains,
-    Journaling journaling,
     Term firstTerm,
     String build,
     String version,
     NodeStart start,
+    Supplier<Optional<SeatStatus>> seat,
     Supplier<List<Facts.Volume>> volumes,
     Watchdog watchdog,
     AtomicReference<ValidatorNames> names,

@@ -1,16 +1,22 @@
 package org.alphadelta.actor.node;
 
 import akka.actor.typed.ActorRef;
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.Standing;
+import org.alphadelta.journal.NodeEvent;
 
 /**
  * Tracks the chain pairs (an Alpha and a Delta chain each) that this node has open. After an
@@ -22,6 +28,9 @@ final class OpenPairs {
 
   private final Map<GenesisPairId, OpenPair> pairs = new LinkedHashMap<>();
   private final Map<GenesisPairId, ChainPair.LeaveAlpha> retired = new LinkedHashMap<>();
+  private final Set<GenesisPairId> withDelta = new HashSet<>();
+  private final ListMultimap<GenesisPairId, NodeEvent.AccountsInherited> inheritances =
+      ArrayListMultimap.create();
   private Optional<GenesisPairId> current = Optional.empty();
 
   boolean holds(GenesisPairId id) {
@@ -31,6 +40,32 @@ final class OpenPairs {
   void hold(GenesisPairId id, ActorRef<ChainPair.Command> ref) {
     pairs.put(id, new OpenPair(id, ref, false));
     Optional.ofNullable(retired.get(id)).ifPresent(ref::tell);
+    if (withDelta.contains(id)) {
+      ref.tell(new ChainPair.StartDelta());
+    }
+  }
+
+  /** Opens a pair's Delta, now or whenever the pair is opened. */
+  void startDelta(GenesisPairId id) {
+    withDelta.add(id);
+    of(id).ifPresent(pair -> pair.tell(new ChainPair.StartDelta()));
+  }
+
+  void inherited(GenesisPairId id, NodeEvent.AccountsInherited event) {
+    inheritances.put(id, event);
+  }
+
+  List<NodeEvent.AccountsInherited> inheritances(GenesisPairId id) {
+    return inheritances.get(id);
+  }
+
+  void forEach(BiConsumer<GenesisPairId, ActorRef<ChainPair.Command>> action) {
+    pairs.forEach((id, open) -> action.accept(id, open.ref()));
+  }
+
+  /** Returns whether this node has run a pair, and has begun to leave it. */
+  boolean hasLeft(GenesisPairId id) {
+    return holds(id) && (retired.containsKey(id) || Standing.of(id, current) == Standing.LEFT);
   }
 
   /**
@@ -38,7 +73,9 @@ final class OpenPairs {
    * blocks do not show that for a validator that has followed without a Yes.
    */
   void retire(GenesisPairId id, long activationHeight) {
-    retired.put(id, new ChainPair.LeaveAlpha(activationHeight));
+    var leave = new ChainPair.LeaveAlpha(activationHeight);
+    retired.put(id, leave);
+    of(id).ifPresent(pair -> pair.tell(leave));
   }
 
   /** Marks the chain pair {@code id} as the one that the node currently runs. */

@@ -10,9 +10,9 @@ import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Stop;
 import org.alphadelta.actor.chain.ChainEnvironment;
 import org.alphadelta.actor.chain.ChainPair;
+import org.alphadelta.actor.chain.PairLinks;
 import org.alphadelta.actor.genesis.GenesisFetcher;
 import org.alphadelta.actor.genesis.GenesisStore;
-import org.alphadelta.actor.governance.CertificateAssembler;
 import org.alphadelta.actor.peer.mesh.Peers;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
@@ -39,7 +39,7 @@ final class PairLauncher {
   private final NodeEnvironment environment;
   private final NodeChildren children;
   private final OpenPairs pairs;
-  private final Runnable started;
+
   private final StateMigrators migrators;
   private StartGate gate;
   private boolean searched;
@@ -49,23 +49,22 @@ final class PairLauncher {
 
   private Optional<GenesisPairId> searchedFor = Optional.empty();
 
-  /** Creates the launcher. {@code started} runs once, when the first chain pair has started. */
   PairLauncher(
-      ActorContext<Node.Command> node,
-      NodeSetup setup,
-      NodeChildren children,
-      OpenPairs pairs,
-      Runnable started) {
+      ActorContext<Node.Command> node, NodeSetup setup, NodeChildren children, OpenPairs pairs) {
     this.node = node;
     this.setup = setup;
     this.environment = setup.environment();
     this.children = children;
     this.pairs = pairs;
-    this.started = started;
+
     this.migrators =
         new StateMigrators(
             node, new ChainEnvironment(environment, setup.chains()), children.fetcher(), pairs);
-    this.gate = StartGate.closed(children.upgrade().isPresent());
+    this.gate = StartGate.closed(true);
+  }
+
+  StartGate gate() {
+    return gate;
   }
 
   StateMigrators migrators() {
@@ -138,7 +137,7 @@ final class PairLauncher {
     gate = change.apply(gate);
     if (gate.isOpen() && pairs.current().isEmpty()) {
       StartGate.Start start =
-          gate.start(ChainDirectory.all(environment.disk(), environment.home()));
+          withFollowedSwap().start(ChainDirectory.all(environment.disk(), environment.home()));
       if (!lacksState(start)) {
         start(start);
       } else if (gate.verified().isPresent()) {
@@ -150,6 +149,22 @@ final class PairLauncher {
           .filter(verified -> !pairs.holds(verified.pair().id()))
           .ifPresent(this::follow);
     }
+  }
+
+  /**
+   * A cluster's machine starts without its database, so only its files show the upgrades that it
+   * has followed.
+   */
+  private StartGate withFollowedSwap() {
+    GenesisPairId known =
+        gate.upgraded().orElseGet(() -> gate.verified().orElseThrow().pair().id());
+    Optional<GenesisPairId> later =
+        setup
+            .follow()
+            .cluster()
+            .flatMap(any -> new ChainPointer(environment.disk(), environment.home()).read())
+            .filter(pair -> pair.isLaterThan(known) && setup.follow().runs().test(pair.network()));
+    return later.isPresent() ? gate.upgradeRecovered(later) : gate;
   }
 
   /**
@@ -198,7 +213,6 @@ final class PairLauncher {
         start.pair(),
         gate.attestations(id),
         !start.upgraded() || stores.deltaWasStarted(start.pair()));
-    started.run();
   }
 
   /**
@@ -235,18 +249,18 @@ final class PairLauncher {
                 pair,
                 standings(),
                 new ChainEnvironment(environment, setup.chains()),
-                children.links(
-                    node.messageAdapter(ChainPair.Notification.class, Node.FromPair::new))),
+                new PairLinks(
+                    node.messageAdapter(ChainPair.Notification.class, Node.FromPair::new),
+                    children.peers(),
+                    children.relays())),
             "pair-" + id.directory(),
             DispatcherSelector.fromConfig("adn-agreement-dispatcher"));
     node.watch(ref);
     if (withDelta) {
-      ref.tell(new ChainPair.StartDelta());
+      pairs.startDelta(id);
     }
     pairs.hold(id, ref);
-    ref.tell(new ChainPair.Attach(setup.firstTerm(), children.termLinks(), true));
     migrators.opened(pair);
-    children.assembler().tell(new CertificateAssembler.Opened(id, ref));
   }
 
   private Standings standings() {

@@ -38,6 +38,7 @@ import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.condition.Condition;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.DoubleAttestations;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.Standing;
@@ -184,10 +185,10 @@ final class StatusBoard {
   }
 
   /** Forgets the reports of the last term's actors. Their successors report only changes. */
-  void newTerm() {
+  void newTerm(Optional<ValidatorKeys> keys) {
+    facts.signWith(keys);
     aboutProposals = List.of();
     foreseen.clear();
-    noUpgrade();
     evidence.keySet().forEach(kind -> offenders.expectReplay(Streams.evidence(kind)));
   }
 
@@ -205,6 +206,10 @@ final class StatusBoard {
 
   void serving(GenesisStore.Serving now) {
     served = now.pairs();
+  }
+
+  Map<GenesisPairId, ServedGenesis> served() {
+    return served;
   }
 
   void noUpgrade() {
@@ -341,7 +346,7 @@ final class StatusBoard {
   }
 
   NodeStatus status(Optional<GenesisPairId> current, List<Condition> conditions) {
-    Optional<PublicKey> self = setup.environment().validator().map(Signer::publicKey);
+    Optional<PublicKey> self = facts.signer().map(Signer::publicKey);
     boolean hasSplit = alpha(current).filter(head -> head.split().isPresent()).isPresent();
     return new NodeStatus(
         current.map(GenesisPairId::network).orElse(setup.environment().pins().network()),
@@ -369,7 +374,7 @@ final class StatusBoard {
         divergent(current),
         setup.volumes().get().stream().mapToLong(Facts.Volume::freeMib).min().orElse(0) << 20,
         conditions,
-        setup.start().seat().status().get());
+        setup.seat().get());
   }
 
   private ValidatorId identity(PublicKey key, Optional<GenesisPairId> current) {

@@ -26,7 +26,6 @@ public record PeerSettings(
     Optional<ListenAddress> advertised,
     Map<ListenAddress, Optional<PublicKey>> peers,
     SentrySettings sentries,
-    KnownEndpoints endpoints,
     HeapShare memory,
     Duration handshakeTimeout,
     Duration silence,

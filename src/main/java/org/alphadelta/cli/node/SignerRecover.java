@@ -237,7 +237,7 @@ final class SignerRecover extends AdnCommand {
             node.settings().get(ConfigKeys.GENESIS_FOLLOW) == NodeConfig.Follow.SUCCESSION,
             Optional.of(owner.origin().validator()),
             context()::runs,
-            pair -> false,
+            Optional.empty(),
             false),
         Optional.of(new ValidatorKeys(owner.keys().stream().map(MissingKey::new).toList())),
         PinFile.read(pinFile()),

@@ -112,7 +112,14 @@ public final class ConditionStory {
         stop = Optional.empty();
         heldSeat = false;
       }
-      case NodeEvent.SeatTaken taken -> heldSeat = true;
+      case NodeEvent.SeatTaken taken -> {
+        // Version 0.2.0 recorded a start before each takeover.
+        restart =
+            heldSeat
+                ? "the seat passed to machine " + taken.machine() + " at " + time(record)
+                : restart;
+        heldSeat = true;
+      }
       default -> {}
     }
   }

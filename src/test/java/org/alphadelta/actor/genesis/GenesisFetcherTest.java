@@ -71,7 +71,8 @@ class GenesisFetcherTest extends RestartedActorTest {
             GenesisFetcher.create(
                 new GenesisFetcher.Joiner(
                     environment,
-                    new FollowRule(true, Optional.empty(), network -> true, other -> false, false),
+                    new FollowRule(
+                        true, Optional.empty(), network -> true, Optional.empty(), false),
                     GenesisFetcher.Start.GENESIS,
                     0),
                 ActorSystemRun.journaling(),

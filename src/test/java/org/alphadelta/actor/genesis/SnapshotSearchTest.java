@@ -45,7 +45,7 @@ class SnapshotSearchTest {
             true,
             Optional.of(new ValidatorId(Actors.v(1))),
             network -> true,
-            other -> false,
+            Optional.empty(),
             false),
         start,
         dials ? 1 : 0);

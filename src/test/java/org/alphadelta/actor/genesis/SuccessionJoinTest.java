@@ -75,7 +75,7 @@ class SuccessionJoinTest extends RestartedActorTest {
                 new GenesisFetcher.Joiner(
                     environment,
                     new FollowRule(
-                        follows, Optional.empty(), network -> true, other -> false, false),
+                        follows, Optional.empty(), network -> true, Optional.empty(), false),
                     GenesisFetcher.Start.GENESIS,
                     0),
                 ActorSystemRun.journaling(),

@@ -97,8 +97,10 @@ class NodeJournalTest {
   private List<?> run(List<NodeEvent> conditions) {
     try (ActorSystemRun life = new ActorSystemRun(home)) {
       TestProbe<Done> ended = life.probe();
-      ActorRef<NodeJournal.Command> journal = life.kit.spawn(NodeJournal.create(setup()));
-      journal.tell(new NodeJournal.Conditions(conditions));
+      NodeSetup setup = setup();
+      ActorRef<NodeJournal.Command> journal =
+          life.kit.spawn(NodeJournal.create(setup, setup.firstTerm()));
+      journal.tell(new NodeJournal.Happened(conditions));
       journal.tell(new NodeJournal.Ending(0, "told to stop", ended.getRef()));
       ended.receiveMessage();
       return life.journal(Streams.NODE);
@@ -108,7 +110,9 @@ class NodeJournalTest {
   private void endsInOrder(int endings) {
     try (ActorSystemRun life = new ActorSystemRun(home)) {
       TestProbe<Done> ended = life.probe();
-      ActorRef<NodeJournal.Command> journal = life.kit.spawn(NodeJournal.create(setup()));
+      NodeSetup setup = setup();
+      ActorRef<NodeJournal.Command> journal =
+          life.kit.spawn(NodeJournal.create(setup, setup.firstTerm()));
       for (int i = 0; i < endings; i++) {
         journal.tell(new NodeJournal.Ending(0, "told to stop", ended.getRef()));
         ended.receiveMessage();

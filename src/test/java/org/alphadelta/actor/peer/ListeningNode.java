@@ -115,7 +115,6 @@ public final class ListeningNode implements AutoCloseable {
             named.stream()
                 .collect(Collectors.toMap(address -> address, address -> Optional.empty())),
             SentrySettings.NONE,
-            new KnownEndpoints(),
             SMALL_HEAP,
             patience.handshake(),
             patience.silence(),

@@ -22,7 +22,6 @@ public final class NoPeers {
         Optional.empty(),
         Map.of(),
         SentrySettings.NONE,
-        new KnownEndpoints(),
         new HeapShare(1 << 30, 40, 10),
         Duration.ofSeconds(10),
         Duration.ofSeconds(30),

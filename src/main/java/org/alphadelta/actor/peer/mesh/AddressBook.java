@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -70,7 +71,7 @@ final class AddressBook {
     this.settings = settings;
     this.environment = environment;
     this.served = served;
-    this.book = settings.endpoints().entries();
+    this.book = new TreeMap<>();
     forgetUnwanted();
   }
 

@@ -1,0 +1,122 @@
+package org.alphadelta.actor.genesis;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.TimerScheduler;
+import akka.persistence.typed.javadsl.Effect;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.actor.Journaled;
+import org.alphadelta.actor.JournaledBehavior;
+import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.Stop;
+import org.alphadelta.actor.Term;
+import org.alphadelta.actor.genesis.GenesisFetcher.Verified;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.FollowRule;
+import org.alphadelta.genesis.GenesisEvent;
+import org.alphadelta.genesis.GenesisState;
+import org.alphadelta.journal.Linked;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.store.genesis.CachedGenesis;
+import org.alphadelta.store.genesis.CertificateStore;
+import org.alphadelta.store.genesis.GenesisCache;
+
+/**
+ * Accepts, for a clustered validator, the genesis that its holder's machine has verified. {@link
+ * GenesisFetcher} does that on a single machine. This actor lives for one term. It creates the
+ * signing states, attests, and writes the validator's stream {@code genesis} and its certificates.
+ *
+ * <p>It never accepts the genesis of an upgrade that the validator must carry out itself, because
+ * only the swap bars the source chains first.
+ */
+public final class HolderGenesis
+    extends JournaledBehavior<HolderGenesis.Offer, GenesisEvent, GenesisState> {
+  /** The machine's newest verified genesis. Send it again when certificates or keys change. */
+  public record Offer(Verified genesis) implements LocalMessage {}
+
+  /** The newest pair that the validator has accepted, and the attestations to serve with it. */
+  public record Accepted(GenesisPairId pair, Optional<Verified> attested) implements LocalMessage {}
+
+  private static final Duration RETRY = Duration.ofMillis(ParameterRequests.TICK_MILLIS);
+
+  private final Term term;
+  private final NodeEnvironment environment;
+  private final FollowRule rule;
+  private final TimerScheduler<Offer> timers;
+  private final ActorRef<Accepted> node;
+  private Optional<GenesisPairId> accepted = Optional.empty();
+
+  public static Behavior<Offer> create(Term term, FollowRule rule, ActorRef<Accepted> node) {
+    return Behaviors.withTimers(timers -> new HolderGenesis(term, rule, timers, node));
+  }
+
+  private HolderGenesis(
+      Term term, FollowRule machine, TimerScheduler<Offer> timers, ActorRef<Accepted> node) {
+    super(GenesisFetcher.start(), term.journaling());
+    this.term = term;
+    this.environment = term.environment();
+    this.rule =
+        new FollowRule(
+            machine.follows(), machine.validator(), machine.runs(), Optional.empty(), false);
+    this.timers = timers;
+    this.node = node;
+  }
+
+  @Override
+  protected void recovered(GenesisState state) {}
+
+  @Override
+  protected Effect<Linked<GenesisEvent>, Journaled<GenesisEvent, GenesisState>> onCommand(
+      Journaled<GenesisEvent, GenesisState> journal, Offer offer) {
+    timers.cancelAll();
+    CertificateStore files = new CertificateStore(environment.disk(), environment.home());
+    environment.trust().get().certificates().forEach(files::keep);
+    Verified genesis = offer.genesis();
+    GenesisPairId id = genesis.pair().id();
+    if (accepted.equals(Optional.of(id))) {
+      return Effect().none();
+    }
+    FollowedSuccession succession = new FollowedSuccession(environment, rule);
+    succession.follow(journal.state());
+    if (!succession.joins(genesis.pair())) {
+      journal.state().newest().ifPresent(pair -> node.tell(new Accepted(pair, Optional.empty())));
+      return Effect().none();
+    }
+    switch (new GenesisAcceptance(environment).accept(toCache(genesis), journal.state())) {
+      case GenesisAcceptance.Refused(String reason) ->
+          term.failed().accept(new Stop(ExitCode.SAFETY_STOP, reason));
+      case GenesisAcceptance.Postponed(String reason) -> {
+        LogCode.SIGNER_AWAITED.log("cannot attest the genesis yet: {}", reason);
+        timers.startSingleTimer(offer, RETRY);
+      }
+      case GenesisAcceptance.Accepted(List<GenesisEvent> events, Verified attested) -> {
+        accepted = Optional.of(id);
+        return persist(
+            journal, events, after -> node.tell(new Accepted(id, Optional.of(attested))));
+      }
+    }
+    return Effect().none();
+  }
+
+  /**
+   * A validator that leaves its cluster reads only the home's own cache, so that must have the
+   * genesis.
+   */
+  private Verified toCache(Verified genesis) {
+    boolean isCached =
+        !environment.disk().exists(environment.home().follower().laterGenesisCache())
+            || (new GenesisCache(environment.disk(), environment.home(), any -> Optional.empty())
+                        .read()
+                    instanceof GenesisCache.Valid(CachedGenesis cached)
+                && cached.pair().id().equals(genesis.pair().id()));
+    return new Verified(
+        genesis.pair(),
+        genesis.attestations(),
+        isCached ? GenesisSource.CACHE : GenesisSource.PEERS);
+  }
+}

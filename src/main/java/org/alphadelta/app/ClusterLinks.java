@@ -1,0 +1,36 @@
+package org.alphadelta.app;
+
+import akka.actor.typed.ActorSystem;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.alphadelta.actor.chain.MemberHeights;
+import org.alphadelta.actor.machine.HolderPort;
+import org.alphadelta.actor.node.JournalView;
+import org.alphadelta.actor.node.Node;
+import org.alphadelta.actor.node.NodeSetup;
+import org.alphadelta.actor.node.SeatStatus;
+import org.alphadelta.api.AdminServer;
+import org.alphadelta.genesis.ClusterLine;
+
+/**
+ * What the node of a cluster's machine needs from its cluster.
+ *
+ * @param heights receives the heights and the votes of the chains
+ * @param journal takes the machine's own journal, and returns the one to show
+ * @param holder takes the admin requests for the validator
+ * @param opened is called once, when the ports are open
+ */
+record ClusterLinks(
+    Supplier<SeatStatus> seat,
+    ClusterLine line,
+    MemberHeights heights,
+    UnaryOperator<JournalView> journal,
+    HolderPort holder,
+    Consumer<OpenNode> opened) {
+  record OpenNode(
+      ActorSystem<Node.Command> system,
+      NodeSetup setup,
+      AdminServer admin,
+      NodeShutdown shutdown) {}
+}
