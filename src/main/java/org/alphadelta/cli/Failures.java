@@ -21,7 +21,6 @@ import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Printable;
-import org.alphadelta.core.Rejection;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FreeSpaceCheck;
@@ -138,16 +137,6 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
       case IOException io -> ofFile(io, io);
       default -> new OperatorError(ExitCode.FAILURE, "unexpected failure: " + failure);
     };
-  }
-
-  /**
-   * Fails with exit code 3 if a validation has produced a {@code rejection}. {@code subject} names
-   * the validated input in the error message.
-   */
-  public static void requireValid(Object subject, Optional<Rejection> rejection) {
-    if (rejection.isPresent()) {
-      throw OperatorError.no(subject + ": " + rejection.get().sentence());
-    }
   }
 
   private static OperatorError ofFile(Throwable cause, Throwable shown) {

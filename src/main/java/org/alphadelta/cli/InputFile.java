@@ -35,7 +35,7 @@ public final class InputFile {
   /** Reads a genesis pair. Fails with exit code 3 if it is malformed or inconsistent. */
   public static GenesisPair genesis(Path file) throws IOException {
     GenesisPair pair = read(file, GenesisPair.CODEC);
-    Failures.requireValid(file, GenesisGenerator.check(pair));
+    OperatorError.requireValid(file, GenesisGenerator.check(pair));
     return pair;
   }
 

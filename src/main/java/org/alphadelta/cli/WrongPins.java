@@ -34,7 +34,7 @@ public final class WrongPins {
    * governors and hashes.
    */
   public static void requireMatch(Object subject, GenesisPair pair, Pins pins, Path file) {
-    Failures.requireValid(subject, GenesisGenerator.check(pair));
+    OperatorError.requireValid(subject, GenesisGenerator.check(pair));
     requireNoRestart(subject, pair, pins, file);
     Optional<String> why = explain(pair.id(), pair.committee(), pins, file);
     if (why.isPresent()) {

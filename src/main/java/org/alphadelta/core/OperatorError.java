@@ -1,6 +1,7 @@
 package org.alphadelta.core;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * An error that the operator must fix. It ends the command with an exit code and prints one line
@@ -49,6 +50,16 @@ public final class OperatorError extends RuntimeException {
 
   public static OperatorError of(int exitCode, Rejection rejection) {
     return new OperatorError(exitCode, rejection.sentence());
+  }
+
+  /**
+   * Fails with exit code 3 if a validation has produced a {@code rejection}. {@code subject} names
+   * the validated input in the error message.
+   */
+  public static void requireValid(Object subject, Optional<Rejection> rejection) {
+    if (rejection.isPresent()) {
+      throw no(subject + ": " + rejection.get().sentence());
+    }
   }
 
   /**

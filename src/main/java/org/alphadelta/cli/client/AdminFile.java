@@ -64,7 +64,7 @@ public record AdminFile(
   }
 
   /** Like {@link #ofRunning}, but also for a process that has exited or is in a container. */
-  static Optional<AdminFile> of(HomeLayout home) throws IOException {
+  public static Optional<AdminFile> of(HomeLayout home) throws IOException {
     try {
       AdminFile admin = read(home.admin());
       FolderId here = homeOf(home.admin());
@@ -93,7 +93,7 @@ public record AdminFile(
                     .orElseGet(() -> NodeHttpClient.at(url)));
   }
 
-  static OperatorError notRunning(HomeLayout home) {
+  public static OperatorError notRunning(HomeLayout home) {
     return new OperatorError(
         ExitCode.UNREACHABLE,
         lenientFormat(

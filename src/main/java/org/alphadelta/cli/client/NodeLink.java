@@ -2,7 +2,6 @@ package org.alphadelta.cli.client;
 
 import java.io.IOException;
 import java.util.function.Function;
-import org.alphadelta.cli.Failures;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -16,11 +15,15 @@ public final class NodeLink {
   }
 
   private final Dialer dialer;
+  private final Function<Exception, OperatorError> explanation;
   private NodeHttpClient client;
   private boolean isLost;
 
-  public NodeLink(Dialer dialer) throws IOException, ConfigException {
+  /** Dials the node. If a later dial fails, {@code explanation} gives the error to throw. */
+  public NodeLink(Dialer dialer, Function<Exception, OperatorError> explanation)
+      throws IOException, ConfigException {
     this.dialer = dialer;
+    this.explanation = explanation;
     this.client = dialer.dial();
   }
 
@@ -43,7 +46,7 @@ public final class NodeLink {
       isLost |= failure.exitCode() == ExitCode.UNREACHABLE;
       throw failure;
     } catch (IOException | ConfigException failure) {
-      throw Failures.told(failure);
+      throw explanation.apply(failure);
     }
   }
 }

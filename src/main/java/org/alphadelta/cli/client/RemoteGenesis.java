@@ -6,14 +6,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
 import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.Failures;
-import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.WrongPins;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
@@ -76,7 +75,7 @@ public final class RemoteGenesis {
         new GenesisPair(
             decoded(json.alpha().canonical().get(), Genesis.CODEC),
             decoded(json.delta().canonical().get(), Genesis.CODEC));
-    Failures.requireValid(node, GenesisGenerator.check(pair));
+    OperatorError.requireValid(node, GenesisGenerator.check(pair));
     return pair;
   }
 
@@ -89,7 +88,7 @@ public final class RemoteGenesis {
 
   private static GenesisPair checked(NodeHttpClient node, Bytes bytes) {
     GenesisPair pair = decoded(bytes, GenesisPair.CODEC);
-    Failures.requireValid(node, GenesisGenerator.check(pair));
+    OperatorError.requireValid(node, GenesisGenerator.check(pair));
     return pair;
   }
 
@@ -99,13 +98,13 @@ public final class RemoteGenesis {
    * unless enough of those governors have signed the genesis hashes. If the file is of an earlier
    * generation, the node's upgrade certificates must lead from it to this genesis.
    */
-  public static GenesisPair pair(NodeHttpClient node, Optional<Path> pins, Shell shell)
+  public static GenesisPair pair(NodeHttpClient node, Optional<Path> pins, Consumer<String> warn)
       throws IOException, ConfigException {
     if (pins.isPresent()) {
       return verified(node, pins.get()).pair();
     }
     GenesisPair pair = pair(node);
-    shell.say(UNVERIFIED);
+    warn.accept(UNVERIFIED);
     return pair;
   }
 

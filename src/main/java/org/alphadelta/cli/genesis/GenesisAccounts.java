@@ -3,7 +3,6 @@ package org.alphadelta.cli.genesis;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.ProgressLine;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.core.Hash;
@@ -89,7 +88,7 @@ public record GenesisAccounts(List<GenesisParameters> chains, StateFiles files, 
   }
 
   private void require(Optional<Rejection> rejection) {
-    Failures.requireValid(files.directory(), rejection);
+    OperatorError.requireValid(files.directory(), rejection);
   }
 
   private OperatorError damaged(String part) {

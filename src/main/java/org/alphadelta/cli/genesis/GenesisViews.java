@@ -185,7 +185,7 @@ public final class GenesisViews {
 
     private GenesisPair download() throws IOException, ConfigException {
       progress().busy("Downloading");
-      return RemoteGenesis.pair(node.publicPort(context()), pins, shell());
+      return RemoteGenesis.pair(node.publicPort(context()), pins, shell()::say);
     }
   }
 }

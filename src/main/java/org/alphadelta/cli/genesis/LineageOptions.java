@@ -99,7 +99,7 @@ final class LineageOptions {
           pins.isPresent()
               ? SourcePair.proven(node, RemoteGenesis.verified(node, pins.get()))
               : SourcePair.at(
-                  node, RemoteGenesis.pair(node, pins, context.shell()), OptionalLong.empty()),
+                  node, RemoteGenesis.pair(node, pins, context.shell()::say), OptionalLong.empty()),
           Optional.of(node));
     }
     Path home = path(from.get());

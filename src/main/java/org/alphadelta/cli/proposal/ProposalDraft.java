@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.cli.BlockPeriod;
-import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.RationaleOptions;
 import org.alphadelta.cli.client.NodeOption;
@@ -104,7 +103,7 @@ final class ProposalDraft extends ReviewingCommand {
     requireKind(delta, ChainKind.DELTA);
     SourceChain.Source from = source.read(node, context());
     GenesisPair next = GenesisGenerator.pair(alpha, delta, Optional.of(from.pair().id().alpha()));
-    Failures.requireValid(params, GenesisGenerator.check(next));
+    OperatorError.requireValid(params, GenesisGenerator.check(next));
     ProposalTerms terms =
         terms(from.pair(), next, activationHeight.orElseGet(() -> proposedHeight(from)));
     from.requirePossible(params, terms);

@@ -7,6 +7,7 @@ import org.alphadelta.api.json.ChainApi.DropJson;
 import org.alphadelta.api.json.ChainApi.TransactionStatus;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
+import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.client.Deadline;
 import org.alphadelta.cli.client.InclusionOption;
@@ -54,7 +55,7 @@ abstract class ProposalRequest extends GovernanceCommand {
   final TransactionStatusJson status(Hash transaction)
       throws IOException, ConfigException, InterruptedException {
     progress().busy("Waiting for a block");
-    NodeLink link = new NodeLink(this::publicPort);
+    NodeLink link = new NodeLink(this::publicPort, Failures::told);
     String path = "/network/alpha/transaction/" + transaction;
     return status(
         transaction,

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
-import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.client.LightClient;
@@ -178,10 +177,10 @@ final class ProposalVerify extends ReviewingCommand {
         .ifPresent(differences::add);
     GenesisGenerator.firstDifference(rebuilt.delta().header(), terms.deltaHeader())
         .ifPresent(differences::add);
-    Failures.requireValid("proposal " + id.brief(), differences.stream().findFirst());
+    OperatorError.requireValid("proposal " + id.brief(), differences.stream().findFirst());
     requireHash("alpha", rebuilt.alpha().hash(), terms.alphaExpectedHash());
     requireHash("delta", rebuilt.delta().hash(), terms.deltaExpectedHash());
-    Failures.requireValid("proposal " + id.brief(), GenesisGenerator.check(rebuilt));
+    OperatorError.requireValid("proposal " + id.brief(), GenesisGenerator.check(rebuilt));
   }
 
   /**

@@ -8,7 +8,6 @@ import java.util.OptionalLong;
 import org.alphadelta.api.json.ChainApi.HeadJson;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeOption;
@@ -69,7 +68,7 @@ final class SourceChain {
                 .or(() -> ProposalRules.checkIdentities(terms, committee));
       }
       String caveat = " (judged by the founders; after a validator change, use --node)";
-      Failures.requireValid(node.isPresent() ? file : file + caveat, rejection);
+      OperatorError.requireValid(node.isPresent() ? file : file + caveat, rejection);
     }
   }
 

@@ -25,6 +25,7 @@ import org.alphadelta.api.json.FeedApi.TransferEntryJson;
 import org.alphadelta.api.json.FeedApi.UpgradeEntryJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.cli.client.NodeHttpClient;
@@ -113,7 +114,7 @@ final class AccountHistory extends AdnCommand {
   protected int run() throws IOException, ConfigException, InterruptedException {
     checkOptions();
     cursor = start;
-    NodeLink link = new NodeLink(() -> node.publicPort(context()));
+    NodeLink link = new NodeLink(() -> node.publicPort(context()), Failures::told);
     try {
       while (isOutputOpen) {
         if (!step(link)) {

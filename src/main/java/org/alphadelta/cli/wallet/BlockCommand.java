@@ -13,6 +13,7 @@ import org.alphadelta.api.json.ChainApi.TransferJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CommandGroup;
+import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.Table;
 import org.alphadelta.cli.client.NodeLink;
 import org.alphadelta.cli.client.NodeOption;
@@ -78,7 +79,7 @@ public final class BlockCommand extends CommandGroup {
         throw OperatorError.usage(
             "'" + block + "' names no block. Give a height from 1, a whole hash, or 'latest'.");
       }
-      NodeLink link = new NodeLink(() -> node.publicPort(context()));
+      NodeLink link = new NodeLink(() -> node.publicPort(context()), Failures::told);
       String query = generation.map(number -> "?generation=" + number).orElse("");
       BlockJson claimed =
           link.client().get("/network/" + chain + "/block/" + block + query, BlockJson.class);

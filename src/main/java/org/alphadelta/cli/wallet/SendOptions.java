@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.client.InclusionOption;
 import org.alphadelta.cli.client.NodeLink;
@@ -55,7 +56,7 @@ final class SendOptions {
               "warning: if this chain has been upgraded, the transfer does not count on the new chain.");
     }
     try {
-      return new ProvenChains(new NodeLink(() -> node.publicPort(context)), pins);
+      return new ProvenChains(new NodeLink(() -> node.publicPort(context), Failures::told), pins);
     } catch (OperatorError failure) {
       throw failure.undecided();
     }

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.cli.client.InclusionOption;
@@ -78,7 +79,8 @@ final class TxShow extends AdnCommand {
       return show(TransactionReport.of(given.orElseThrow(), Optional.empty()));
     }
     progress().busy("Waiting for the node");
-    ProvenChains chains = new ProvenChains(new NodeLink(() -> node.publicPort(context())), pins);
+    ProvenChains chains =
+        new ProvenChains(new NodeLink(() -> node.publicPort(context()), Failures::told), pins);
     TransactionLookup lookup = new TransactionLookup(chains);
     given.ifPresent(transaction -> lookup.requireRelated(transaction.chain()));
     TransactionLookup.Found found =

@@ -11,6 +11,7 @@ import org.alphadelta.api.json.ChainApi.KeyJson;
 import org.alphadelta.api.json.ChainApi.MemberJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.cli.client.NodeHttpClient;
@@ -94,7 +95,7 @@ final class TxTransfer extends AdnCommand {
 
   private Function<ProvenChains, Payer> validator(Payload.TransferPublic payload)
       throws IOException, ConfigException, KeyFileException {
-    NodeLink admin = new NodeLink(node::adminOrPublic);
+    NodeLink admin = new NodeLink(node::adminOrPublic, Failures::told);
     StatusJson status = admin.client().get("/v1/admin/status", StatusJson.class);
     Optional<PublicKey> named =
         from.map(text -> parsed(text, status.network()))

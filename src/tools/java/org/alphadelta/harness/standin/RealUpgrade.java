@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.genesis.AccountsFile;
@@ -106,7 +105,7 @@ record RealUpgrade(
         new GenesisPair(
             new Genesis(alpha, ParameterFiles.parameters(files, new Cid(alpha.parameters()))),
             new Genesis(delta, ParameterFiles.parameters(files, new Cid(delta.parameters()))));
-    Failures.requireValid(
+    OperatorError.requireValid(
         "Do not vote Yes. The proposed genesis is invalid", GenesisGenerator.check(proposed));
     return proposed;
   }
