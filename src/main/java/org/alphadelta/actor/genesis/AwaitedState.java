@@ -53,7 +53,8 @@ final class AwaitedState {
     boolean begun =
         new InheritedStores(environment.disk(), environment.home())
             .isReady(pair.id(), ChainKind.ALPHA);
-    if (begun) {
+    if (begun
+        || new ChainDirectory(environment.disk(), environment.home(), pair.id()).isDropped()) {
       return List.of();
     }
     if (searched.filter(pair.id()::equals).isEmpty() && asksPeers(pair, source)) {

@@ -66,6 +66,15 @@ class SnapshotSearchTest {
   }
 
   @Test
+  void droppedChainsAreNotSearchedFor() {
+    ChainDirectory directory = new ChainDirectory(new FileDisk(), new HomeLayout(home), FIRST.id());
+    directory.ensure(FIRST);
+    directory.markDropped();
+
+    assertThat(minBlocks(Start.SNAPSHOT, FIRST)).isEmpty();
+  }
+
+  @Test
   void eachGenerationIsSearchedForOnce() {
     AwaitedState state =
         new AwaitedState(joiner(FIRST, true), TestInbox.<StateFetcher.Fetched>create().getRef());
