@@ -103,11 +103,11 @@ public record Standings(
 
   /**
    * An operator who recovers a stayer into an empty home chooses its chains by naming their nodes.
-   * A cluster's machine likewise joins the chains to which its stayer has followed.
+   * A cluster's machine likewise joins the chains to which its validator has moved without it.
    */
   private boolean isRecoveredBeyond(List<UpgradeCertificate> rest, Predicate<GenesisPairId> works) {
     UpgradeCertificate first = rest.getFirst();
-    return stays(first)
+    return (stays(first) || rule.cluster().isPresent())
         && rule.runs().test(first.terms().targetNetwork())
         && !works.test(UpgradeCertificates.source(first))
         && rest.stream().map(one -> UpgradeCertificates.successor(one.terms())).anyMatch(works);

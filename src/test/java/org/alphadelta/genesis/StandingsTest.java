@@ -71,17 +71,34 @@ class StandingsTest {
 
   @Test
   void aMachineWithoutItsValidatorsKeyStaysUnlessTheValidatorWasReplaced() {
-    record Line(boolean isReplaced, List<UpgradeCertificate> certificates) implements ClusterLine {
-      @Override
-      public boolean hasMovedTo(GenesisPairId pair) {
-        return false;
-      }
-    }
     for (boolean isReplaced : List.of(false, true)) {
       FollowRule rule =
           Records.with(following(4), "cluster", Optional.of(new Line(isReplaced, List.of())));
       assertThat(standings(rule, 9, Optional.empty()).joined(LINE, any -> false))
           .isEqualTo(isReplaced ? LINE : LINE.first(0));
+    }
+  }
+
+  @Test
+  void aMachineThatIsToldToStayJoinsTheChainsForWhichItsValidatorHasVoted() {
+    FollowRule rule =
+        new FollowRule(
+            false,
+            following(1).validator(),
+            any -> true,
+            Optional.of(new Line(false, List.of())),
+            false);
+    Standings machine = standings(rule, 1, Optional.of(SOURCE.id()));
+
+    assertThat(machine.joined(LINE, SOURCE.id()::equals)).isEqualTo(LINE.first(0));
+    assertThat(machine.joined(LINE, FIRST.target().id()::equals)).isEqualTo(LINE.first(1));
+  }
+
+  private record Line(boolean isReplaced, List<UpgradeCertificate> certificates)
+      implements ClusterLine {
+    @Override
+    public boolean hasMovedTo(GenesisPairId pair) {
+      return false;
     }
   }
 

@@ -27,7 +27,7 @@ import org.alphadelta.store.chain.ChainPointer;
  *
  * <pre>
  * PREFLIGHTED    fetches the parameter files, and runs the preflight
- * ACTIVATED      ends the source chains at their splits, and rebuilds the genesis
+ * ACTIVATED      ends the source chains at their splits, keeps the certificate, rebuilds the genesis
  * ALPHA_STARTED  creates the chains' directory, and opens Alpha
  * DELTA_STARTED  opens Delta
  * </pre>
@@ -129,9 +129,7 @@ public final class StandbySwap {
       return proposal.flatMap(one -> obstacle(work.preflight(upgrade.source(), one)));
     }
     node.tell(new UpgradeProtocol.RetireSource(upgrade.source(), upgrade.activationHeight()));
-    return upgrade.step().isStarted()
-        ? open(upgrade)
-        : obstacle(files.rebuild(upgrade.source(), upgrade.terms()));
+    return upgrade.step().isStarted() ? open(upgrade) : obstacle(work.check(upgrade));
   }
 
   private Optional<Obstacle> open(Upgrade upgrade) {
@@ -142,7 +140,7 @@ public final class StandbySwap {
             && !environment.disk().exists(environment.home().genesis(target));
     Optional<Obstacle> obstacle =
         !isMissed && pointer.read().equals(Optional.of(upgrade.source()))
-            ? files.place(upgrade)
+            ? obstacle(work.check(upgrade)).or(() -> files.place(upgrade))
             : Optional.empty();
     Optional<GenesisPairId> here = pointer.read();
     isDone &= here.filter(pair -> !target.isLaterThan(pair)).isPresent();

@@ -329,7 +329,8 @@ final class SwapWork {
     };
   }
 
-  private RebuiltPair check(Upgrade due) {
+  /** Stores the certificate, and checks that this machine can build and run the target chains. */
+  RebuiltPair check(Upgrade due) {
     return Obstacle.ofBuild(runs, due.target())
         .<RebuiltPair>map(RebuiltPair.Obstructed::new)
         .orElseGet(() -> files.check(due));
