@@ -22,6 +22,7 @@ import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.GenesisState;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.genesis.CachedGenesis;
 import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.genesis.GenesisCache;
@@ -43,6 +44,9 @@ public final class HolderGenesis
   public record Accepted(GenesisPairId pair, Optional<Verified> attested) implements LocalMessage {}
 
   private static final Duration RETRY = Duration.ofMillis(ParameterRequests.TICK_MILLIS);
+
+  /** The key of the timer that runs until all certificates are stored. */
+  private static final String CERTIFICATES = "certificates";
 
   private final Term term;
   private final NodeEnvironment environment;
@@ -74,20 +78,38 @@ public final class HolderGenesis
   protected Effect<Linked<GenesisEvent>, Journaled<GenesisEvent, GenesisState>> onCommand(
       Journaled<GenesisEvent, GenesisState> journal, Offer offer) {
     timers.cancelAll();
+    timers.startSingleTimer(CERTIFICATES, offer, RETRY);
     CertificateStore files = new CertificateStore(environment.disk(), environment.home());
-    environment.trust().get().certificates().forEach(files::keep);
-    Verified genesis = offer.genesis();
-    GenesisPairId id = genesis.pair().id();
-    if (accepted.equals(Optional.of(id))) {
+    GenesisStore.toleratingDiskFailure(
+        () -> {
+          environment.trust().get().certificates().forEach(files::keep);
+          timers.cancel(CERTIFICATES);
+        });
+    if (accepted.equals(Optional.of(offer.genesis().pair().id()))) {
       return Effect().none();
     }
     FollowedSuccession succession = new FollowedSuccession(environment, rule);
     succession.follow(journal.state());
-    if (!succession.joins(genesis.pair())) {
-      journal.state().newest().ifPresent(pair -> node.tell(new Accepted(pair, Optional.empty())));
+    if (succession.joins(offer.genesis().pair())) {
+      return accept(journal, toCache(offer.genesis()), offer);
+    }
+    Optional<GenesisPairId> newest = journal.state().newest();
+    if (newest.isPresent()) {
+      node.tell(new Accepted(newest.get(), Optional.empty()));
       return Effect().none();
     }
-    switch (new GenesisAcceptance(environment).accept(toCache(genesis), journal.state())) {
+    // The database is from before the first term, and this machine has moved on since.
+    return ChainDirectory.all(environment.disk(), environment.home()).stream()
+        .filter(succession::joins)
+        .findFirst()
+        .map(pair -> accept(journal, new Verified(pair, List.of(), GenesisSource.CACHE), offer))
+        .orElseGet(Effect()::none);
+  }
+
+  private Effect<Linked<GenesisEvent>, Journaled<GenesisEvent, GenesisState>> accept(
+      Journaled<GenesisEvent, GenesisState> journal, Verified genesis, Offer offer) {
+    GenesisPairId id = genesis.pair().id();
+    switch (new GenesisAcceptance(environment).accept(genesis, journal.state())) {
       case GenesisAcceptance.Refused(String reason) ->
           term.failed().accept(new Stop(ExitCode.SAFETY_STOP, reason));
       case GenesisAcceptance.Postponed(String reason) -> {

@@ -267,7 +267,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       children.genesisStore().tell(new GenesisStore.Certified(ofCluster));
     }
     children.fetcher().tell(new GenesisFetcher.Reconsider());
-    terms.running().ifPresent(RunningTerm::recallChoice);
+    terms.running().ifPresent(RunningTerm::recallUpgrade);
   }
 
   private void onFetcher(GenesisFetcher.Notification notification) {

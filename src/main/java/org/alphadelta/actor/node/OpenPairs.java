@@ -63,9 +63,9 @@ final class OpenPairs {
     pairs.forEach((id, open) -> action.accept(id, open.ref()));
   }
 
-  /** Returns whether this node has run a pair, and has begun to leave it. */
+  /** Returns whether this node has begun to leave a pair. */
   boolean hasLeft(GenesisPairId id) {
-    return holds(id) && (retired.containsKey(id) || Standing.of(id, current) == Standing.LEFT);
+    return retired.containsKey(id) || Standing.of(id, current) == Standing.LEFT;
   }
 
   /**

@@ -128,6 +128,9 @@ final class RunningTerm {
       return;
     }
     attached.put(id, withDelta);
+    if (withDelta && term.tenure().isPresent()) {
+      pairs.startDelta(id); // as a standby, this machine may have missed that step
+    }
     actors.assembler().tell(new CertificateAssembler.Opened(id, pair));
     pairs.inheritances(id).forEach(event -> inherited(id, event));
     pair.tell(new ChainPair.Attach(term, actors.links(machine.children().peers()), withDelta));
@@ -181,18 +184,22 @@ final class RunningTerm {
   }
 
   /**
-   * A restored database may have lost a stayer's choice to follow an upgrade. This machine has left
-   * the source chains only if that choice was made.
+   * Repeats an upgrade that a restored database has lost, where no open chain would lead to it. A
+   * stayer's machine has left the source chains only if the operator chose to follow. A Yes voter's
+   * machine may have dropped them.
    */
-  void recallChoice() {
-    for (UpgradeCertificate upgrade : term.environment().trust().get().line().certificates()) {
+  void recallUpgrade() {
+    NodeEnvironment own = term.environment();
+    for (UpgradeCertificate upgrade : own.trust().get().line().certificates()) {
       GenesisPairId source = UpgradeCertificates.source(upgrade);
+      boolean hasStayed = own.validatorIn(upgrade.stayers()).isPresent();
       if (source.equals(reached.get(ChainKind.ALPHA))
           && pairs.hasLeft(source)
-          && term.environment().validatorIn(upgrade.stayers()).isPresent()) {
+          && own.validatorIn(upgrade.committee()).isPresent()
+          && (pairs.holds(source) ? hasStayed : own.disk().exists(own.home().genesis(source)))) {
         actors
             .upgrade()
-            .ifPresent(to -> to.tell(new UpgradeProtocol.Activate(source, upgrade, true)));
+            .ifPresent(to -> to.tell(new UpgradeProtocol.Activate(source, upgrade, hasStayed)));
       }
     }
   }
@@ -210,7 +217,7 @@ final class RunningTerm {
       case UpgradeProtocol.RetireSource(GenesisPairId source, long height) -> {
         actors.assembler().tell(new CertificateAssembler.Left(source));
         pairs.retire(source, height);
-        // Without an engine, the upgrade actor has written the terminal mark itself.
+        // Otherwise nothing signs there, and an engine would get the mark before any height.
         if (attached.containsKey(source)) {
           deferred.leaves(source);
         }
@@ -218,6 +225,7 @@ final class RunningTerm {
       case UpgradeProtocol.StartAlpha(GenesisPair pair, var attestation) -> {
         reach(ChainKind.ALPHA, pair.id());
         launcher.startAlpha(pair, attestation.stream().toList());
+        genesisChanged(); // the validator may now follow to a genesis that the machine already has
       }
       case UpgradeProtocol.StartDelta(GenesisPairId pair) -> {
         reach(ChainKind.DELTA, pair);

@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.alphadelta.Records;
 import org.alphadelta.actor.ActorSystemRun;
+import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.Stop;
@@ -37,6 +38,8 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.Retention;
@@ -58,6 +61,7 @@ final class SteeredNode implements AutoCloseable {
 
   private final Path directory;
   private final GenesisPairId first;
+  private final NodeSetup setup;
   private final CompletableFuture<ActorRef<UpgradeProtocol.Notification>> orders =
       new CompletableFuture<>();
   private volatile Optional<NetworkId> network = Optional.empty();
@@ -73,9 +77,14 @@ final class SteeredNode implements AutoCloseable {
     }
     GenesisPair first = pairs.getFirst();
     this.first = first.id();
-    NodeSetup setup =
+    this.setup =
         setup(
-            directory, first, disk, this::upgrade, running -> network = Optional.of(running), stop);
+            directory,
+            first,
+            disk,
+            upgrades(told),
+            running -> network = Optional.of(running),
+            stop);
     this.guardian = kit.spawn(Node.create(withPeerAndFewBlocks(setup)));
     await().atMost(ActorSystemRun.PATIENCE).until(() -> running().equals(Optional.of(first.id())));
   }
@@ -118,14 +127,38 @@ final class SteeredNode implements AutoCloseable {
     return Pairs.signState(directory, pair.chain(kind));
   }
 
+  /**
+   * Begins the term of a cluster's holder, whose journal has only started the first Alpha. Returns
+   * the probe of its upgrade actor.
+   */
+  TestProbe<UpgradeProtocol.Command> takeSeat() {
+    CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    guardian.tell(new Node.EndTerm("", false, () -> ended.complete(true)));
+    await().atMost(ActorSystemRun.PATIENCE).until(ended::isDone);
+    TestProbe<UpgradeProtocol.Command> probe = kit.createTestProbe();
+    var tenure =
+        new Term.Tenure(new NodeEvent.SeatTaken("m1", 1, "free"), SharedBlocks.NONE, () -> true);
+    Journaling shared = ActorSystemRun.journaling().at(new Journaling.Place("", "-shared"));
+    guardian.tell(
+        new Node.BeginTerm(
+            new Term(
+                setup.environment(), shared, upgrades(probe), Optional.of(tenure), setup.stop())));
+    return probe;
+  }
+
+  private UpgradeProtocol.Upgrades upgrades(TestProbe<UpgradeProtocol.Command> probe) {
+    return (notifications, environment) -> upgrade(notifications, probe);
+  }
+
   private Optional<Behavior<UpgradeProtocol.Command>> upgrade(
-      ActorRef<UpgradeProtocol.Notification> notifications, NodeEnvironment environment) {
+      ActorRef<UpgradeProtocol.Notification> notifications,
+      TestProbe<UpgradeProtocol.Command> probe) {
     orders.complete(notifications);
     notifications.tell(new UpgradeProtocol.Recovered(Optional.of(first)));
     return Optional.of(
         Behaviors.receiveMessage(
             command -> {
-              told.getRef().tell(command);
+              probe.getRef().tell(command);
               return Behaviors.same();
             }));
   }
