@@ -226,7 +226,16 @@ final class StatusBoard {
   }
 
   void kept(EvidenceKeeper.Notification notification) {
-    evidence.put(notification.kind(), notification.evidence());
+    // The next term's journal may lack the evidence for an alarm that this machine still raises.
+    List<PublicKey> alarming = new ArrayList<>(offenders.now());
+    notification.evidence().forEach(one -> alarming.remove(one.offender()));
+    evidence.merge(
+        notification.kind(),
+        notification.evidence(),
+        (before, now) ->
+            Stream.concat(
+                    before.stream().filter(one -> alarming.contains(one.offender())), now.stream())
+                .toList());
     offenders.kept(
         Streams.evidence(notification.kind()),
         notification.evidence().stream()

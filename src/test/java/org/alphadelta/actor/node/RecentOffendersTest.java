@@ -2,15 +2,44 @@ package org.alphadelta.actor.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.actor.chain.EvidenceKeeper;
 import org.alphadelta.actor.node.NodePort.Offence;
 import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.wire.Samples;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class RecentOffendersTest {
   private long millis;
+
+  @Test
+  void aFormerHolderKeepsTheEvidenceForItsAlarm(@TempDir Path home) {
+    StatusBoard board =
+        new StatusBoard(
+            SteeredNode.setup(
+                home,
+                Pairs.testnet(1),
+                new FileDisk(),
+                (node, environment) -> Optional.empty(),
+                network -> {},
+                stop -> {}));
+    var none = new EvidenceKeeper.Notification(ChainKind.ALPHA, List.of());
+    board.kept(none);
+    board.kept(
+        new EvidenceKeeper.Notification(
+            ChainKind.ALPHA, List.of(new Samples(1).of(Evidence.DoubleVote.class))));
+
+    board.newTerm(Optional.empty());
+    board.kept(none);
+
+    assertThat(board.offences()).hasSize(1);
+  }
 
   @Test
   void onlyEvidenceOfThisRunAndOfTheLastDayCounts() {
