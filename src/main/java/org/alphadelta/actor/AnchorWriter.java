@@ -1,5 +1,7 @@
 package org.alphadelta.actor;
 
+import akka.Done;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +26,7 @@ public final class AnchorWriter implements Consumer<LinkChain>, AutoCloseable {
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(
           Thread.ofPlatform().daemon().name("journal-anchor").factory());
+  private final CompletableFuture<Done> closed = new CompletableFuture<>();
   private JournalAnchor anchor;
   private boolean due;
 
@@ -82,20 +85,31 @@ public final class AnchorWriter implements Consumer<LinkChain>, AutoCloseable {
     return anchor.canonical();
   }
 
-  /**
-   * Waits up to ten seconds for pending writes to the anchor file to finish, and then closes the
-   * file.
-   */
+  /** Closes the file after the pending writes, without blocking. It may be repeated. */
+  public synchronized CompletableFuture<Done> finish() {
+    if (!thread.isShutdown()) {
+      thread.execute(this::closeFile);
+      thread.shutdown();
+    }
+    return closed.copy();
+  }
+
+  private void closeFile() {
+    try {
+      file.close();
+    } catch (RuntimeException e) {
+      failed.accept(e);
+    } finally {
+      closed.complete(Done.getInstance());
+    }
+  }
+
+  /** Like {@link #finish}, but waits up to ten seconds. */
   @Override
   public void close() {
-    if (thread.isShutdown()) {
-      return;
-    }
-    thread.shutdown();
+    var unused = finish();
     try {
-      if (thread.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-        file.close();
-      }
+      thread.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -4,14 +4,12 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.BehaviorInterceptor;
 import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import com.google.common.util.concurrent.Uninterruptibles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.disk.HomeLayout;
@@ -43,7 +41,6 @@ public final class Watchdog implements Vitals, AutoCloseable {
   static final int RECOVERY_SECONDS = 3;
 
   private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(1);
-  private static final Duration AWAIT_INTERVAL = Duration.ofMillis(100);
 
   private final Path home;
   private final Supplier<List<Underway>> operations;
@@ -102,18 +99,6 @@ public final class Watchdog implements Vitals, AutoCloseable {
   @Override
   public boolean busy() {
     return operations.get().stream().anyMatch(one -> one.kind() == Kind.LONG_WORK);
-  }
-
-  /** Waits for a condition. Returns the hang instead if the process should be restarted. */
-  public Optional<Hang> await(BooleanSupplier condition) {
-    while (!condition.getAsBoolean()) {
-      Optional<Hang> fatal = hang.filter(Hang::isDead);
-      if (fatal.isPresent()) {
-        return fatal;
-      }
-      Uninterruptibles.sleepUninterruptibly(AWAIT_INTERVAL);
-    }
-    return Optional.empty();
   }
 
   private void run() {

@@ -1,6 +1,8 @@
 package org.alphadelta.app;
 
+import akka.Done;
 import akka.actor.typed.ActorSystem;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -29,8 +31,13 @@ record ClusterLinks(
     HolderPort holder,
     Consumer<OpenNode> opened) {
   record OpenNode(
-      ActorSystem<Node.Command> system,
-      NodeSetup setup,
-      AdminServer admin,
-      NodeShutdown shutdown) {}
+      ActorSystem<Node.Command> system, NodeSetup setup, AdminServer admin, NodeShutdown shutdown) {
+
+    /** Ends the running term, if any. The result completes when nothing of it runs any more. */
+    CompletableFuture<Done> endTerm(String reason, boolean isFenced) {
+      CompletableFuture<Done> done = new CompletableFuture<>();
+      system.tell(new Node.EndTerm(reason, isFenced, () -> done.complete(Done.getInstance())));
+      return done;
+    }
+  }
 }

@@ -1,5 +1,6 @@
 package org.alphadelta.app;
 
+import akka.Done;
 import akka.actor.setup.ActorSystemSetup;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
@@ -68,7 +69,8 @@ final class ClusteredNode implements ClusterLine {
   private final JournalCopier copier;
   private final MachinePoller machines;
   private final Machines others;
-  private final SeatLoop seat;
+  private final SeatCandidate candidate;
+  private final CompletableFuture<Done> signal = new CompletableFuture<>();
   private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
   private ClusteredNode(
@@ -108,12 +110,7 @@ final class ClusteredNode implements ClusterLine {
     this.others =
         new Machines(
             link, machines, definition.metrics().chains().recentVotes(), MonotonicClock.system());
-    this.seat =
-        new SeatLoop(
-            new SeatCandidate(disk, home, database, machines, validator),
-            machines,
-            others,
-            journal);
+    this.candidate = new SeatCandidate(disk, home, database, machines, validator);
     Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
   }
 
@@ -128,7 +125,8 @@ final class ClusteredNode implements ClusterLine {
 
   private void stop() {
 
-    seat.stop();
+    machines.stopping();
+    signal.complete(Done.getInstance());
     ended.completeOnTimeout(false, STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
   }
 
@@ -142,8 +140,7 @@ final class ClusteredNode implements ClusterLine {
         journal;
         copier;
         others;
-        machines;
-        seat) {
+        machines) {
       List<String> recovered = checkHome();
       var links =
           new ClusterLinks(
@@ -152,7 +149,7 @@ final class ClusteredNode implements ClusterLine {
               machines.heights(),
               copier::follow,
               others.holder(),
-              seat::start);
+              node -> new SeatLoop(node, candidate, machines, others, journal).start(signal));
       UpgradeProtocol.Upgrades following =
           Upgrades.following(
               new UpgradeProtocol.Holder(journal::states, machines::cannotUpgrade),

@@ -20,8 +20,13 @@ import org.alphadelta.core.ExitCode;
  * signal, or an unexpected end of the actor system. Only the first cause is kept.
  */
 final class NodeShutdown {
+  static final Stop TOLD_TO_STOP = new Stop(ExitCode.DONE, "told to stop");
+
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final Duration JOURNAL_TIMEOUT = Duration.ofSeconds(2);
+
+  /** A little longer than a holder waits for its term, so that it can still give the seat up. */
+  private static final Duration SEAT_TIMEOUT = Duration.ofMillis(2_500);
 
   private final CompletableFuture<Stop> reason = new CompletableFuture<>();
   private volatile CompletableFuture<Done> termEnded =
@@ -67,7 +72,7 @@ final class NodeShutdown {
             termEnded
                 .copy()
                 .completeOnTimeout(
-                    Done.getInstance(), JOURNAL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    Done.getInstance(), SEAT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .thenCompose(done -> journal(system)));
     phases.addTask(
         CoordinatedShutdown.PhaseActorSystemTerminate(),
@@ -117,7 +122,7 @@ final class NodeShutdown {
     boolean signal =
         phases.getShutdownReason().filter(CoordinatedShutdown.jvmExitReason()::equals).isPresent();
     return signal
-        ? new Stop(ExitCode.DONE, "told to stop")
+        ? TOLD_TO_STOP
         : new Stop(ExitCode.FAILURE, "the actor system terminated unexpectedly");
   }
 

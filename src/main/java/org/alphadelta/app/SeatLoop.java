@@ -6,17 +6,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.alphadelta.actor.AnchorWriter;
-import org.alphadelta.actor.Journaling;
-import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.Hang;
 import org.alphadelta.actor.Stop;
-import org.alphadelta.actor.StreamStates;
 import org.alphadelta.actor.Term;
-import org.alphadelta.actor.Watchdog;
 import org.alphadelta.actor.chain.MemberHeights;
 import org.alphadelta.actor.machine.Machines;
 import org.alphadelta.actor.node.Node;
@@ -28,18 +24,12 @@ import org.alphadelta.cluster.MachinePoller;
 import org.alphadelta.cluster.SeatHandoff;
 import org.alphadelta.cluster.SeatJournal;
 import org.alphadelta.cluster.SeatLost;
-import org.alphadelta.cluster.SharedJournal;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Stopping;
 import org.alphadelta.core.condition.ConditionCode;
-import org.alphadelta.crypto.ValidatorKeys;
-import org.alphadelta.home.StartCheck;
-import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.log.LogCode;
-import org.alphadelta.store.disk.Disk;
-import org.alphadelta.store.disk.DiskFailure;
-import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.Underway;
 
 /**
@@ -53,7 +43,7 @@ import org.alphadelta.store.disk.Underway;
  *
  * <p>The seat is never claimed while an earlier term could still write the validator's local files.
  */
-final class SeatLoop implements AutoCloseable {
+final class SeatLoop {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   /**
@@ -65,278 +55,255 @@ final class SeatLoop implements AutoCloseable {
   /** A term that takes longer to end does not delay the next holder. The database fences it. */
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-  private static final Stop TOLD_TO_STOP = new Stop(ExitCode.DONE, "told to stop");
-
+  private final OpenNode node;
+  private final NodeShutdown shutdown;
   private final SeatCandidate candidate;
   private final MachinePoller machines;
   private final Machines others;
   private final JournalTail journal;
+  private final Thread thread = Thread.ofPlatform().daemon().name("seat").unstarted(this::run);
+  private final Semaphore wakeUps = new Semaphore(0);
   private final CompletableFuture<Done> ended = new CompletableFuture<>();
   private volatile boolean stopping;
 
-  /**
-   * The thread while it waits for the seat, which is the only time at which it may be interrupted.
-   */
-  private Optional<Thread> waiting = Optional.empty();
+  /** Whether the thread waits for the seat. Only then may it be interrupted. */
+  private boolean isCandidate;
 
-  private volatile Optional<OpenNode> started = Optional.empty();
-
-  SeatLoop(SeatCandidate candidate, MachinePoller machines, Machines others, JournalTail journal) {
+  SeatLoop(
+      OpenNode node,
+      SeatCandidate candidate,
+      MachinePoller machines,
+      Machines others,
+      JournalTail journal) {
+    this.node = node;
+    this.shutdown = node.shutdown();
     this.candidate = candidate;
     this.machines = machines;
     this.others = others;
     this.journal = journal;
   }
 
-  void start(OpenNode node) {
-    started = Optional.of(node);
+  /**
+   * Runs until the node stops. After {@code signal}, a holder picks a moment that costs no vote.
+   */
+  void start(CompletionStage<Done> signal) {
     SeatJournal.load(node.system());
-    node.shutdown().after(ended);
-    node.shutdown().onBegin(this::stop);
-    Thread.ofPlatform().daemon().name("seat").start(() -> run(node));
+    shutdown.after(ended);
+    shutdown.onBegin(this::stop);
+    signal.thenRun(this::stop);
+    thread.start();
   }
 
-  /** Stops the node. A holder first waits for a moment at which that costs no vote. */
-  synchronized void stop() {
+  private synchronized void stop() {
     stopping = true;
     machines.stopping();
-    waiting.ifPresent(
-        thread -> {
-          thread.interrupt();
-          started.orElseThrow().shutdown().begin(TOLD_TO_STOP);
-        });
+    wakeUps.release();
+    if (isCandidate) {
+      // The reason comes first, because an interrupted read looks like a failure of the disk.
+      shutdown.begin(NodeShutdown.TOLD_TO_STOP);
+      thread.interrupt();
+    }
   }
 
-  private synchronized void setWaiting(boolean waits) throws InterruptedException {
-    waiting = Optional.of(Thread.currentThread()).filter(any -> waits);
-    if (stopping) {
+  private synchronized void setCandidate(boolean waits) throws InterruptedException {
+    isCandidate = waits;
+    if (stopping || shutdown.hasBegun()) {
       throw new InterruptedException();
     }
   }
 
-  private void run(OpenNode node) {
+  private void run() {
     try {
       while (true) {
-        setWaiting(true);
+        setCandidate(true);
         SeatCandidate.Taken taken = candidate.take();
         try (HeldSeat seat = taken.seat()) {
-          setWaiting(false);
-          hold(node, taken);
+          setCandidate(false);
+          seat.lost().thenAccept(this::logLoss);
+          prepare(taken).ifPresent(this::hold);
         }
       }
     } catch (InterruptedException e) {
-      node.shutdown().begin(TOLD_TO_STOP);
-    } catch (DiskFailure e) {
-      node.shutdown().begin(ExitCode.SAFETY_STOP, String.valueOf(e.getMessage()));
-    } catch (RuntimeException e) {
-      OperatorError told = Failures.told(e);
-      node.shutdown()
-          .begin(
-              told.exitCode(), String.join("; ", told.lines()).replaceFirst("^safety stop: ", ""));
+      shutdown.begin(NodeShutdown.TOLD_TO_STOP);
+    } catch (RuntimeException | Error failure) {
+      shutdown.begin(reasonOf(failure));
     } finally {
       ended.complete(Done.getInstance());
     }
   }
 
-  private void hold(OpenNode node, SeatCandidate.Taken taken) throws InterruptedException {
-    HeldSeat seat = taken.seat();
-    seat.lost().thenAccept(this::lost);
-    HomeLayout home = new HomeLayout(node.setup().environment().home().root());
+  /** The standby's term goes on meanwhile, because it uses other files. */
+  private Optional<HolderTerm> prepare(SeatCandidate.Taken taken) {
     try {
-      try (Underway checking = Underway.longWork("the check of the home")) {
-        journal.requireReadable(seat);
-        StartCheck.ofTerm(taken.shared().disk(), home, new SharedJournal(seat))
-            .forEach(LogCode.STORAGE_RECOVERED::log);
-      }
-      sign(node, taken, home);
+      return Optional.of(new HolderTerm(node, taken, journal));
     } catch (RuntimeException failure) {
-      // The failure may come from the next holder's work, or from a restore of the database.
-      if (!(failure instanceof SeatLost) && isHeld(seat)) {
-        throw failure;
-      }
+      stopUnlessLost(taken.seat(), reasonOf(failure));
+      return Optional.empty();
     }
   }
 
-  private void sign(OpenNode node, SeatCandidate.Taken taken, HomeLayout home)
-      throws InterruptedException {
-    HeldSeat seat = taken.seat();
-    NodeEnvironment machine = node.setup().environment();
-    Disk disk =
-        new TimedDisk(taken.shared().disk(), machine.metrics().disk(), MonotonicClock.system());
-    CompletableFuture<Stop> failure = new CompletableFuture<>();
-    AnchorWriter anchor =
-        AnchorWriter.open(disk, home, e -> failure.complete(Stop.of("anchor", e)));
-    SeatJournal.Binding rows = SeatJournal.bind(node.system(), seat);
+  /** Replaces the standby's term with the holder's, and in the end with a standby's again. */
+  private void hold(HolderTerm holder) {
+    HeldSeat seat = holder.seat();
+    String successor = SeatHandoff.ANY;
     try {
-      Journaling own = node.setup().firstTerm().journaling();
-      Journaling shared =
-          new Journaling(own.codecs(), own.clock(), anchor, new StreamStates(anchor.current()))
-              .at(rows.place())
-              .withListener(own.listener());
-      var event =
-          new NodeEvent.SeatTaken(seat.seat().holder(), seat.seat().epoch(), taken.reason());
-      Term term =
-          new Term(
-              machine.at(disk, home),
-              shared,
-              Upgrades.succession(shared, node.setup().follow().runs()),
-              Optional.of(new Term.Tenure(event, taken.shared().blocks(), () -> isHeld(seat))),
-              failure::complete);
-      await(node, endTerm(node, "", false));
-      seat.check();
-      LogCode.SEAT_TAKEN.log("this machine holds the seat at epoch " + event.epoch());
-      machines.newTerm();
-      node.system().tell(new Node.BeginTerm(term));
-      serve(node, seat, failure, anchor);
-    } finally {
-      CompletableFuture<Done> end =
-          endTerm(node, seat.lost().toCompletableFuture().getNow("it has failed"), true);
-      await(node, end);
-      rows.close();
-      anchor.close();
-      await(node, end); // the anchor's last write may hang too
-      machines.newTerm();
-      node.system().tell(new Node.BeginTerm(node.setup().firstTerm()));
+      if (awaitEnd(node.endTerm("taking the seat", false))) {
+        successor = sign(holder);
+      }
+    } catch (RuntimeException failure) {
+      holder.fail(reasonOf(failure));
+    }
+    holder.failure().ifPresent(why -> stopUnlessLost(seat, why));
+    Optional<String> lost = seat.whyLost();
+    String reason = lost.orElse(whyLeaving(successor));
+    if (lost.isEmpty()) {
+      handOver(holder, successor, reason);
+    }
+    if (awaitEnd(holder.end(reason, true))) {
+      begin(node.setup().firstTerm());
+    } else if (!shutdown.hasBegun() && !SeatHandoff.ANY.equals(successor)) {
+      Uninterruptibles.sleepUninterruptibly(NEW_HOLDER_FIRST);
     }
   }
 
-  /**
-   * Runs a holder's term to its end, and gives the seat up. Throws {@link SeatLost} if that is lost
-   * first.
-   */
-  private void serve(
-      OpenNode node, HeldSeat seat, CompletableFuture<Stop> failure, AnchorWriter anchor)
-      throws InterruptedException {
-    Runnable unbind = others.serve(seat.seat().epoch(), () -> isHeld(seat), node.admin()::answer);
-    String successor;
+  private void begin(Term term) {
+    machines.newTerm();
+    node.system().tell(new Node.BeginTerm(term));
+  }
+
+  /** Begins the holder's term, and returns the next holder when the term should end. */
+  private String sign(HolderTerm holder) {
+    HeldSeat seat = holder.seat();
+    seat.check();
+    LogCode.SEAT_TAKEN.log("this machine holds the seat at epoch " + seat.seat().epoch());
+    holder.onTrouble(wakeUps::release);
+    begin(holder.term());
+    Runnable unbind = others.serve(seat.seat().epoch(), seat::isHeld, node.admin()::answer);
     try {
-      successor = awaitHandoff(node, seat, failure);
-      if (failure.isDone()) {
-        seat.check();
-        node.shutdown().begin(failure.join());
+      SeatHandoff handoff = new SeatHandoff(MonotonicClock.system());
+      while (holder.failure().isEmpty() && !shutdown.hasBegun()) {
+        Optional<String> successor = poll(holder, handoff);
+        if (successor.isPresent()) {
+          return successor.get();
+        }
+        if (Uninterruptibles.tryAcquireUninterruptibly(wakeUps, POLL_INTERVAL)) {
+          wakeUps.drainPermits();
+        }
       }
+      return SeatHandoff.ANY;
     } finally {
+      machines.heights().onStored(() -> {});
       unbind.run();
     }
-    LogCode.SEAT_LEAVING.log("this machine stops signing, to hand the seat over");
-    String reason =
-        node.shutdown().hasBegun()
-            ? node.shutdown().await().reason()
-            : stopping ? TOLD_TO_STOP.reason() : "handing the seat to machine " + successor;
-    if (ends(endTerm(node, reason, false), PATIENCE)) {
-      anchor.close();
-    }
-    seat.giveUpTo(successor);
-    seat.close();
-    LogCode.SEAT_GIVEN_UP.log("this machine has given up the seat");
-    if (stopping && !SeatHandoff.ANY.equals(successor)) {
-      Thread.sleep(NEW_HOLDER_FIRST);
-    }
-  }
-
-  private static CompletableFuture<Done> endTerm(OpenNode node, String reason, boolean isFenced) {
-    CompletableFuture<Done> done = new CompletableFuture<>();
-    node.system().tell(new Node.EndTerm(reason, isFenced, () -> done.complete(Done.getInstance())));
-    return done;
-  }
-
-  private static boolean ends(CompletableFuture<Done> work, Duration timeout) {
-    try {
-      Uninterruptibles.getUninterruptibly(work, timeout);
-      return true;
-    } catch (ExecutionException | TimeoutException late) {
-      return false;
-    }
   }
 
   /**
-   * Waits until nothing of a term runs any more. The node must exit if a disk or an actor hangs for
-   * good.
+   * Returns the next holder if it is time to hand the seat over, because of a move, a signal or a
+   * key that cannot sign. Throws {@link SeatLost} if it is too late for that.
    */
-  private void await(OpenNode node, CompletableFuture<Done> end) throws InterruptedException {
-    Watchdog watchdog = node.setup().watchdog();
-    watchdog
-        .await(() -> (ends(end, POLL_INTERVAL) && watchdog.stuck().isEmpty()) || stopping)
-        .ifPresent(
-            hang ->
-                node.shutdown()
-                    .begin(
-                        ExitCode.FAILURE,
-                        "the node cannot change its role, because "
-                            + hang.sentence()
-                            + ". See "
-                            + ConditionCode.NODE_STUCK.page()));
-    if (stopping) {
-      throw new InterruptedException();
+  private Optional<String> poll(HolderTerm holder, SeatHandoff handoff) {
+    HeldSeat seat = holder.seat();
+    machines.requireFit();
+    Optional<String> second = machines.secondPrimary();
+    if (second.isPresent()) {
+      seat.giveUp();
+      throw seat.lose(second.get());
+    }
+    boolean stop = stopping;
+    boolean leaving = seat.check() || stop;
+    Optional<String> obstacle = machines.obstacle();
+    List<SeatHandoff.Standby> standbys =
+        leaving || obstacle.isPresent() ? seat.standbys(machines::runs) : List.of();
+    Optional<String> able = handoff.rescuer(obstacle.isPresent(), standbys);
+    if (able.isPresent()) {
+      LogCode.SEAT_MOVED.log(
+          "moving the seat to machine {}, because {}", able.get(), obstacle.orElseThrow());
+      return able;
+    }
+    MemberHeights heights = machines.heights();
+    heights.onStored(leaving ? wakeUps::release : () -> {}); // a lull begins with a block
+    return handoff.successor(stop, standbys, heights.isLull(holder.term().keys().orElseThrow()));
+  }
+
+  private String whyLeaving(String successor) {
+    if (shutdown.hasBegun()) {
+      return shutdown.await().reason();
+    }
+    return stopping
+        ? NodeShutdown.TOLD_TO_STOP.reason()
+        : "handing the seat to machine " + successor;
+  }
+
+  /** Ends the term while it can still write, and then gives the seat up. */
+  private void handOver(HolderTerm holder, String successor, String reason) {
+    LogCode.SEAT_LEAVING.log("this machine stops signing, to hand the seat over");
+    waitAtMost(PATIENCE, holder.end(reason, false));
+    try (HeldSeat seat = holder.seat()) {
+      holder.failure().ifPresent(why -> stopUnlessLost(seat, why)); // its last writes count too
+      seat.giveUpTo(successor);
+      LogCode.SEAT_GIVEN_UP.log("this machine has given up the seat");
+    } catch (SeatLost logged) {
+      // The seat is free all the same.
     }
   }
 
-  private void lost(String why) {
+  /** Without the seat, a failure may come from the next holder's work, or from a restore. */
+  private void stopUnlessLost(HeldSeat seat, Stop why) {
+    if (why.exitCode() == ExitCode.UNREACHABLE) {
+      var unused = seat.lose(why.reason());
+    } else if (seat.isHeld()) {
+      shutdown.begin(why);
+    }
+  }
+
+  private static Stop reasonOf(Throwable failure) {
+    if (failure instanceof Stopping own) {
+      return new Stop(own.exitCode(), String.valueOf(failure.getMessage()));
+    }
+    OperatorError told = Failures.told(failure);
+    return new Stop(told.exitCode(), String.join("; ", told.lines()));
+  }
+
+  /**
+   * Waits until a term has ended and nothing is stuck, so that the next term may begin. Returns
+   * false if the node stops instead, as it must if a disk or an actor hangs for good.
+   */
+  private boolean awaitEnd(CompletableFuture<Done> end) {
+    // The watchdog sees no other sign of a term's actor that never stops.
+    try (Underway ending = Underway.actor("term")) {
+      while (!end.isDone() && goesOn()) {
+        waitAtMost(POLL_INTERVAL, end);
+      }
+    }
+    while (node.setup().watchdog().stuck().isPresent() && goesOn()) {
+      Uninterruptibles.sleepUninterruptibly(POLL_INTERVAL);
+    }
+    return goesOn();
+  }
+
+  private boolean goesOn() {
+    Optional<Hang> fatal = node.setup().watchdog().hang().filter(Hang::isDead);
+    if (fatal.isPresent()) {
+      shutdown.begin(
+          ExitCode.FAILURE,
+          "the node cannot change its role, because %s. See %s"
+              .formatted(fatal.get().sentence(), ConditionCode.NODE_STUCK.page()));
+    }
+    return !stopping && !shutdown.hasBegun();
+  }
+
+  private static void waitAtMost(Duration timeout, CompletableFuture<Done> end) {
+    try {
+      Uninterruptibles.getUninterruptibly(end, timeout);
+    } catch (ExecutionException | TimeoutException late) {
+      // The caller goes on either way.
+    }
+  }
+
+  private void logLoss(String why) {
     if (machines.lost(why)) {
       LogCode.SEAT_LOST.log(
-          "this machine has lost the seat ("
-              + why
-              + ") and now follows the chains without signing");
-    }
-  }
-
-  private static boolean isHeld(HeldSeat seat) {
-    try {
-      seat.check();
-      return true;
-    } catch (SeatLost lost) {
-      return false;
-    }
-  }
-
-  /**
-   * Watches the seat while this machine signs. Returns the next holder when it is time to hand the
-   * seat over, because of a move, a shutdown signal or a key that cannot sign. It also returns
-   * after a failure.
-   */
-  private String awaitHandoff(OpenNode node, HeldSeat seat, CompletableFuture<Stop> failure)
-      throws InterruptedException {
-    SeatHandoff handoff = new SeatHandoff(MonotonicClock.system());
-    MemberHeights heights = machines.heights();
-    ValidatorKeys validator = node.setup().environment().keys().orElseThrow();
-    Semaphore wakeUps = new Semaphore(0);
-    seat.lost().thenRun(wakeUps::release);
-    failure.thenRun(wakeUps::release);
-    while (!failure.isDone() && !node.shutdown().hasBegun()) {
-
-      machines.requireFit();
-      Optional<String> second = machines.secondPrimary();
-      if (second.isPresent()) {
-        seat.giveUp();
-        throw seat.lose(second.get());
-      }
-      boolean stop = stopping;
-      boolean leaving = seat.check() || stop;
-      Optional<String> obstacle = machines.obstacle();
-      List<SeatHandoff.Standby> standbys =
-          leaving || obstacle.isPresent() ? seat.standbys(machines::runs) : List.of();
-      Optional<String> able = handoff.rescuer(obstacle.isPresent(), standbys);
-      if (able.isPresent()) {
-        LogCode.SEAT_MOVED.log(
-            "moving the seat to machine {}, because {}", able.get(), obstacle.orElseThrow());
-        return able.get();
-      }
-      Optional<String> successor = handoff.successor(stop, standbys, heights.isLull(validator));
-      if (successor.isPresent()) {
-        return successor.get();
-      }
-      heights.onStored(leaving ? wakeUps::release : () -> {});
-      wakeUps.tryAcquire(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-      wakeUps.drainPermits();
-    }
-    return SeatHandoff.ANY;
-  }
-
-  /** Waits a moment for the seat to be given up. */
-  @Override
-  public void close() {
-    if (started.isPresent()) {
-      ends(ended, PATIENCE);
+          "this machine has lost the seat ({}) and now follows the chains without signing", why);
     }
   }
 }

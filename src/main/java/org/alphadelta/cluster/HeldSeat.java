@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
@@ -49,6 +50,11 @@ public final class HeldSeat implements AutoCloseable {
   /** Returns a stage that completes with the reason when the seat (the right to sign) is lost. */
   public CompletionStage<String> lost() {
     return lost.copy();
+  }
+
+  /** Returns the reason if the seat is known to be lost. Does not ask the database. */
+  public Optional<String> whyLost() {
+    return lost.isDone() ? Optional.of(lost.join()) : Optional.empty();
   }
 
   /**
@@ -121,6 +127,16 @@ public final class HeldSeat implements AutoCloseable {
         "SELECT epoch || ':' || token = current_setting('adn.seat'), epoch, holder,"
             + " EXISTS (SELECT FROM machine WHERE follows = epoch) FROM seat";
     return run(session -> Sql.row(session, query, HeldSeat::isWanted));
+  }
+
+  /** Asks the database like {@link #check}, but does not throw. */
+  public boolean isHeld() {
+    try {
+      check();
+      return true;
+    } catch (SeatLost gone) {
+      return false;
+    }
   }
 
   private static boolean isWanted(ResultSet row) throws SQLException {

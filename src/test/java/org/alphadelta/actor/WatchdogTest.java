@@ -43,7 +43,7 @@ class WatchdogTest {
     assertThat(after(54)).hasValue(Hang.Level.STUCK);
     assertThat(after(1)).hasValue(Hang.Level.DEAD);
     assertThat(watchdog.stuck().orElseThrow()).contains("chains/").doesNotContain("srv");
-    assertThat(watchdog.await(() -> false)).isPresent();
+    assertThat(watchdog.hang().filter(Hang::isDead)).isPresent();
     open.clear();
     assertThat(after(Watchdog.RECOVERY_SECONDS - 1)).isPresent();
     assertThat(after(1)).isEmpty();

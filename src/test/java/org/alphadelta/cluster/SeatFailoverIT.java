@@ -308,8 +308,7 @@ class SeatFailoverIT extends OnSimulatedCluster {
       pass(5_000);
       assertThat(database.query(takers).lines()).as(AT_MOST_ONCE).doesNotHaveDuplicates();
       for (LiveMember machine : List.of(m1, m2)) {
-        // A takeover may close the port for a moment.
-        await("/livez is 200", 1, () -> machine.ask("/livez").isPresent());
+        assertThat(machine.ask("/livez")).isPresent();
       }
     }
     assertThat(database.query(takers)).as(TRIES).contains("m2");

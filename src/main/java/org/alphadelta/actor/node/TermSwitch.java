@@ -31,6 +31,10 @@ final class TermSwitch {
   private final RunningTerm.Machine machine;
   private final ConditionWatch conditions;
   private final Set<ActorRef<?>> actors = new HashSet<>();
+
+  /** Failed actors of the node itself. A failed pair has closed its files, and cannot say so. */
+  private final Set<ActorRef<?>> failed = new HashSet<>();
+
   private final List<Runnable> waiting = new ArrayList<>();
   private Optional<RunningTerm> running = Optional.empty();
   private int attachedPairs;
@@ -57,19 +61,24 @@ final class TermSwitch {
 
   void end(Node.EndTerm end) {
     waiting.add(end.then());
+    isFenced = end.isFenced();
     running.ifPresent(last -> stop(last, end));
     running = Optional.empty();
     answer();
   }
 
   private void stop(RunningTerm last, Node.EndTerm end) {
-    isFenced = end.isFenced();
+
     machine.board().newTerm(Optional.empty());
     conditions.shareWith(Optional.empty());
     ActorRef<Done> detached =
         machine.node().messageAdapter(Done.class, done -> new Node.Detached());
-    machine.pairs().all().forEach(pair -> pair.tell(new ChainPair.Detach(detached)));
-    attachedPairs = machine.pairs().all().size();
+    for (ActorRef<ChainPair.Command> pair : machine.pairs().all()) {
+      if (!failed.contains(pair)) {
+        pair.tell(new ChainPair.Detach(detached));
+        attachedPairs++;
+      }
+    }
     Optional<ActorRef<NodeJournal.Command>> shared =
         last.actors().journal().filter(any -> !end.isFenced());
     last.term()
@@ -94,6 +103,7 @@ final class TermSwitch {
   /** Notes the end of an actor. Returns false if that must stop the node. */
   boolean stopped(ActorRef<?> actor, Stop why) {
     if (!actors.remove(actor)) {
+      failed.add(actor);
       return false;
     }
     answer();

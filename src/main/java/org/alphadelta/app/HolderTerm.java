@@ -1,0 +1,98 @@
+package org.alphadelta.app;
+
+import akka.Done;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.alphadelta.actor.AnchorWriter;
+import org.alphadelta.actor.Journaling;
+import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.Stop;
+import org.alphadelta.actor.StreamStates;
+import org.alphadelta.actor.Term;
+import org.alphadelta.app.ClusterLinks.OpenNode;
+import org.alphadelta.cluster.HeldSeat;
+import org.alphadelta.cluster.JournalTail;
+import org.alphadelta.cluster.SeatJournal;
+import org.alphadelta.cluster.SharedJournal;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.home.StartCheck;
+import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.Underway;
+
+/**
+ * The {@link Term} for one epoch of the seat, with the journal and the anchor that only it uses.
+ */
+final class HolderTerm {
+  private final OpenNode node;
+  private final HeldSeat seat;
+  private final CompletableFuture<Optional<Stop>> failure = new CompletableFuture<>();
+  private final AnchorWriter anchor;
+  private final SeatJournal.Binding rows;
+  private final Term term;
+
+  /** Checks the validator's files and journal, and prepares the term without beginning it. */
+  HolderTerm(OpenNode node, SeatCandidate.Taken taken, JournalTail journal) {
+    this.node = node;
+    this.seat = taken.seat();
+    NodeEnvironment machine = node.setup().environment();
+    HomeLayout home = new HomeLayout(machine.home().root());
+    try (Underway checking = Underway.longWork("the check of the home")) {
+      journal.requireReadable(seat);
+      StartCheck.ofTerm(taken.shared().disk(), home, new SharedJournal(seat))
+          .forEach(LogCode.STORAGE_RECOVERED::log);
+    }
+    Disk disk =
+        new TimedDisk(taken.shared().disk(), machine.metrics().disk(), MonotonicClock.system());
+    this.anchor = AnchorWriter.open(disk, home, e -> fail(Stop.of("anchor", e)));
+    this.rows = SeatJournal.bind(node.system(), seat);
+    Journaling own = node.setup().firstTerm().journaling();
+    Journaling shared =
+        new Journaling(own.codecs(), own.clock(), anchor, new StreamStates(anchor.current()))
+            .at(rows.place())
+            .withListener(own.listener());
+    var event = new NodeEvent.SeatTaken(seat.seat().holder(), seat.seat().epoch(), taken.reason());
+    this.term =
+        new Term(
+            machine.at(disk, home),
+            shared,
+            Upgrades.succession(shared, node.setup().follow().runs()),
+            Optional.of(new Term.Tenure(event, taken.shared().blocks(), seat::isHeld)),
+            this::fail);
+  }
+
+  Term term() {
+    return term;
+  }
+
+  HeldSeat seat() {
+    return seat;
+  }
+
+  /** Records a failure, on any thread. Only the first is kept. */
+  void fail(Stop why) {
+    failure.complete(Optional.of(why));
+  }
+
+  Optional<Stop> failure() {
+    return failure.getNow(Optional.empty());
+  }
+
+  /** Runs a short action when the term fails, and when its seat is lost. */
+  void onTrouble(Runnable action) {
+    failure.thenRun(action);
+    seat.lost().thenRun(action);
+  }
+
+  /** Like {@link OpenNode#endTerm}, and includes the anchor's last write. It may be repeated. */
+  CompletableFuture<Done> end(String reason, boolean isFenced) {
+    return node.endTerm(reason, isFenced)
+        .thenCompose(
+            done -> {
+              rows.close();
+              return anchor.finish();
+            });
+  }
+}
