@@ -412,7 +412,9 @@ final class NodeProcess {
       shutdown.end(system);
       anchor.close();
 
-      Files.deleteIfExists(home.admin());
+      if (watchdog.stuck().isEmpty()) { // a hung disk must not prevent the exit
+        Files.deleteIfExists(home.admin());
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException | IOException e) {
