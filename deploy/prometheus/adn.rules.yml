@@ -2,7 +2,7 @@
 groups:
   - name: adn-nodes
     rules:
-      # An ordinary restart, or a move of a clustered validator's seat, is over before this fires.
+      # An ordinary restart is over before this fires.
       - alert: AdnNodeDown
         expr: up{job="adn"} == 0
         for: 30s

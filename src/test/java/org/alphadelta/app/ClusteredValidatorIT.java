@@ -1,5 +1,7 @@
 package org.alphadelta.app;
 
+import org.alphadelta.log.LogCode;
+import org.alphadelta.actor.Term;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -203,14 +205,14 @@ class ClusteredValidatorIT extends OnPostgres {
         assertThat(SoleValidator.command("journal", "show", source).findValuesAsText("stream"))
             .contains("node", "node@m0", "node@m1");
         assertThat(
-                SoleValidator.command("journal", "explain", "stop", "--machine=m0", source)
+                SoleValidator.command("journal", "explain", "join", "--machine=m0", source)
                     .toString())
             .contains("node@m0 ");
         SoleValidator.command("journal", "verify", source);
         assertThat(Adn.run("journal", "export", source).err()).contains("--machine");
         Path export = directory.resolve("m0.jsonl");
         Files.writeString(export, Adn.run("journal", "export", "--machine=m0", source).out());
-        assertThat(export).content().contains("node.seat-lost").doesNotContain("node.seat-taken");
+        assertThat(export).content().contains("node.seat-lost").doesNotContain("node.seat-taken", "node.stopped");
         SoleValidator.command("journal", "verify", "--file=" + export);
       }
 
@@ -379,7 +381,7 @@ class ClusteredValidatorIT extends OnPostgres {
         assertThat(sole.get(node, "/livez").status()).isEqualTo(200);
         until(() -> sole.get(node, "/livez").status() == 503);
         SoleValidator.command("cluster", "seat", "release", "--home", sole.home().toString());
-        until(() -> node.log().contains("the node cannot stop"));
+        until(() -> node.log().contains("the node cannot change its role"));
       } finally {
         hang.destroy();
       }
@@ -404,7 +406,7 @@ class ClusteredValidatorIT extends OnPostgres {
     return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
   }
 
-  /** Each takeover stops two nodes in one process. {@code adn.takeovers} sets their number. */
+  /** Each takeover ends two terms of one node. {@code adn.takeovers} sets their number. */
   @Test
   @Tag("full")
   @Timeout(3_600)
@@ -441,7 +443,7 @@ class ClusteredValidatorIT extends OnPostgres {
               + ": "
               + last);
       assertThat(last).as("live bytes").isPositive().isLessThan(warm + (2 << 20));
-      assertThat(node.log()).doesNotContain("as observer");
+      assertThat(node.log()).containsOnlyOnce("node.listening").doesNotContain("as observer");
     }
     assertThat(Adn.run("journal", "show", "--home", home).out())
         .contains("took the seat")
@@ -454,17 +456,16 @@ class ClusteredValidatorIT extends OnPostgres {
     loss.run();
     until(
         () ->
-            node.log().substring(logged).matches("(?s).*holds the seat at.*node.listening.*")
+            node.log().substring(logged).contains(LogCode.SEAT_TAKEN.code())
                 && height(sole, node) > before);
   }
 
   /**
-   * Waits until only the actor systems of the node and of Akka Cluster live. Returns the live
-   * bytes.
+   * Waits until only the standby's term and the present holder's live. Returns the live bytes.
    */
   private static long settledHeap(Adn.RunningNode node) {
     String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-    Pattern twoSystems = Pattern.compile(": +[12] +\\d+ +akka.actor.ActorSystemImpl\\s");
+    Pattern twoTerms = Pattern.compile(": +2 +\\d+ +" + Term.class.getName() + "\\s");
     String histogram =
         await()
             .atMost(Duration.ofSeconds(30))
@@ -473,7 +474,7 @@ class ClusteredValidatorIT extends OnPostgres {
                 () ->
                     SystemCommand.run(
                         List.of(jcmd, String.valueOf(node.pid()), "GC.class_histogram")),
-                twoSystems.asPredicate());
+                twoTerms.asPredicate());
     // Fillers are gaps that the collector has not closed.
     return Pattern.compile(": +\\d+ +(\\d+) (?!.*Filler)")
         .matcher(histogram)
@@ -583,16 +584,12 @@ class ClusteredValidatorIT extends OnPostgres {
     return server().sql("adn", "-c", query);
   }
 
-  /**
-   * Waits for a condition and tolerates failed requests, because a machine's ports are closed while
-   * it changes its role.
-   */
+  
   private static void until(Callable<Boolean> condition) {
     await()
         .atMost(PATIENCE)
         .pollInterval(Duration.ofMillis(250))
-        .ignoreExceptionsMatching(
-            e -> e instanceof UncheckedIOException || e instanceof IOException)
+        
         .until(condition);
   }
 

@@ -423,11 +423,7 @@ class HandoverIT {
         "127.0.0.1:" + database.port(),
         "--no-tls");
     try (Adn.RunningNode node = mainnet(home, "machine")) {
-      // A machine opens a new admin port when it starts to sign, and records that port in its
-      // home.
-      await()
-          .atMost(SoleValidator.PATIENCE)
-          .ignoreExceptions()
+      await().atMost(SoleValidator.PATIENCE).ignoreExceptions()
           .failFast(() -> !node.isAlive())
           .until(
               () -> {

@@ -178,12 +178,11 @@ final class NodeWatcher implements AutoCloseable {
         || (run.homes().mayBeginWithSnapshot(node.name()) && fetched.getOrDefault(chain, 0L) == 0);
   }
 
-  /** A closed port is no answer, so it is not recorded. */
-  private void probeLiveness() {
-    while (!closed) {
-      try {
-        node.member().node().get("/livez");
-      } catch (OperatorError e) {
+  /** The port may be closed only while the process starts, and once it stops. */
+private void probeLiveness() { boolean hasOpened = false; boolean hasClosed = false; while (!closed) { try { node.member().node().get("/livez");
+if (hasClosed) { post(() -> run.record(new Event.LivenessFailed(node.name(), "its port was closed for a while"))); }
+hasOpened = true; hasClosed = false;
+} catch (OperatorError e) { hasClosed |= hasOpened && e.lines().getFirst().contains("the connection failed");
         if (e.exitCode() != ExitCode.UNREACHABLE || NodeHttpClient.isNotReady(e)) {
           post(() -> run.record(new Event.LivenessFailed(node.name(), e.lines().getFirst())));
         }

@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.real;
 
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.scenario.ClusterFault;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.LinkedHashMultiset;
@@ -41,7 +43,7 @@ import org.alphadelta.wire.WireMessage;
 /**
  * Judges how the honest nodes of a simulated life treat each other. Retries hide a lost answer or a
  * needless dial from the blocks, but the relays see them. Nothing is judged during a fault or soon
- * after it. Only the loop's thread may call this class.
+ * after it, but a move of a cluster's seat is no fault. Only the loop's thread may call this class.
  */
 final class WireAudit {
   /** This operation is a fault like any rule. One kind runs two processes with one node key. */
@@ -151,12 +153,12 @@ final class WireAudit {
 
   private void follow(Event event) {
     if (event instanceof Event.RuleStarted(String id)
-        && run.scenario().faults().stream().anyMatch(rule -> rule.id().equals(id))) {
+        && run.scenario().faults().stream().anyMatch(rule -> rule.id().equals(id) && !rule.does().equals(HostFault.SEAT_MOVE.label()))) {
       faults.add(id);
     } else if (event instanceof Event.RuleEnded(String id) && faults.remove(id)) {
       disturb(0);
     } else if (event instanceof Event.OperationStarted(int number)
-        && run.scenario().life().get(number - 1).fault().isPresent()) {
+        && run.scenario().life().get(number - 1).fault().filter(fault -> fault != ClusterFault.MOVE).isPresent()) {
       faults.add(FAIL_OVER);
     } else if (event instanceof Event.OperationEnded && faults.remove(FAIL_OVER)) {
       disturb(0);
