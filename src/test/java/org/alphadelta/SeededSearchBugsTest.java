@@ -26,8 +26,8 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /**
  * Seeds bugs in the actors and the swap, which PIT does not mutate. The replay of the specification
- * and the trust search must find each by themselves. {@code -Dsearch-bugs.only=REGEX} selects bugs
- * by name.
+ * and the trust search must find each by themselves, apart from the bugs of terms, which have tests
+ * of their own. {@code -Dsearch-bugs.only=REGEX} selects bugs by name.
  */
 @Tag("full")
 @NotInMainnetBuild
@@ -173,8 +173,43 @@ class SeededSearchBugsTest {
             edit("actor.chain.BlockFetcher", "trust.awaitsPoll(head.chain())", "false")));
   }
 
+  private static List<Bug> ofTerms() {
+    return List.of(
+        bug(
+            "TERM_ENGINE_KEPT",
+            "actor.chain.PairTermTest#aHolderWritesTheMarksThatAKeylessTermHasOnlyConfirmed",
+            edit("actor.chain.Consensus", "end(); then.run();", "then.run();"),
+            edit(
+                "actor.chain.Consensus",
+                "engine = Optional.of(",
+                "if (engine.isEmpty()) engine = Optional.of(")),
+        bug(
+            "TERM_MARKS_KEPT",
+            "actor.chain.PairStateTest",
+            edit(
+                "actor.chain.PairState",
+                "with(life, new Detached())",
+                "duty instanceof Leaving ? this : with(life, new Detached())")),
+        bug(
+            "TERM_PAIR_GRANTED_EARLY",
+            "actor.node.UpgradeOrdersTest#aHolderWorksOnlyOnTheOpenChainsThatItsJournalHasReached",
+            edit("actor.node.RunningTerm", "|| !mayRun(ChainKind.ALPHA, id)", "")),
+        bug(
+            "TERM_DELTA_GRANTED_EARLY",
+            "actor.node.UpgradeOrdersTest#aHolderWorksOnlyOnTheOpenChainsThatItsJournalHasReached",
+            edit("actor.node.RunningTerm", "mayRun(ChainKind.DELTA, id)", "true")),
+        bug(
+            "TERM_START_BEFORE_CATCH_UP",
+            "actor.chain.PairTermTest#aHolderCatchesUpBeforeItReportsAndComparesItsOwnVotes",
+            edit(
+                "actor.chain.PairTerm",
+                "phases.put(kind, Phase.CATCHING_UP);",
+                "caughtUp(kind);")));
+  }
+
   static Stream<Bug> chosen() {
-    return Stream.concat(forTheReplay().stream(), forTheTrustSearch().stream())
+    return Stream.of(forTheReplay(), forTheTrustSearch(), ofTerms())
+        .flatMap(List::stream)
         .filter(bug -> bug.name().matches(System.getProperty("search-bugs.only", ".*")));
   }
 

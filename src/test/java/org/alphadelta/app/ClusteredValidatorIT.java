@@ -1,13 +1,10 @@
 package org.alphadelta.app;
 
-import org.alphadelta.log.LogCode;
-import org.alphadelta.actor.Term;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -21,6 +18,7 @@ import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.actor.Term;
 import org.alphadelta.api.JournalClient;
 import org.alphadelta.backup.SignStates;
 import org.alphadelta.cli.Cli;
@@ -34,6 +32,7 @@ import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.SystemCommand;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.metrics.Scrape;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -207,12 +206,15 @@ class ClusteredValidatorIT extends OnPostgres {
         assertThat(
                 SoleValidator.command("journal", "explain", "join", "--machine=m0", source)
                     .toString())
-            .contains("node@m0 ");
+            .contains("genesis@m0 ");
         SoleValidator.command("journal", "verify", source);
         assertThat(Adn.run("journal", "export", source).err()).contains("--machine");
         Path export = directory.resolve("m0.jsonl");
         Files.writeString(export, Adn.run("journal", "export", "--machine=m0", source).out());
-        assertThat(export).content().contains("node.seat-lost").doesNotContain("node.seat-taken", "node.stopped");
+        assertThat(export)
+            .content()
+            .contains("node.seat-lost")
+            .doesNotContain("node.seat-taken", "node.stopped");
         SoleValidator.command("journal", "verify", "--file=" + export);
       }
 
@@ -460,9 +462,7 @@ class ClusteredValidatorIT extends OnPostgres {
                 && height(sole, node) > before);
   }
 
-  /**
-   * Waits until only the standby's term and the present holder's live. Returns the live bytes.
-   */
+  /** Waits until only the standby's term and the present holder's live. Returns the live bytes. */
   private static long settledHeap(Adn.RunningNode node) {
     String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
     Pattern twoTerms = Pattern.compile(": +2 +\\d+ +" + Term.class.getName() + "\\s");
@@ -584,13 +584,8 @@ class ClusteredValidatorIT extends OnPostgres {
     return server().sql("adn", "-c", query);
   }
 
-  
   private static void until(Callable<Boolean> condition) {
-    await()
-        .atMost(PATIENCE)
-        .pollInterval(Duration.ofMillis(250))
-        
-        .until(condition);
+    await().atMost(PATIENCE).pollInterval(Duration.ofMillis(250)).until(condition);
   }
 
   @Test

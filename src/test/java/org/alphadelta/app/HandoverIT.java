@@ -423,7 +423,9 @@ class HandoverIT {
         "127.0.0.1:" + database.port(),
         "--no-tls");
     try (Adn.RunningNode node = mainnet(home, "machine")) {
-      await().atMost(SoleValidator.PATIENCE).ignoreExceptions()
+      await()
+          .atMost(SoleValidator.PATIENCE)
+          .ignoreExceptions()
           .failFast(() -> !node.isAlive())
           .until(
               () -> {

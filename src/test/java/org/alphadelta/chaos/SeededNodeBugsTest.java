@@ -146,9 +146,9 @@ class SeededNodeBugsTest {
         "if (!path.toString().endsWith(\".state\")) { file.sync(); } failed = false;",
         life(TOTAL_POWER_LOSS)),
     JOURNAL_NOT_SYNCED(
-        "app.NodeStorage",
-        "home.journal().toString()",
-        "home.journal().toString(), \"akka.persistence.journal.leveldb.fsync\", false",
+        "app.StartSettings",
+        "home.journal().toString());",
+        "home.journal().toString()); values.put(\"akka.persistence.journal.leveldb.fsync\", false);",
         life(TOTAL_POWER_LOSS)),
     BLOCKS_NOT_SYNCED(
         "store.leveldb.LevelDatabase", ".sync(true)", ".sync(false)", life(TOTAL_POWER_LOSS)),
@@ -160,7 +160,7 @@ class SeededNodeBugsTest {
             "life = [{ does = upgrade }]\nfaults = [{ does = total-power-loss, at.step = alpha-stable, for = 1s }]")),
     JOURNAL_DIRECTORY_NOT_SYNCED(
         "app.NodeProcess",
-        "storage.createJournalDirectory();",
+        "SyncedFiles.syncName(Files.createDirectories(home.journal()));",
         "",
         life(
             "network.starts-as = testnet\nlife = [{ does = upgrade, target = mainnet }, { does = wait }]\n"

@@ -60,6 +60,8 @@ class SeededSeatBugsTest {
     ABSENCE(SeatFailoverIT::new, SeatFailoverIT::aMachineThatWasDownGetsItsBlocksFromTheDatabase),
     SLOW_DISK(SeatFailoverIT::new, SeatFailoverIT::aHolderThatFallsBehindIsReplaced),
     HALT(SeatFailoverIT::new, SeatFailoverIT::aHungHolderIsReplacedAfterAllTriesAreSpent),
+    PEERS(SurvivorIT::new, SurvivorIT::aNewHolderKeepsItsPeersAndAFormerOneIsNoMember),
+    UNANSWERED(SurvivorIT::new, SurvivorIT::aForwardedRequestWithoutAnAnswerIsNotRepeated),
     SLOWEST_VOTER(AnyMachineIT::new, AnyMachineIT::aStandbyShowsThatItsValidatorVotes);
 
     private final BiConsumer<Path, String> script;
@@ -163,6 +165,18 @@ class SeededSeatBugsTest {
         "!BUG && @"),
     NO_WATCHDOG(
         Story.HALT, OnSimulatedCluster.SIGNS_AGAIN, "actor.Watchdog", "sample();", "if (!BUG) @"),
+    PROVEN_CONNECTIONS_KEPT(
+        Story.PEERS,
+        SurvivorIT.ONE_MEMBER,
+        "actor.peer.mesh.Peers",
+        "connector.closeAll();",
+        "if (!BUG) @"),
+    REQUEST_REPEATED(
+        Story.UNANSWERED,
+        SurvivorIT.NOT_REPEATED,
+        "actor.machine.HolderRoute",
+        ".orElse(",
+        "@BUG ? Unanswered.NO_HOLDER : "),
     VOTES_NOT_SHARED(
         Story.SLOWEST_VOTER,
         AnyMachineIT.SHOWS_VOTES,

@@ -125,9 +125,11 @@ public record LiveMember(
 
   /** Returns the host and port of each peer of the running node. Only its admin port has them. */
   public List<String> peerAddresses() {
-    return NodeHttpClient.admin(adminPort(), admin().path("token").asText())
-        .get("/v1/admin/peers")
-        .findValuesAsText("address");
+    return adminClient().get("/v1/admin/peers").findValuesAsText("address");
+  }
+
+  public NodeHttpClient adminClient() {
+    return NodeHttpClient.admin(adminPort(), admin().path("token").asText());
   }
 
   /** Returns the admin port that the running node has chosen. */

@@ -179,10 +179,22 @@ final class NodeWatcher implements AutoCloseable {
   }
 
   /** The port may be closed only while the process starts, and once it stops. */
-private void probeLiveness() { boolean hasOpened = false; boolean hasClosed = false; while (!closed) { try { node.member().node().get("/livez");
-if (hasClosed) { post(() -> run.record(new Event.LivenessFailed(node.name(), "its port was closed for a while"))); }
-hasOpened = true; hasClosed = false;
-} catch (OperatorError e) { hasClosed |= hasOpened && e.lines().getFirst().contains("the connection failed");
+  private void probeLiveness() {
+    boolean hasOpened = false;
+    boolean hasClosed = false;
+    while (!closed) {
+      try {
+        node.member().node().get("/livez");
+        if (hasClosed) {
+          post(
+              () ->
+                  run.record(
+                      new Event.LivenessFailed(node.name(), "its port was closed for a while")));
+        }
+        hasOpened = true;
+        hasClosed = false;
+      } catch (OperatorError e) {
+        hasClosed |= hasOpened && e.lines().getFirst().contains("the connection failed");
         if (e.exitCode() != ExitCode.UNREACHABLE || NodeHttpClient.isNotReady(e)) {
           post(() -> run.record(new Event.LivenessFailed(node.name(), e.lines().getFirst())));
         }

@@ -1,7 +1,5 @@
 package org.alphadelta.chaos.real;
 
-import org.alphadelta.chaos.fault.HostFault;
-import org.alphadelta.chaos.scenario.ClusterFault;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.LinkedHashMultiset;
@@ -21,7 +19,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.ClusterFault;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -153,12 +153,19 @@ final class WireAudit {
 
   private void follow(Event event) {
     if (event instanceof Event.RuleStarted(String id)
-        && run.scenario().faults().stream().anyMatch(rule -> rule.id().equals(id) && !rule.does().equals(HostFault.SEAT_MOVE.label()))) {
+        && run.scenario().faults().stream()
+            .anyMatch(
+                rule -> rule.id().equals(id) && !rule.does().equals(HostFault.SEAT_MOVE.label()))) {
       faults.add(id);
     } else if (event instanceof Event.RuleEnded(String id) && faults.remove(id)) {
       disturb(0);
     } else if (event instanceof Event.OperationStarted(int number)
-        && run.scenario().life().get(number - 1).fault().filter(fault -> fault != ClusterFault.MOVE).isPresent()) {
+        && run.scenario()
+            .life()
+            .get(number - 1)
+            .fault()
+            .filter(fault -> fault != ClusterFault.MOVE)
+            .isPresent()) {
       faults.add(FAIL_OVER);
     } else if (event instanceof Event.OperationEnded && faults.remove(FAIL_OVER)) {
       disturb(0);
