@@ -35,7 +35,7 @@ public final class StartCheck {
   /** Checks and repairs a home. Returns one log line for each repair. */
   public static List<String> run(Disk disk, HomeLayout home) {
     JournalCopy.finish(disk, home);
-    return run(disk, home, FileCheck::journal, SharedBlocks.NONE);
+    return run(disk, home, FileCheck::journal);
   }
 
   /**
@@ -47,29 +47,19 @@ public final class StartCheck {
     return run(
         disk,
         home,
-        files -> HomeFormat.requireKnown(home, files.journal(), codecs),
-        SharedBlocks.NONE);
+        files -> HomeFormat.requireKnown(home, files.journal(), codecs));
   }
 
-  /**
-   * Like {@link #run(Disk, HomeLayout)}, for a validator that runs on several machines. Such a
-   * validator keeps its journal and its newest blocks in a shared database, so the caller passes
-   * them in.
-   */
-  public static List<String> run(
-      Disk disk, HomeLayout home, RecordSource journal, SharedBlocks shared) {
-    return run(disk, home, files -> ofTerm(disk, home, journal), shared);
-  }
 
   private static List<String> run(
-      Disk disk, HomeLayout home, Consumer<FileCheck> journal, SharedBlocks shared) {
+      Disk disk, HomeLayout home, Consumer<FileCheck> journal) {
     for (String pair : home.pairNames(disk)) {
       new FileTree(disk, home.chains().resolve(pair)).finishMove();
     }
     List<Path> databases = new ArrayList<>(new HomeView(home).databases());
     databases.add(home.journal());
     databases.forEach(OtherPrograms::requireClosed);
-    FileCheck files = checked(disk, home, journal, shared);
+    FileCheck files = checked(disk, home, journal);
     List<String> lines = new ArrayList<>(files.genesis().restore(disk));
     new LeftChains(disk, home).finish();
     files.torn().forEach(torn -> lines.add(cut(disk, home, torn)));
@@ -108,7 +98,7 @@ public final class StartCheck {
   }
 
   private static FileCheck checked(
-      Disk disk, HomeLayout home, Consumer<FileCheck> journal, SharedBlocks shared) {
+      Disk disk, HomeLayout home, Consumer<FileCheck> journal) {
     try {
       FileCheck files =
           new FileCheck(
@@ -116,7 +106,7 @@ public final class StartCheck {
               damage -> {
                 throw new LeftChains(disk, home).withAdvice(damage);
               });
-      files.chains(LevelFiles::checkBeforeOpening, shared);
+      files.chains(LevelFiles::checkBeforeOpening);
       journal.accept(files);
       return files;
     } catch (DiskFailure failure) {

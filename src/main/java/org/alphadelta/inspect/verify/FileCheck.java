@@ -63,7 +63,7 @@ public final class FileCheck {
         .filter(OtherPrograms::haveOpen)
         .map(Finding::ofOpenDatabase)
         .forEach(findings::add);
-    files.chains(RecordAudit::check, SharedBlocks.NONE);
+    files.chains(RecordAudit::check);
     files.torn.forEach(torn -> findings.add(Finding.of(torn)));
     files.restorable();
     return findings;
@@ -141,13 +141,13 @@ public final class FileCheck {
    * Checks every chain's block store and consensus log, the signing states, the attestations and
    * the certificates.
    */
-  public void chains(Function<Path, LevelFiles.Report> look, SharedBlocks shared) {
+  public void chains(Function<Path, LevelFiles.Report> look) {
     for (StoreFiles store : view.stores()) {
       LevelFiles.Report files = store.check(look);
       files.damages().forEach(this::damaged);
       torn.addAll(files.torn());
     }
-    torn.addAll(SigningCheck.run(home, genesis, shared, found));
+    torn.addAll(SigningCheck.run(home, genesis, found));
   }
 
   private void damaged(LevelFiles.Damage damage) {

@@ -62,18 +62,16 @@ public final class SigningCheck {
   /**
    * Checks the signing files and consensus logs in the home of a stopped node.
    *
-   * @param shared for a validator that runs on several machines, the blocks in its shared database;
-   *     they count as stored, because the node copies them into the home when it starts
    * @param found receives each damage that is found
    * @return the writes that a crash left incomplete at the ends of consensus logs
    */
   public static List<LevelFiles.Torn> run(
-      HomeLayout home, GenesisFiles genesis, SharedBlocks shared, Consumer<StoreDamage> found) {
+      HomeLayout home, GenesisFiles genesis, Consumer<StoreDamage> found) {
     SigningCheck check = new SigningCheck(home, found);
     List<SignRecord> records = check.running(genesis);
     genesis.pairs().stream()
         .filter(pair -> !check.disk.exists(home.dropped(pair.pair())))
-        .forEach(pair -> check.logs(pair.pair(), records, shared));
+        .forEach(pair -> check.logs(pair.pair(), records));
     return List.copyOf(check.torn);
   }
 
@@ -236,7 +234,7 @@ public final class SigningCheck {
   /**
    * Returns whether a governor with this signing state must have its attestation file. It writes
    * the file before it signs a block, and a single machine even before it opens the chains. The
-   * machines of a cluster open them as followers first. A remote signer keeps the attestation
+   * machines of a cluster open them as standbys first. A remote signer keeps the attestation
    * itself, and the node asks for it again.
    */
   private boolean mustHaveAttested(SignRecord record) {
@@ -244,7 +242,7 @@ public final class SigningCheck {
         || !(disk.exists(home.clusterKey()) || home.validatorKeyFiles().present().isEmpty());
   }
 
-  private void logs(GenesisPairId pair, List<SignRecord> records, SharedBlocks shared) {
+  private void logs(GenesisPairId pair, List<SignRecord> records) {
     for (ChainKind kind : ChainKind.values()) {
       Path blocks = home.blocks(pair, kind);
       List<SignRecord> own =
@@ -255,8 +253,7 @@ public final class SigningCheck {
               logAndBlocks(
                   home.consensusLog(pair, kind),
                   blocks,
-                  own,
-                  height -> shared.block(pair.chain(kind), height).isPresent()));
+                  own));
     }
   }
 
@@ -323,7 +320,7 @@ public final class SigningCheck {
   }
 
   private void logAndBlocks(
-      Path path, Path blocks, List<SignRecord> states, LongPredicate isShared) {
+      Path path, Path blocks, List<SignRecord> states) {
     log(
         path,
         states,
@@ -332,7 +329,7 @@ public final class SigningCheck {
               signed(states).stream()
                   .map(record -> record.watermark().height())
                   .reduce(height, Math::max);
-          long stored = begun > 1 ? reach(blocks, isShared) : 0;
+          long stored = begun > 1 ? StoredBlocks.height(blocks) : 0;
           if (begun > stored + 1 && needsNoMoreBlocks(states, blocks)) {
             return;
           }
@@ -372,13 +369,6 @@ public final class SigningCheck {
     }
   }
 
-  private static long reach(Path blocks, LongPredicate isShared) {
-    long height = StoredBlocks.height(blocks);
-    while (isShared.test(height + 1)) {
-      height++;
-    }
-    return height;
-  }
 
   private boolean isEmpty(Path path) {
     if (!disk.exists(path)) {

@@ -158,7 +158,7 @@ class SigningCheckTest {
     SigningCheck.run(
         home,
         GenesisFiles.read(disk, home),
-        SharedBlocks.NONE,
+        
         damage -> found.add(String.valueOf(damage.getMessage())));
     return found;
   }
