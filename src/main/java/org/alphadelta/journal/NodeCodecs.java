@@ -100,7 +100,7 @@ final class NodeCodecs {
               SeatLost.class,
               e ->
                   lenientFormat(
-                      "Machine %s lost the seat of epoch %s: %s.",
+                      "Machine %s left the seat of epoch %s: %s.",
                       e.machine(), e.epoch(), e.reason())),
           new EventCodec<>(
               "node.condition-started.1",
@@ -121,7 +121,7 @@ final class NodeCodecs {
                   e.key()
                       + e.lastedMillis()
                           .map(millis -> " ended after " + Durations.text(millis) + ".")
-                          .orElse(" still lasted when the previous run ended.")));
+                          .orElse(" still lasted when the previous run or term ended.")));
 
   private NodeCodecs() {}
 

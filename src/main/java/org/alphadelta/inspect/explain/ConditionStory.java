@@ -43,16 +43,19 @@ public final class ConditionStory {
     }
   }
 
+  /** The recorded end of a run, or of a holder's term. */
+ private record End(JournalRecord record, String text) {}
+
   private final EventCodecs codecs;
   private final List<Episode> episodes = new ArrayList<>();
   private final Map<String, Episode> open = new HashMap<>();
   private final Map<String, Episode> interrupted = new HashMap<>();
-  private Optional<JournalRecord> stop = Optional.empty();
+  private Optional<End> stop = Optional.empty();
 
-  /** Says how the previous run ended, and when the current one began. */
+  /** Says how the previous run or term ended, and when the current one began. */
   private String restart = "";
 
-  private boolean heldSeat;
+  private Optional<String> holder = Optional.empty();
 
   private ConditionStory(EventCodecs codecs) {
     this.codecs = codecs;
@@ -99,29 +102,32 @@ public final class ConditionStory {
                   one -> one.say("At " + time(record) + ": " + codecs.sentence(record), record));
       case ConditionEnded ended ->
           Optional.ofNullable(open.remove(ended.key())).ifPresent(one -> ended(one, record, ended));
-      case NodeEvent.NodeStopped stopped -> stop = Optional.of(record);
+      case NodeEvent.NodeStopped stopped -> stop(record, "the node stopped");
+      // A machine's own stream has this event too, but no holder: its conditions go on.
+      case NodeEvent.SeatLost lost when holder.isPresent() -> stop(record, "machine " + lost.machine() + " left the seat");
       case NodeEvent.NodeStarted started -> {
-        restart =
-            stop.map(at -> "the node stopped at " + time(at))
-                    .orElse(
-                        heldSeat
-                            ? "the machine lost the seat"
-                            : "the node was killed or its machine stopped")
-                + ". It started again at "
-                + time(record);
-        stop = Optional.empty();
-        heldSeat = false;
+        resume((holder.isPresent() ? "A node started at " : "It started again at ") + time(record));
+        holder = Optional.empty();
       }
       case NodeEvent.SeatTaken taken -> {
-        // Version 0.2.0 recorded a start before each takeover.
-        restart =
-            heldSeat
-                ? "the seat passed to machine " + taken.machine() + " at " + time(record)
-                : restart;
-        heldSeat = true;
+        // A start precedes the first takeover, and in version 0.2.0 every takeover.
+        if (holder.isPresent()) {
+          resume("Machine " + taken.machine() + " took it at " + time(record));
+        }
+        holder = Optional.of(taken.machine());
       }
       default -> {}
     }
+  }
+
+  private void stop(JournalRecord record, String what) {
+    stop = Optional.of(new End(record, what + " at " + time(record)));
+  }
+
+  private void resume(String how) {
+    restart = stop.map(End::text).or(() -> holder.map(machine -> "machine " + machine + " lost the seat"))
+        .orElse("the node was killed or its machine stopped") + ". " + how;
+    stop = Optional.empty();
   }
 
   private void started(JournalRecord record, ConditionStarted started) {
@@ -136,7 +142,7 @@ public final class ConditionStory {
         && started.height().equals(before.start.height())) {
       episode.sinceMillis = before.sinceMillis;
       episode.say(
-          "The height is the same as before the restart, so it has lasted since "
+          "The height is the same as before the " + (holder.isPresent() ? "takeover" : "restart") + ", so it has lasted since "
               + Timeline.time(before.sinceMillis)
               + ".",
           before.first);
@@ -162,10 +168,10 @@ public final class ConditionStory {
         stop.map(
                 at ->
                     lenientFormat(
-                        "It had lasted %s when the node stopped at %s.",
-                        Durations.text(at.timeMillis() - episode.sinceMillis), time(at)))
+                        "It had lasted %s when %s.",
+                        Durations.text(at.record().timeMillis() - episode.sinceMillis), at.text()))
             .orElse("The journal records no end: it still lasts, or the node was killed."),
-        stop.orElse(episode.first));
+        stop.map(End::record).orElse(episode.first));
   }
 
   private static String time(JournalRecord record) {

@@ -2,6 +2,7 @@ package org.alphadelta.inspect.explain;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -11,7 +12,7 @@ import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 
-/** Adds the periods in which the node was not running to an explanation ({@link Story}). */
+/** Adds the periods in which the node was not running, and a cluster's takeovers, to an explanation ({@link Story}). */
 final class Downtime {
   private final Story.Draft draft;
   private final BlockTimes times;
@@ -25,6 +26,11 @@ final class Downtime {
   private Optional<Story.Sentence> pendingStart = Optional.empty();
 
   private long pendingStarts;
+
+  /** The newest takeover, which is held back in the same way. */
+  private Optional<Story.Sentence> pendingTakeover = Optional.empty();
+
+  private long pendingTakeovers;
 
   Downtime(Story.Draft draft, BlockTimes times) {
     this.draft = draft;
@@ -47,19 +53,25 @@ final class Downtime {
                 new Story.Sentence(
                     text, Stream.concat(lastOfProcess.stream(), Stream.of(record.id())).toList()));
       }
+    } else if (event instanceof NodeEvent.SeatTaken taken && draft.last().isPresent()) {
+      pendingTakeovers++;
+      String text = lenientFormat("Machine %s took the seat at %s%s: %s.", taken.machine(), Timeline.time(record.timeMillis()),
+          pendingTakeovers > 1 ? " (the last of " + pendingTakeovers + " takeovers)" : "", taken.reason());
+      pendingTakeover = Optional.of(new Story.Sentence(text, List.of(record.id())));
     }
     lastOfProcess = Optional.of(record.id());
   }
 
   /**
-   * Adds a sentence to the explanation if the node has restarted since the last event that was
-   * explained. Returns whether a sentence was added.
-   */
+   * Adds the restarts and takeovers since the last event that was explained. Returns whether the node has restarted.
+*/
   boolean tell() {
     boolean any = pendingStart.isPresent();
-    pendingStart.ifPresent(sentence -> draft.say(sentence.text(), sentence.events()));
+    Stream.concat(pendingStart.stream(), pendingTakeover.stream()).sorted(Comparator.comparingLong(sentence -> sentence.events().getLast().sequence())).forEachOrdered(sentence -> draft.say(sentence.text(), sentence.events()));
     pendingStart = Optional.empty();
     pendingStarts = 0;
+pendingTakeover = Optional.empty();
+pendingTakeovers = 0;
     return any;
   }
 

@@ -67,7 +67,7 @@ public final class NodeStories {
   /**
    * Explains why the node stopped. {@code event} is the id of the journal record of the stop; if it
    * is empty, the latest stop is explained. A killed process writes no such record, so its stop is
-   * identified by the record of the next start.
+   * identified by the record of the next start. In the journal of a clustered validator, the end of a holder's term counts as a stop.
    */
   public static Story stop(Optional<EventId> event, RecordSource source, EventCodecs codecs) {
     Ends ends = new Ends(event, codecs);
@@ -80,7 +80,7 @@ public final class NodeStories {
     private final EventCodecs codecs;
     private Optional<JournalRecord> before = Optional.empty();
     private boolean running;
-    private boolean heldSeat;
+    private Optional<String> holder = Optional.empty();
     private Story story = Story.NONE;
 
     private Ends(Optional<EventId> wanted, EventCodecs codecs) {
@@ -89,34 +89,46 @@ public final class NodeStories {
     }
 
     private void take(JournalRecord record, Object event) {
-      boolean stopped = event instanceof NodeEvent.NodeStopped;
-      boolean started = event instanceof NodeEvent.NodeStarted;
-      boolean isEnd = stopped || (started && running);
-      if (isEnd && wanted.filter(id -> !id.equals(record.id())).isEmpty()) {
+      switch (event) {
+        case NodeEvent.NodeStopped stopped -> ended(record, Optional.empty());
+        // A machine's own stream has this event too, but no holder: its node runs on.
+        case NodeEvent.SeatLost lost when holder.isPresent() -> ended(record, Optional.empty());
+        case NodeEvent.NodeStarted started -> {
+          if (running) {
+            ended(record, Optional.of(holder.map(Ends::fenced).orElse("The node was killed, or its machine stopped.")));
+          }
+          running = true;
+        }
+        case NodeEvent.SeatTaken taken -> {
+          if (holder.isPresent()) {
+            ended(record, holder.map(Ends::fenced));
+          }
+          holder = Optional.of(taken.machine());
+          running = true;
+        }
+        default -> {}
+      }
+      before = Optional.of(record);
+    }
+
+    private static String fenced(String machine) {
+      return lenientFormat("Machine %s lost the seat before it could record why. Its own stream, %s, may say more.", machine, Streams.ofMachine(Streams.NODE, machine));
+    }
+
+    /** {@code inferred} describes an end that has no record, so that only the next beginning shows it. */
+    private void ended(JournalRecord record, Optional<String> inferred) {
+      if (wanted.filter(id -> !id.equals(record.id())).isEmpty()) {
         Story.Draft draft = new Story.Draft(codecs);
-        before.ifPresent(
-            last ->
-                draft.say(
-                    "The last event before the node stopped was at "
-                        + Timeline.time(last.timeMillis())
-                        + ": "
-                        + codecs.sentence(last),
-                    last.id()));
-        if (stopped) {
-          draft.lead(codecs.sentence(record), record.id());
-        } else {
-          draft.lead(
-              heldSeat
-                  ? "The machine lost the seat before it could record why."
-                  : "The node was killed, or its machine stopped.",
-              record.id());
+        draft.say(inferred.orElseGet(() -> codecs.sentence(record)), record.id());
+        before.ifPresent(last -> draft.say(lenientFormat("The last event before %s was at %s: %s",
+            holder.isPresent() ? "that" : "the node stopped", Timeline.time(last.timeMillis()), codecs.sentence(last)), last.id()));
+        if (inferred.isPresent()) {
           draft.say(record);
         }
         story = draft.story();
       }
-      heldSeat = event instanceof NodeEvent.SeatTaken || (heldSeat && !started);
-      running = started || (running && !stopped);
-      before = Optional.of(record);
+      running = false;
+      holder = Optional.empty();
     }
   }
 

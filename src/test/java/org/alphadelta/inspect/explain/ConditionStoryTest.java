@@ -1,5 +1,7 @@
 package org.alphadelta.inspect.explain;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -70,6 +72,46 @@ class ConditionStoryTest {
             start -> assertThat(start).contains(Timeline.time(10 * MINUTE), "why"),
             change -> assertThat(change).contains(seven.stream().map(PublicKey::brief).toList()),
             over -> assertThat(over).contains(Timeline.time(100 * MINUTE), "1 h 30 min"));
+  }
+
+  private void takes(long minute, String machine) {
+    at(minute, new NodeEvent.SeatTaken(machine, minute, "free"));
+  }
+
+  private List<Story.Sentence> lastStop() {
+    return NodeStories.stop(Optional.empty(), RecordSource.of(records), Histories.CODECS).sentences();
+  }
+
+  @ParameterizedTest(name = "with a start before each takeover, as in 0.2.0: {0}")
+  @ValueSource(booleans = {false, true})
+  void aTakeoverIsNotToldAsAKill(boolean restarts) {
+    starts(0);
+    takes(1, "m1");
+    stalls(10, 7);
+    if (restarts) {
+      starts(20);
+    }
+    takes(20, "m2");
+    ends(20, Optional.empty());
+    assertThat(told().getLast()).contains("m1", Timeline.time(20 * MINUTE));
+    assertThat(lastStop().getFirst().toString()).contains("node@m1", "[node 4]");
+
+    stalls(21, 7);
+    at(30, new NodeEvent.SeatLost("m2", 20, "maintenance"));
+    assertThat(told().getLast()).contains("m2", "20 min 0 s");
+
+    starts(40); // after 'adn cluster leave'
+    assertThat(lastStop().getFirst().text()).contains("m2", "maintenance");
+  }
+
+  @Test
+  void aMachineRunsOnWhenItLosesTheSeat() {
+    starts(0);
+    stalls(10, 7);
+    at(20, new NodeEvent.SeatLost("m1", 1, "moved"));
+
+    assertThat(lastStop()).isEmpty();
+    assertThat(told().getLast()).doesNotContain("m1");
   }
 
   @Test

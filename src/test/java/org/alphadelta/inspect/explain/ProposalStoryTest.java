@@ -1,5 +1,6 @@
 package org.alphadelta.inspect.explain;
 
+import org.alphadelta.journal.NodeEvent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -52,6 +53,15 @@ class ProposalStoryTest {
         .endsWith(
             "This validator voted yes, but no step of its upgrade is recorded yet."
                 + " [governor 13, ratifier 1]");
+  }
+
+  @Test
+  void aTakeoverDuringAProposalIsCited() {
+    List<JournalRecord> records = new ArrayList<>(Histories.stream("governor", Histories.governor().subList(0, 10)));
+    Histories.linked("node", List.of(new NodeEvent.SeatTaken("m2", 2, "moved")), 2_000).forEach(linked -> records.add(linked.record()));
+
+    assertThat(ProposalStory.of(Histories.PROPOSAL, RecordSource.of(records), Histories.CODECS, BlockTimes.UNKNOWN).sentences())
+        .anyMatch(sentence -> sentence.events().contains(new EventId("node", 1)));
   }
 
   @Test
