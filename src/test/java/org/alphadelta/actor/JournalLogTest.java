@@ -1,5 +1,6 @@
 package org.alphadelta.actor;
 
+import org.alphadelta.inspect.Histories;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.alphadelta.app.Main;
@@ -9,6 +10,15 @@ import org.alphadelta.log.LogCode;
 import org.junit.jupiter.api.Test;
 
 class JournalLogTest {
+
+  @Test
+  void aFactInBothJournalsOfAMachineIsLoggedOnce() {
+    var isNews = JournalLog.oncePerFact(Histories.CODECS);
+
+    assertThat(Histories.stream("ratifier", Histories.ratifier())).isNotEmpty().allMatch(isNews);
+    assertThat(Histories.linked("ratifier", Histories.ratifier(), 9_000)).noneMatch(later -> isNews.test(later.record()));
+  }
+
   @Test
   void everyEventOfJoiningGovernanceAndAnUpgradeHasACode() {
     assertThat(Main.context(new Typed().shell()).codecs().all())
