@@ -4,16 +4,16 @@ import com.google.common.cache.CacheBuilder;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
-import org.alphadelta.journal.Streams;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.Streams;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.log.LogLine;
 
@@ -27,7 +27,10 @@ import org.alphadelta.log.LogLine;
  * @param isNews chooses the records to log
  */
 public record JournalLog(
-    EventCodecs codecs, Supplier<NetworkId> network, Supplier<ValidatorNames> names, Predicate<JournalRecord> isNews)
+    EventCodecs codecs,
+    Supplier<NetworkId> network,
+    Supplier<ValidatorNames> names,
+    Predicate<JournalRecord> isNews)
     implements Consumer<JournalRecord> {
   /** The areas of the log that are not named like their journal stream. */
   private static final Map<String, String> AREAS =
@@ -39,14 +42,24 @@ public record JournalLog(
   private static final int MAX_REMEMBERED = 1_000;
 
   /**
-   * Returns a filter for a cluster's machine, which records many facts both in its own journal and in the validator's.
-   * Only the validator's has the steps of an upgrade, so a repeated step is news.
+   * Returns a filter for a cluster's machine, which records many facts both in its own journal and
+   * in the validator's. Only the validator's has the steps of an upgrade, so a repeated step is
+   * news.
    */
   public static Predicate<JournalRecord> oncePerFact(EventCodecs codecs) {
-    Set<List<?>> logged = Collections.newSetFromMap(CacheBuilder.newBuilder().concurrencyLevel(1).maximumSize(MAX_REMEMBERED).<List<?>, Boolean>build().asMap());
-    return record -> record.stream().equals(Streams.SUCCESSION)
-        || logged.add(codeOf(record.manifest()).equals(Optional.of(LogCode.NODE_STARTED))
-            ? List.of(record.manifest()) : List.of(record.correlation(), codecs.sentence(record)));
+    Set<List<?>> logged =
+        Collections.newSetFromMap(
+            CacheBuilder.newBuilder()
+                .concurrencyLevel(1)
+                .maximumSize(MAX_REMEMBERED)
+                .<List<?>, Boolean>build()
+                .asMap());
+    return record ->
+        record.stream().equals(Streams.SUCCESSION)
+            || logged.add(
+                codeOf(record.manifest()).equals(Optional.of(LogCode.NODE_STARTED))
+                    ? List.of(record.manifest())
+                    : List.of(record.correlation(), codecs.sentence(record)));
   }
 
   /**
@@ -60,7 +73,9 @@ public record JournalLog(
 
   @Override
   public void accept(JournalRecord record) {
-    codeOf(record.manifest()).filter(code -> isNews.test(record)).ifPresent(code -> log(code, record));
+    codeOf(record.manifest())
+        .filter(code -> isNews.test(record))
+        .ifPresent(code -> log(code, record));
   }
 
   private void log(LogCode code, JournalRecord record) {

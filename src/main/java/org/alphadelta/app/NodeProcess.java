@@ -443,7 +443,14 @@ final class NodeProcess {
     var names = new AtomicReference<>(ValidatorNames.NONE.withOwn(own));
     Journaling journaling =
         new Journaling(context.codecs(), clock, anchor, states)
-            .withListener(new JournalLog(context.codecs(), () -> network, names::get, cluster.isPresent() ? JournalLog.oncePerFact(context.codecs()) : record -> true));
+            .withListener(
+                new JournalLog(
+                    context.codecs(),
+                    () -> network,
+                    names::get,
+                    cluster.isPresent()
+                        ? JournalLog.oncePerFact(context.codecs())
+                        : record -> true));
     return new NodeSetup(
         environment,
         new FollowRule(

@@ -76,7 +76,7 @@ public record HomeCheck(JournalVerifier verifier) {
     }
   }
 
-  /** The journal of a machine's follower need not mention the chains that it ran as the holder. */
+  /** A machine's own journal need not mention the chains that an upgrade has started. */
   private static List<Finding> ofMachine(HomeLayout follower) {
     List<Finding> found = new ArrayList<>(FileCheck.ofStopped(follower));
     if (StoppedJournal.read(follower) instanceof StoppedJournal.Read(StoppedJournal journal)) {

@@ -25,9 +25,8 @@ import org.alphadelta.journal.Streams;
 import org.alphadelta.log.LogCode;
 
 /**
- * Copies the streams that this machine writes as a standby into the database, where all machines
- * read them. The originals are local, so that they can record an outage of the database. No
- * decision depends on a copy.
+ * Copies this machine's own streams into the database, where all machines read them. The originals
+ * are local, so that they can record an outage of the database. No decision depends on a copy.
  */
 public final class JournalCopier implements AutoCloseable {
   /**
@@ -62,7 +61,7 @@ public final class JournalCopier implements AutoCloseable {
     thread.start();
   }
 
-  /** Copies from a standby's running node. Returns the journal for that node to show. */
+  /** Copies from the running node. Returns the journal for that node to show. */
   public JournalView follow(JournalView own) {
     original =
         () ->
@@ -76,7 +75,7 @@ public final class JournalCopier implements AutoCloseable {
     return shared;
   }
 
-  /** Lets go of the stopped node, and copies its last records from the files in this directory. */
+  /** Copies the stopped node's last records from the files in this directory. */
   public void finish(Path journal) {
     original = Suppliers.memoize(() -> read(StoppedJournal.of(journal).source()));
   }

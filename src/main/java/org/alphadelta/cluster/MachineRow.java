@@ -44,7 +44,7 @@ public record MachineRow(
    * A machine's own account of its work, by which the standbys judge a holder.
    *
    * @param stuck which of its actors or disks does not respond, or empty
-   * @param busy whether it does long work that keeps it from voting, such as starting its node
+   * @param busy whether it does long work that keeps it from voting, such as starting its term
    * @param isolated whether it is connected to too few validators for a quorum
    * @param hears the number of other validators that it is connected to
    * @param clockWrong whether its clock is far from theirs

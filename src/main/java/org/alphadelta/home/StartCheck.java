@@ -7,7 +7,6 @@ import java.util.function.Consumer;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.verify.FileCheck;
 import org.alphadelta.journal.EventCodecs;
-import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.store.chain.HomeView;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
@@ -44,15 +43,10 @@ public final class StartCheck {
    */
   public static List<String> run(Disk disk, HomeLayout home, EventCodecs codecs) {
     JournalCopy.finish(disk, home);
-    return run(
-        disk,
-        home,
-        files -> HomeFormat.requireKnown(home, files.journal(), codecs));
+    return run(disk, home, files -> HomeFormat.requireKnown(home, files.journal(), codecs));
   }
 
-
-  private static List<String> run(
-      Disk disk, HomeLayout home, Consumer<FileCheck> journal) {
+  private static List<String> run(Disk disk, HomeLayout home, Consumer<FileCheck> journal) {
     for (String pair : home.pairNames(disk)) {
       new FileTree(disk, home.chains().resolve(pair)).finishMove();
     }
@@ -97,8 +91,7 @@ public final class StartCheck {
         + kept;
   }
 
-  private static FileCheck checked(
-      Disk disk, HomeLayout home, Consumer<FileCheck> journal) {
+  private static FileCheck checked(Disk disk, HomeLayout home, Consumer<FileCheck> journal) {
     try {
       FileCheck files =
           new FileCheck(

@@ -124,8 +124,7 @@ public sealed interface NodeEvent extends Canonical {
   /**
    * This machine stopped being the signer of a validator that runs on several machines. The
    * exclusive right to sign is called the seat. The event is written to the validator's shared
-   * journal if that is still possible. It is also written to the machine's local journal if the
-   * machine keeps running as a standby.
+   * journal if that is still possible. It is also written to the machine's own journal.
    */
   record SeatLost(@Field(1) String machine, @Field(2) long epoch, @Field(3) String reason)
       implements NodeEvent {
@@ -264,8 +263,8 @@ public sealed interface NodeEvent extends Canonical {
   }
 
   /**
-   * A condition has ended. {@code lastedMillis} is empty if the process ended first. The next
-   * process then writes this event, and a new start if the cause is still there.
+   * A condition has ended. {@code lastedMillis} is empty if the process, or a holder's term, ended
+   * first. The next one then writes this event, and a new start if the cause is still there.
    */
   record ConditionEnded(
       @Field(1) String code, @Field(2) String subject, @Field(3) Optional<Long> lastedMillis)

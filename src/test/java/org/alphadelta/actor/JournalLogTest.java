@@ -1,10 +1,10 @@
 package org.alphadelta.actor;
 
-import org.alphadelta.inspect.Histories;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.alphadelta.app.Main;
 import org.alphadelta.cli.Typed;
+import org.alphadelta.inspect.Histories;
 import org.alphadelta.journal.EventCodec;
 import org.alphadelta.log.LogCode;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,8 @@ class JournalLogTest {
     var isNews = JournalLog.oncePerFact(Histories.CODECS);
 
     assertThat(Histories.stream("ratifier", Histories.ratifier())).isNotEmpty().allMatch(isNews);
-    assertThat(Histories.linked("ratifier", Histories.ratifier(), 9_000)).noneMatch(later -> isNews.test(later.record()));
+    assertThat(Histories.linked("ratifier", Histories.ratifier(), 9_000))
+        .noneMatch(later -> isNews.test(later.record()));
   }
 
   @Test

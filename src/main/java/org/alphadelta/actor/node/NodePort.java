@@ -45,7 +45,7 @@ public interface NodePort {
   /** Returns the disk or actor that does not respond, if any. It waits for neither. */
   Optional<Hang> hang();
 
-  /** Returns the keys with which this process signs; empty on an observer or a standby machine. */
+  /** Returns the keys of this node's validator, also on a standby; empty on an observer. */
   Optional<ValidatorKeys> keys();
 
   /** Returns the operator's names for validators. They are not for the public port. */

@@ -61,7 +61,7 @@ final class JournalExplain extends JournalVerb {
       names = "--machine",
       paramLabel = "NAME",
       description =
-          "In a cluster, explain what this machine has recorded as a standby (default: the validator's events).")
+          "In a cluster, explain this machine's own events (default: the validator's events).")
   private Optional<String> machine = Optional.empty();
 
   @Override

@@ -27,7 +27,7 @@ final class JournalExport extends JournalVerb {
       names = "--machine",
       paramLabel = "NAME",
       description =
-          "In a cluster, export what this machine has recorded as a standby (default: the validator's events).")
+          "In a cluster, export this machine's own events (default: the validator's events).")
   private Optional<String> machine = Optional.empty();
 
   @Override

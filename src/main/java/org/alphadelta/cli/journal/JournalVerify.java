@@ -118,8 +118,8 @@ final class JournalVerify extends AdnCommand {
 
   /**
    * Checks the local files on one machine of a validator that runs on several machines. Only the
-   * files that the machine uses as a non-signing follower are checked. Its local copies of the
-   * signing state are skipped, because they may be out of date.
+   * machine's own files are checked. Its local copies of the signing state are skipped, because
+   * they may be out of date.
    */
   private static List<Finding> ofMachine(HomeLayout machine) {
     HomeLayout own = machine.follower();

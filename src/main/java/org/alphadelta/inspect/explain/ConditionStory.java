@@ -44,7 +44,7 @@ public final class ConditionStory {
   }
 
   /** The recorded end of a run, or of a holder's term. */
- private record End(JournalRecord record, String text) {}
+  private record End(JournalRecord record, String text) {}
 
   private final EventCodecs codecs;
   private final List<Episode> episodes = new ArrayList<>();
@@ -104,7 +104,8 @@ public final class ConditionStory {
           Optional.ofNullable(open.remove(ended.key())).ifPresent(one -> ended(one, record, ended));
       case NodeEvent.NodeStopped stopped -> stop(record, "the node stopped");
       // A machine's own stream has this event too, but no holder: its conditions go on.
-      case NodeEvent.SeatLost lost when holder.isPresent() -> stop(record, "machine " + lost.machine() + " left the seat");
+      case NodeEvent.SeatLost lost when holder.isPresent() ->
+          stop(record, "machine " + lost.machine() + " left the seat");
       case NodeEvent.NodeStarted started -> {
         resume((holder.isPresent() ? "A node started at " : "It started again at ") + time(record));
         holder = Optional.empty();
@@ -125,8 +126,12 @@ public final class ConditionStory {
   }
 
   private void resume(String how) {
-    restart = stop.map(End::text).or(() -> holder.map(machine -> "machine " + machine + " lost the seat"))
-        .orElse("the node was killed or its machine stopped") + ". " + how;
+    restart =
+        stop.map(End::text)
+                .or(() -> holder.map(machine -> "machine " + machine + " lost the seat"))
+                .orElse("the node was killed or its machine stopped")
+            + ". "
+            + how;
     stop = Optional.empty();
   }
 
@@ -142,7 +147,9 @@ public final class ConditionStory {
         && started.height().equals(before.start.height())) {
       episode.sinceMillis = before.sinceMillis;
       episode.say(
-          "The height is the same as before the " + (holder.isPresent() ? "takeover" : "restart") + ", so it has lasted since "
+          "The height is the same as before the "
+              + (holder.isPresent() ? "takeover" : "restart")
+              + ", so it has lasted since "
               + Timeline.time(before.sinceMillis)
               + ".",
           before.first);

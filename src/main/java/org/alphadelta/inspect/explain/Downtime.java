@@ -12,7 +12,10 @@ import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 
-/** Adds the periods in which the node was not running, and a cluster's takeovers, to an explanation ({@link Story}). */
+/**
+ * Adds the periods in which the node was not running, and a cluster's takeovers, to an explanation
+ * ({@link Story}).
+ */
 final class Downtime {
   private final Story.Draft draft;
   private final BlockTimes times;
@@ -55,23 +58,31 @@ final class Downtime {
       }
     } else if (event instanceof NodeEvent.SeatTaken taken && draft.last().isPresent()) {
       pendingTakeovers++;
-      String text = lenientFormat("Machine %s took the seat at %s%s: %s.", taken.machine(), Timeline.time(record.timeMillis()),
-          pendingTakeovers > 1 ? " (the last of " + pendingTakeovers + " takeovers)" : "", taken.reason());
+      String text =
+          lenientFormat(
+              "Machine %s took the seat at %s%s: %s.",
+              taken.machine(),
+              Timeline.time(record.timeMillis()),
+              pendingTakeovers > 1 ? " (the last of " + pendingTakeovers + " takeovers)" : "",
+              taken.reason());
       pendingTakeover = Optional.of(new Story.Sentence(text, List.of(record.id())));
     }
     lastOfProcess = Optional.of(record.id());
   }
 
   /**
-   * Adds the restarts and takeovers since the last event that was explained. Returns whether the node has restarted.
-*/
+   * Adds the restarts and takeovers since the last event that was explained. Returns whether the
+   * node has restarted.
+   */
   boolean tell() {
     boolean any = pendingStart.isPresent();
-    Stream.concat(pendingStart.stream(), pendingTakeover.stream()).sorted(Comparator.comparingLong(sentence -> sentence.events().getLast().sequence())).forEachOrdered(sentence -> draft.say(sentence.text(), sentence.events()));
+    Stream.concat(pendingStart.stream(), pendingTakeover.stream())
+        .sorted(Comparator.comparingLong(sentence -> sentence.events().getLast().sequence()))
+        .forEachOrdered(sentence -> draft.say(sentence.text(), sentence.events()));
     pendingStart = Optional.empty();
     pendingStarts = 0;
-pendingTakeover = Optional.empty();
-pendingTakeovers = 0;
+    pendingTakeover = Optional.empty();
+    pendingTakeovers = 0;
     return any;
   }
 

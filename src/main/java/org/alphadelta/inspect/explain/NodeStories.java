@@ -67,7 +67,8 @@ public final class NodeStories {
   /**
    * Explains why the node stopped. {@code event} is the id of the journal record of the stop; if it
    * is empty, the latest stop is explained. A killed process writes no such record, so its stop is
-   * identified by the record of the next start. In the journal of a clustered validator, the end of a holder's term counts as a stop.
+   * identified by the record of the next start. In the journal of a clustered validator, the end of
+   * a holder's term counts as a stop.
    */
   public static Story stop(Optional<EventId> event, RecordSource source, EventCodecs codecs) {
     Ends ends = new Ends(event, codecs);
@@ -95,7 +96,12 @@ public final class NodeStories {
         case NodeEvent.SeatLost lost when holder.isPresent() -> ended(record, Optional.empty());
         case NodeEvent.NodeStarted started -> {
           if (running) {
-            ended(record, Optional.of(holder.map(Ends::fenced).orElse("The node was killed, or its machine stopped.")));
+            ended(
+                record,
+                Optional.of(
+                    holder
+                        .map(Ends::fenced)
+                        .orElse("The node was killed, or its machine stopped.")));
           }
           running = true;
         }
@@ -112,16 +118,28 @@ public final class NodeStories {
     }
 
     private static String fenced(String machine) {
-      return lenientFormat("Machine %s lost the seat before it could record why. Its own stream, %s, may say more.", machine, Streams.ofMachine(Streams.NODE, machine));
+      return lenientFormat(
+          "Machine %s lost the seat before it could record why. Its own stream, %s, may say more.",
+          machine, Streams.ofMachine(Streams.NODE, machine));
     }
 
-    /** {@code inferred} describes an end that has no record, so that only the next beginning shows it. */
+    /**
+     * {@code inferred} describes an end that has no record, so that only the next beginning shows
+     * it.
+     */
     private void ended(JournalRecord record, Optional<String> inferred) {
       if (wanted.filter(id -> !id.equals(record.id())).isEmpty()) {
         Story.Draft draft = new Story.Draft(codecs);
         draft.say(inferred.orElseGet(() -> codecs.sentence(record)), record.id());
-        before.ifPresent(last -> draft.say(lenientFormat("The last event before %s was at %s: %s",
-            holder.isPresent() ? "that" : "the node stopped", Timeline.time(last.timeMillis()), codecs.sentence(last)), last.id()));
+        before.ifPresent(
+            last ->
+                draft.say(
+                    lenientFormat(
+                        "The last event before %s was at %s: %s",
+                        holder.isPresent() ? "that" : "the node stopped",
+                        Timeline.time(last.timeMillis()),
+                        codecs.sentence(last)),
+                    last.id()));
         if (inferred.isPresent()) {
           draft.say(record);
         }

@@ -13,7 +13,6 @@ import org.alphadelta.inspect.read.JournalScan;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoredAnchor;
 import org.alphadelta.journal.JournalAnchor;
-import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.store.chain.HomeView;
 import org.alphadelta.store.chain.RecordAudit;
 import org.alphadelta.store.chain.StoreFiles;

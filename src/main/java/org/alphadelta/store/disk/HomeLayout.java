@@ -31,9 +31,8 @@ public record HomeLayout(Path root, Path records) {
   }
 
   /**
-   * Returns the layout for a standby machine. A validator can run on several machines, of which
-   * only one signs while the others stand by and follow the chains. This layout shares the home's
-   * block stores, but has a separate journal and no validator key.
+   * Returns the layout of a clustered machine's own records, which it keeps as a holder too. This
+   * layout shares the home's block stores, but has a separate journal and no validator key.
    */
   public HomeLayout follower() {
     return new HomeLayout(root, root.resolve("follower"));

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.LongPredicate;
 import org.alphadelta.consensus.engine.ConsensusLog;
 import org.alphadelta.consensus.engine.LogEntry;
 import org.alphadelta.consensus.message.OwnMessage;
@@ -24,7 +23,6 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.OwnSignatures;
-import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.store.chain.StoredBlocks;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
@@ -248,12 +246,7 @@ public final class SigningCheck {
       List<SignRecord> own =
           records.stream().filter(record -> record.chain().equals(pair.chain(kind))).toList();
       guarded(() -> requireCertified(blocks, own));
-      guarded(
-          () ->
-              logAndBlocks(
-                  home.consensusLog(pair, kind),
-                  blocks,
-                  own));
+      guarded(() -> logAndBlocks(home.consensusLog(pair, kind), blocks, own));
     }
   }
 
@@ -319,8 +312,7 @@ public final class SigningCheck {
         && StoredBlocks.split(blocks).isPresent();
   }
 
-  private void logAndBlocks(
-      Path path, Path blocks, List<SignRecord> states) {
+  private void logAndBlocks(Path path, Path blocks, List<SignRecord> states) {
     log(
         path,
         states,
@@ -368,7 +360,6 @@ public final class SigningCheck {
       log.close();
     }
   }
-
 
   private boolean isEmpty(Path path) {
     if (!disk.exists(path)) {

@@ -1,7 +1,5 @@
 package org.alphadelta.inspect.explain;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -19,6 +17,8 @@ import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConditionStoryTest {
   private static final String STALL = "chain-stalled";
@@ -79,7 +79,8 @@ class ConditionStoryTest {
   }
 
   private List<Story.Sentence> lastStop() {
-    return NodeStories.stop(Optional.empty(), RecordSource.of(records), Histories.CODECS).sentences();
+    return NodeStories.stop(Optional.empty(), RecordSource.of(records), Histories.CODECS)
+        .sentences();
   }
 
   @ParameterizedTest(name = "with a start before each takeover, as in 0.2.0: {0}")

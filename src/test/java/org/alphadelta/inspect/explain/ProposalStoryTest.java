@@ -1,6 +1,5 @@
 package org.alphadelta.inspect.explain;
 
-import org.alphadelta.journal.NodeEvent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.NodeEvent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,10 +57,18 @@ class ProposalStoryTest {
 
   @Test
   void aTakeoverDuringAProposalIsCited() {
-    List<JournalRecord> records = new ArrayList<>(Histories.stream("governor", Histories.governor().subList(0, 10)));
-    Histories.linked("node", List.of(new NodeEvent.SeatTaken("m2", 2, "moved")), 2_000).forEach(linked -> records.add(linked.record()));
+    List<JournalRecord> records =
+        new ArrayList<>(Histories.stream("governor", Histories.governor().subList(0, 10)));
+    Histories.linked("node", List.of(new NodeEvent.SeatTaken("m2", 2, "moved")), 2_000)
+        .forEach(linked -> records.add(linked.record()));
 
-    assertThat(ProposalStory.of(Histories.PROPOSAL, RecordSource.of(records), Histories.CODECS, BlockTimes.UNKNOWN).sentences())
+    assertThat(
+            ProposalStory.of(
+                    Histories.PROPOSAL,
+                    RecordSource.of(records),
+                    Histories.CODECS,
+                    BlockTimes.UNKNOWN)
+                .sentences())
         .anyMatch(sentence -> sentence.events().contains(new EventId("node", 1)));
   }
 

@@ -29,7 +29,6 @@ import org.alphadelta.crypto.PublicKeyFile;
 import org.alphadelta.crypto.QuickKeys;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
-import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
@@ -158,7 +157,6 @@ class SigningCheckTest {
     SigningCheck.run(
         home,
         GenesisFiles.read(disk, home),
-        
         damage -> found.add(String.valueOf(damage.getMessage())));
     return found;
   }

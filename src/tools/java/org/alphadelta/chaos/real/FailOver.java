@@ -45,7 +45,7 @@ final class FailOver {
   private final String node;
   private final Cluster cluster;
   private final NodeHome holder;
-  private final List<NodeHome> followers;
+  private final List<NodeHome> standbys;
 
   FailOver(RunContext run, Crew crew, String node) {
     this.run = run;
@@ -56,7 +56,7 @@ final class FailOver {
         "a machine of " + node + " to take the seat",
         () -> crew.machines(node).stream().anyMatch(Cluster::holdsSeat));
     this.holder = crew.holder(node);
-    this.followers = crew.machines(node).stream().filter(one -> !one.equals(holder)).toList();
+    this.standbys = crew.machines(node).stream().filter(one -> !one.equals(holder)).toList();
   }
 
   /** Returns what this computer lacks for a fault, if anything. */
@@ -98,10 +98,10 @@ final class FailOver {
         case STANDBY_LOST -> loseStandby();
         case TWO_PRIMARIES -> promoteBeside();
         case POOLER -> pool();
-        case CLOCK -> setClock(followers.getFirst());
-        case FULL_DISK -> fillDisk(followers.getFirst());
+        case CLOCK -> setClock(standbys.getFirst());
+        case FULL_DISK -> fillDisk(standbys.getFirst());
         case SECOND_START -> startAgain();
-        case MOVE -> displace(() -> crew.seat(followers.getFirst()), () -> {});
+        case MOVE -> displace(() -> crew.seat(standbys.getFirst()), () -> {});
         case RESTART -> displace(() -> crew.stop(holder), () -> crew.start(holder));
       }
     } catch (IOException e) {
@@ -115,7 +115,7 @@ final class FailOver {
     fault.run();
     crew.await(
         "another machine of " + node + " to take the seat",
-        () -> followers.stream().anyMatch(Cluster::holdsSeat));
+        () -> standbys.stream().anyMatch(Cluster::holdsSeat));
     awaitSignatures();
     repair.run();
   }
@@ -174,7 +174,7 @@ final class FailOver {
     cluster.restore(Cluster.Copy.PROMOTION);
     if (losesHolder) {
       // A signer has every signature, so nothing needs to be recovered.
-      Maintenance survivor = new Maintenance(run, crew, followers.getFirst());
+      Maintenance survivor = new Maintenance(run, crew, standbys.getFirst());
       displace(
           crew.stage().hasSigner(node) ? () -> {} : survivor::recover, () -> crew.start(holder));
     } else {
@@ -189,7 +189,7 @@ final class FailOver {
   }
 
   private void promoteBeside() throws IOException {
-    Relay misled = cluster.toDatabase(followers.getFirst());
+    Relay misled = cluster.toDatabase(standbys.getFirst());
     try (ClusterDatabase second = cluster.database().standby(cluster.database().port())) {
       second.promote();
       misled.redirect(second.port());
@@ -200,7 +200,7 @@ final class FailOver {
       }
       awaitSilence();
     }
-    survive(() -> misled.redirect(cluster.port(followers.getFirst())));
+    survive(() -> misled.redirect(cluster.port(standbys.getFirst())));
   }
 
   private void pool() throws IOException {
@@ -217,7 +217,7 @@ final class FailOver {
   }
 
   /**
-   * Only a stopped machine can get another clock or disk. So a follower does, and then gets the
+   * Only a stopped machine can get another clock or disk. So a standby does, and then gets the
    * seat.
    */
   private void startSeated(NodeHome machine) {
