@@ -286,8 +286,10 @@ final class SeatLoop {
     if (fatal.isPresent()) {
       shutdown.begin(
           ExitCode.FAILURE,
-          "the node cannot change its role, because %s. See %s"
-              .formatted(fatal.get().sentence(), ConditionCode.NODE_STUCK.page()));
+          "the node cannot change its role, because "
+              + fatal.get().sentence()
+              + ". See "
+              + ConditionCode.NODE_STUCK.page());
     }
     return !stopping && !shutdown.hasBegun();
   }
