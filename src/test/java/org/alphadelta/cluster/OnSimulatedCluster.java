@@ -46,6 +46,7 @@ abstract class OnSimulatedCluster {
   /** Runs on the new database, before any node. */
   String schemaChange = "";
 
+  ChainTiming timing = ChainTiming.running(500);
   SimulatedDatabase database;
   LiveNetwork network;
   LiveMember m1;
@@ -60,7 +61,7 @@ abstract class OnSimulatedCluster {
   void start(int validators, String... settings) throws IOException {
     database = SimulatedDatabase.start();
     database.query(schemaChange);
-    network = LiveNetwork.found(directory, validators, ChainTiming.running(500));
+    network = LiveNetwork.found(directory, validators, timing);
     m1 = network.members().getFirst();
     List<Integer> ports = Ports.free(4, 0);
     adn(
