@@ -65,7 +65,11 @@ final class OpenPairs {
 
   /** Returns whether this node has begun to leave a pair. */
   boolean hasLeft(GenesisPairId id) {
-    return retired.containsKey(id) || Standing.of(id, current) == Standing.LEFT;
+    return isRetired(id) || Standing.of(id, current) == Standing.LEFT;
+  }
+
+  boolean isRetired(GenesisPairId id) {
+    return retired.containsKey(id);
   }
 
   /**

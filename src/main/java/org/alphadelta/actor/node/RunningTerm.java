@@ -144,11 +144,15 @@ final class RunningTerm {
 
   /** Returns whether this machine has an earlier pair that its validator has skipped. */
   private boolean isOnlyFollowed(GenesisPairId id) {
-    NodeEnvironment own = term.environment();
     return term.tenure().isPresent()
         && !id.equals(reached.get(ChainKind.ALPHA))
-        && !new SigningOrigin(own.disk(), own.home(), term.keys().orElseThrow().identity())
-            .hasStates(id);
+        && !hasSignStates(id);
+  }
+
+  private boolean hasSignStates(GenesisPairId id) {
+    NodeEnvironment own = term.environment();
+    return new SigningOrigin(own.disk(), own.home(), term.keys().orElseThrow().identity())
+        .hasStates(id);
   }
 
   private void reach(ChainKind kind, GenesisPairId pair) {
@@ -185,8 +189,9 @@ final class RunningTerm {
 
   /**
    * Repeats an upgrade that a restored database has lost, where no open chain would lead to it. A
-   * stayer's machine has left the source chains only if the operator chose to follow. A Yes voter's
-   * machine may have dropped them.
+   * Yes voter's machine may have dropped the source chains. For a stayer, a journaled step or a new
+   * signing state must show the operator's choice, because a machine that lacked its key may have
+   * followed by itself.
    */
   void recallUpgrade() {
     NodeEnvironment own = term.environment();
@@ -196,6 +201,9 @@ final class RunningTerm {
       if (source.equals(reached.get(ChainKind.ALPHA))
           && pairs.hasLeft(source)
           && own.validatorIn(upgrade.committee()).isPresent()
+          && (!hasStayed
+              || pairs.isRetired(source)
+              || hasSignStates(UpgradeCertificates.successor(upgrade.terms())))
           && (pairs.holds(source) ? hasStayed : own.disk().exists(own.home().genesis(source)))) {
         actors
             .upgrade()
