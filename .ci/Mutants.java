@@ -26,7 +26,8 @@ import org.w3c.dom.NodeList;
  */
 final class Mutants {
   private static final Pattern PACKAGES =
-      Pattern.compile("org/alphadelta/(ledger|governance|genesis|swap|actor)(/.*)?");
+      Pattern.compile(
+          "org/alphadelta/(ledger|governance|genesis|swap|runtime|p2p|chain|bootstrap|voting|health|node|cluster/machine)(/.*)?");
 
   public static void main(String[] arguments) throws Exception {
     GregorMutater pit =

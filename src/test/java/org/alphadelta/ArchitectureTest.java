@@ -24,7 +24,6 @@ import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.LocationProvider;
 import com.tngtech.archunit.lang.ArchRule;
-import com.tngtech.archunit.lang.syntax.elements.ClassesShouldConjunction;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.io.IOException;
@@ -58,6 +57,9 @@ public class ArchitectureTest {
 
   /** The layer of each package, from the table in ARCHITECTURE.md. */
   private static final Map<String, Integer> LAYERS = layers();
+
+  private static final String[] ACTORS =
+      in("runtime", "p2p", "chain", "bootstrap", "voting", "health", "node", "cluster.machine");
 
   private static final String[] PURE = in("core", "consensus", "governance", "ledger", "genesis");
 
@@ -103,7 +105,7 @@ public class ArchitectureTest {
           .that()
           .resideOutsideOfPackages(in("harness", "testnet", "chaos", "bench"))
           .and()
-          .doNotHaveFullyQualifiedName("org.alphadelta.actor.Replies")
+          .doNotHaveFullyQualifiedName("org.alphadelta.runtime.Replies")
           .should()
           .accessTargetWhere(
               perTarget("the common pool is used", ArchitectureTest::usesTheCommonPool))
@@ -163,20 +165,20 @@ public class ArchitectureTest {
           .because("parameters that belong together should be a record");
 
   @ArchTest
-  static final ArchRule chainKnowsPeerOnly =
-      knowsNone("chain", "genesis", "governance", "node")
-          .because("consensus does not depend on where the genesis came from");
-
-  @ArchTest
-  static final ArchRule genesisKnowsPeerOnly =
-      knowsNone("genesis", "chain", "governance", "node")
-          .because("a genesis is accepted before any chain exists");
+  static final ArchRule actorsKnowNeitherSignerProcessNorInspection =
+      noClasses()
+          .that()
+          .resideInAnyPackage(ACTORS)
+          .should()
+          .dependOnClassesThat(
+              perClass(resideInAnyPackage(in("signer.client", "signer.serve", "inspect"))))
+          .because("only the wiring knows where keys are and who reads the journal");
 
   @ArchTest
   static final ArchRule onlyMachinesAreACluster =
       noClasses()
           .that()
-          .resideOutsideOfPackage("org.alphadelta.actor.machine")
+          .resideOutsideOfPackage("org.alphadelta.cluster.machine")
           .should()
           .dependOnClassesThat(perClass(resideInAnyPackage("akka.cluster..", "akka.remote..")))
           .because("signing must not wait for cluster membership");
@@ -185,9 +187,9 @@ public class ArchitectureTest {
   static final ArchRule onlyPeerUsesSockets =
       noClasses()
           .that()
-          .resideInAPackage("org.alphadelta.actor..")
+          .resideInAnyPackage(ACTORS)
           .and()
-          .resideOutsideOfPackage("org.alphadelta.actor.peer..")
+          .resideOutsideOfPackage("org.alphadelta.p2p..")
           .should()
           .dependOnClassesThat()
           .haveNameMatching(
@@ -221,8 +223,10 @@ public class ArchitectureTest {
   static final ArchRule onlyActorsUseAkka =
       noClasses()
           .that()
+          .resideOutsideOfPackages(ACTORS)
+          .and()
           .resideOutsideOfPackages(
-              in("actor", "serial", "swap", "app", "harness.simulator", "chaos", "bench"))
+              in("serial", "swap", "app", "harness.simulator", "chaos", "bench"))
           .and()
           .haveNameNotMatching(".*[.]SeatJournal([$].*)?")
           .should()
@@ -238,17 +242,17 @@ public class ArchitectureTest {
           .dependOnClassesThat(
               perClass(
                   resideInAnyPackage(
-                      in(
-                          "consensus",
-                          "ledger",
-                          "wire",
-                          "journal",
-                          "actor",
-                          "serial",
-                          "api.http",
-                          "api.routes",
-                          "cluster",
-                          "swap"))))
+                          in(
+                              "consensus",
+                              "ledger",
+                              "wire",
+                              "journal",
+                              "serial",
+                              "api.http",
+                              "api.routes",
+                              "cluster",
+                              "swap"))
+                      .or(resideInAnyPackage(ACTORS))))
           .because("a test network checks only what any user can observe");
 
   @ArchTest
@@ -420,23 +424,9 @@ public class ArchitectureTest {
                           && LOCAL_CUSTOMS.keySet().stream().anyMatch(target::startsWith)))
           .because("output must be the same on every machine");
 
-  private static ClassesShouldConjunction knowsNone(String subpackage, String... others) {
-    return noClasses()
-        .that()
-        .resideInAPackage("org.alphadelta.actor." + subpackage + "..")
-        .should()
-        .dependOnClassesThat(perClass(resideInAnyPackage(subpackages(others))));
-  }
-
-  private static String[] subpackages(String... names) {
-    return Stream.of(names)
-        .map(name -> "org.alphadelta.actor." + name + "..")
-        .toArray(String[]::new);
-  }
-
   private static Map<String, Integer> layers() {
     try {
-      return Pattern.compile("^\\| (\\d+) \\| `([a-z.]+)` \\|", Pattern.MULTILINE)
+      return Pattern.compile("^\\| (\\d+) \\| `([a-z0-9.]+)` \\|", Pattern.MULTILINE)
           .matcher(Files.readString(Path.of("ARCHITECTURE.md")))
           .results()
           .collect(Collectors.toMap(row -> row.group(2), row -> Integer.parseInt(row.group(1))));

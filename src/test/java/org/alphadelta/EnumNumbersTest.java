@@ -3,7 +3,6 @@ package org.alphadelta;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
-import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.consensus.message.Step;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.consensus.round.TimeoutKind;
@@ -13,6 +12,7 @@ import org.alphadelta.core.codec.Numbered;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.journal.Correlation;
+import org.alphadelta.runtime.UpgradeProtocol;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerMessage.Recognition.Verdict;
 import org.alphadelta.wire.RefusalCode;

@@ -65,7 +65,7 @@ class SeededSearchBugsTest {
             "SPEC_MARK_TOO_HIGH",
             SWAP,
             edit(
-                "actor.chain.PairLifecycle",
+                "chain.PairLifecycle",
                 "head.split().orElseThrow()",
                 "head.split().orElseThrow() + 1")),
         bug(
@@ -75,11 +75,11 @@ class SeededSearchBugsTest {
         bug(
             "SPEC_LEAVES_DELTA_EARLY",
             SWAP,
-            edit("actor.chain.PairState", "isClosedElsewhere && !hasLeft()", "!hasLeft()")),
+            edit("chain.PairState", "isClosedElsewhere && !hasLeft()", "!hasLeft()")),
         bug(
             "SPEC_START_BEFORE_MARK",
             SWAP,
-            edit("actor.node.DeferredUpgradeCommands", "leaving.add(source);", "")),
+            edit("node.DeferredUpgradeCommands", "leaving.add(source);", "")),
         bug(
             "SPEC_NEWEST_ACCOUNTS_INHERITED",
             SWAP,
@@ -148,7 +148,7 @@ class SeededSearchBugsTest {
             "SEARCH_EVIDENCE_AT_START",
             VETERAN,
             edit(
-                "actor.genesis.HeldCertificates",
+                "bootstrap.HeldCertificates",
                 "evidence.keep(rival);",
                 "evidence.keep(rival); files.keep(rival);"),
             edit(
@@ -162,49 +162,46 @@ class SeededSearchBugsTest {
         bug(
             "SEARCH_FIRST_INHERITANCE_WINS",
             MEMBER,
-            edit("actor.genesis.InheritanceSearch", "members.vouchFor(source.root())", "true")),
+            edit("bootstrap.InheritanceSearch", "members.vouchFor(source.root())", "true")),
         bug(
             "SEARCH_ATTESTS_AT_IMPORT",
             MEMBER,
-            edit("actor.genesis.GenesisBootstrap", "awaitsUpgrade(genesis) ?", "false ?")),
+            edit("bootstrap.GenesisBootstrap", "awaitsUpgrade(genesis) ?", "false ?")),
         bug(
             "SEARCH_NO_POLL_AFTER_ABSENCE",
             JOINER,
-            edit("actor.chain.BlockFetcher", "trust.awaitsPoll(head.chain())", "false")));
+            edit("chain.BlockFetcher", "trust.awaitsPoll(head.chain())", "false")));
   }
 
   private static List<Bug> ofTerms() {
     return List.of(
         bug(
             "TERM_ENGINE_KEPT",
-            "actor.chain.PairTermTest#aHolderWritesTheMarksThatAKeylessTermHasOnlyConfirmed",
-            edit("actor.chain.Consensus", "end(); then.run();", "then.run();"),
+            "chain.PairTermTest#aHolderWritesTheMarksThatAKeylessTermHasOnlyConfirmed",
+            edit("chain.Consensus", "end(); then.run();", "then.run();"),
             edit(
-                "actor.chain.Consensus",
+                "chain.Consensus",
                 "engine = Optional.of(",
                 "if (engine.isEmpty()) engine = Optional.of(")),
         bug(
             "TERM_MARKS_KEPT",
-            "actor.chain.PairStateTest",
+            "chain.PairStateTest",
             edit(
-                "actor.chain.PairState",
+                "chain.PairState",
                 "with(life, new Detached())",
                 "duty instanceof Leaving ? this : with(life, new Detached())")),
         bug(
             "TERM_PAIR_GRANTED_EARLY",
-            "actor.node.UpgradeOrdersTest#aHolderWorksOnlyOnTheOpenChainsThatItsJournalHasReached",
-            edit("actor.node.RunningTerm", "|| !mayRun(ChainKind.ALPHA, id)", "")),
+            "node.UpgradeOrdersTest#aHolderWorksOnlyOnTheOpenChainsThatItsJournalHasReached",
+            edit("node.RunningTerm", "|| !mayRun(ChainKind.ALPHA, id)", "")),
         bug(
             "TERM_DELTA_GRANTED_EARLY",
-            "actor.node.UpgradeOrdersTest#aHolderWorksOnlyOnTheOpenChainsThatItsJournalHasReached",
-            edit("actor.node.RunningTerm", "mayRun(ChainKind.DELTA, id)", "true")),
+            "node.UpgradeOrdersTest#aHolderWorksOnlyOnTheOpenChainsThatItsJournalHasReached",
+            edit("node.RunningTerm", "mayRun(ChainKind.DELTA, id)", "true")),
         bug(
             "TERM_START_BEFORE_CATCH_UP",
-            "actor.chain.PairTermTest#aHolderCatchesUpBeforeItReportsAndComparesItsOwnVotes",
-            edit(
-                "actor.chain.PairTerm",
-                "phases.put(kind, Phase.CATCHING_UP);",
-                "caughtUp(kind);")));
+            "chain.PairTermTest#aHolderCatchesUpBeforeItReportsAndComparesItsOwnVotes",
+            edit("chain.PairTerm", "phases.put(kind, Phase.CATCHING_UP);", "caughtUp(kind);")));
   }
 
   static Stream<Bug> chosen() {

@@ -41,10 +41,9 @@ class WallClockTest {
           Map.entry("org.alphadelta.signer.serve.SignerHome", "supplies the signer's clock"),
           Map.entry(
               "org.alphadelta.signer.serve.SignerLog", "when a decision was made, for people"),
-          Map.entry("org.alphadelta.actor.chain.BlockFetcher", "comparing clocks with the peers"),
+          Map.entry("org.alphadelta.chain.BlockFetcher", "comparing clocks with the peers"),
           Map.entry(
-              "org.alphadelta.actor.peer.mesh.AddressBook",
-              "whether an address is dated in the future"),
+              "org.alphadelta.p2p.mesh.AddressBook", "whether an address is dated in the future"),
           Map.entry("org.alphadelta.signer.serve.SigningPolicy", "the same at the signer"),
           Map.entry("org.alphadelta.chaos.real.Logbook", "the time of a line, as nodes log it"),
           Map.entry("org.alphadelta.chaos.real.Pace", "judges the times of simulated blocks"),
@@ -59,25 +58,22 @@ class WallClockTest {
           Map.entry("org.alphadelta.cli.node.CertifiedHeights", "whether a block is new"),
           Map.entry("org.alphadelta.cli.journal.EventFilterOptions", "what an hour ago means"),
           Map.entry("org.alphadelta.cli.wallet.AccountShow", "how old a balance is, for people"),
-          Map.entry("org.alphadelta.actor.chain.ChainLedger", "the time of a block"),
-          Map.entry("org.alphadelta.actor.chain.PairMonitor", "the age of the newest block"),
+          Map.entry("org.alphadelta.chain.ChainLedger", "the time of a block"),
+          Map.entry("org.alphadelta.chain.PairMonitor", "the age of the newest block"),
           Map.entry(
-              "org.alphadelta.actor.peer.mesh.OwnEndpoints",
-              "which of a validator's addresses is newest"),
+              "org.alphadelta.p2p.mesh.OwnEndpoints", "which of a validator's addresses is newest"),
           Map.entry(
-              "org.alphadelta.actor.JournaledBehavior", "when an event was recorded, for people"),
+              "org.alphadelta.runtime.JournaledBehavior", "when an event was recorded, for people"),
           Map.entry(
               "org.alphadelta.store.chain.MempoolFile",
               "how long transactions waited while the node was down"),
-          Map.entry("org.alphadelta.actor.node.StateMigrator", "the age of the activation block"),
-          Map.entry(
-              "org.alphadelta.actor.node.PairLauncher", "the same without inherited accounts"),
+          Map.entry("org.alphadelta.node.StateMigrator", "the age of the activation block"),
+          Map.entry("org.alphadelta.node.PairLauncher", "the same without inherited accounts"),
           Map.entry("org.alphadelta.app.StartCommand", "the same in a handover"),
-          Map.entry("org.alphadelta.actor.node.NodeFacts", "when a condition began, for people"),
+          Map.entry("org.alphadelta.node.NodeFacts", "when a condition began, for people"),
           Map.entry("org.alphadelta.cli.node.StatusCommand", "the same for a stopped node"),
           Map.entry("org.alphadelta.log.LogAppender", "the time of a line that counts other lines"),
-          Map.entry(
-              "org.alphadelta.actor.peer.mesh.PeerRoster", "when a peer came or left, for people"),
+          Map.entry("org.alphadelta.p2p.mesh.PeerRoster", "when a peer came or left, for people"),
           Map.entry("org.alphadelta.api.journal.Analyses", "when a check ended, for people"),
           Map.entry("org.alphadelta.api.http.Answer", "the Date field of an answer"),
           Map.entry("org.alphadelta.chaos.real.node.InjectedFaults", "makes a node's clock jump"),

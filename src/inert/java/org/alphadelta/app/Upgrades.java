@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.alphadelta.actor.Journaled;
-import org.alphadelta.actor.Journaling;
-import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.config.Setting;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.inspect.verify.SemanticCheck;
 import org.alphadelta.journal.EventCodec;
+import org.alphadelta.runtime.Journaled;
+import org.alphadelta.runtime.Journaling;
+import org.alphadelta.runtime.UpgradeProtocol;
 
 /** The mainnet build's version of this class. That build has no upgrade code to connect. */
 public final class Upgrades {

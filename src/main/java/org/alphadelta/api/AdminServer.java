@@ -2,9 +2,6 @@ package org.alphadelta.api;
 
 import java.security.MessageDigest;
 import java.util.Optional;
-import org.alphadelta.actor.machine.AdminRequest;
-import org.alphadelta.actor.machine.HolderPort;
-import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.ConnectionEviction;
 import org.alphadelta.api.http.Forwarding;
@@ -14,9 +11,12 @@ import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.RouteTable;
 import org.alphadelta.api.http.Status;
 import org.alphadelta.api.routes.AdminRoutes;
+import org.alphadelta.cluster.machine.AdminRequest;
+import org.alphadelta.cluster.machine.HolderPort;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.node.NodePort;
 
 /**
  * The admin port, through which an operator asks the node to sign. It listens only on loopback and

@@ -4,17 +4,17 @@ import static org.alphadelta.api.http.RouteTable.await;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.actor.machine.AdminRequest;
-import org.alphadelta.actor.machine.HolderPort;
-import org.alphadelta.actor.machine.HolderPort.AdminResponse;
-import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.api.http.Status;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.RequestApi;
+import org.alphadelta.cluster.machine.AdminRequest;
+import org.alphadelta.cluster.machine.HolderPort;
+import org.alphadelta.cluster.machine.HolderPort.AdminResponse;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionFate;
+import org.alphadelta.node.NodePort;
 
 /**
  * Gives a standby's mempool each transfer that the holder has signed for it, before the client has

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.api.console.ConsoleFiles;
 import org.alphadelta.api.console.VerifierFiles;
 import org.alphadelta.api.feed.FeedRoutes;
@@ -36,6 +35,7 @@ import org.alphadelta.inspect.verify.JournalVerifier;
 import org.alphadelta.inspect.verify.SemanticCheck;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.metrics.HttpMetrics;
+import org.alphadelta.node.NodePort;
 
 /** The public HTTP port. It serves queries and accepts signed transactions, but never signs. */
 public final class RestServer {

@@ -3,8 +3,8 @@
  * admin port listens on loopback, requires a token, and asks the node to sign. One table of
  * operations drives both routing and the OpenAPI document, so they cannot disagree.
  *
- * <p>This package reaches the node only through {@link org.alphadelta.actor.node.NodePort}. Start
- * with {@link org.alphadelta.api.RestServer} and {@link org.alphadelta.api.http.HttpOperation}.
+ * <p>This package reaches the node only through {@link org.alphadelta.node.NodePort}. Start with
+ * {@link org.alphadelta.api.RestServer} and {@link org.alphadelta.api.http.HttpOperation}.
  */
 @NullMarked
 package org.alphadelta.api;

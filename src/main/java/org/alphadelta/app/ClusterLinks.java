@@ -6,14 +6,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.alphadelta.actor.chain.MemberHeights;
-import org.alphadelta.actor.machine.HolderPort;
-import org.alphadelta.actor.node.JournalView;
-import org.alphadelta.actor.node.Node;
-import org.alphadelta.actor.node.NodeSetup;
-import org.alphadelta.actor.node.SeatStatus;
 import org.alphadelta.api.AdminServer;
+import org.alphadelta.chain.MemberHeights;
+import org.alphadelta.cluster.machine.HolderPort;
 import org.alphadelta.genesis.ClusterLine;
+import org.alphadelta.node.JournalView;
+import org.alphadelta.node.Node;
+import org.alphadelta.node.NodeSetup;
+import org.alphadelta.node.SeatStatus;
 
 /**
  * What the node of a cluster's machine needs from its cluster.

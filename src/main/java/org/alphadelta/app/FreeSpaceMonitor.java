@@ -4,8 +4,8 @@ import akka.actor.typed.ActorSystem;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
-import org.alphadelta.actor.health.Facts;
-import org.alphadelta.actor.health.MachineGauges;
+import org.alphadelta.health.Facts;
+import org.alphadelta.health.MachineGauges;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 
 /**

@@ -17,7 +17,7 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.log.LogCode;
-import org.alphadelta.remote.SignerLink;
+import org.alphadelta.signer.client.SignerLink;
 
 /**
  * A node's validator keys, from its key files or from a remote signer.

@@ -4,8 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.actor.node.JournaledActors;
-import org.alphadelta.actor.peer.Dial;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ProcessText;
 import org.alphadelta.cli.Shell;
@@ -13,6 +11,8 @@ import org.alphadelta.cli.node.VersionCommand;
 import org.alphadelta.cli.root.Commands;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.journal.NodeEvents;
+import org.alphadelta.node.JournaledActors;
+import org.alphadelta.p2p.Dial;
 import picocli.CommandLine;
 
 /** Entry point of the process: runs one command and exits with its code. */

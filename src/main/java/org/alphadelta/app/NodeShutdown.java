@@ -9,11 +9,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.alphadelta.actor.Replies;
-import org.alphadelta.actor.Stop;
-import org.alphadelta.actor.node.Node;
 import org.alphadelta.api.http.HttpPort;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.node.Node;
+import org.alphadelta.runtime.Replies;
+import org.alphadelta.runtime.Stop;
 
 /**
  * Shuts a node down in order and records why in the journal. The cause may be the node itself, a

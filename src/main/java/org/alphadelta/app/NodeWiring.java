@@ -1,11 +1,11 @@
 package org.alphadelta.app;
 
 import java.time.InstantSource;
-import org.alphadelta.actor.peer.PeerInterceptor;
 import org.alphadelta.api.http.HttpPort;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.p2p.PeerInterceptor;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
 

@@ -2,12 +2,12 @@ package org.alphadelta.cli;
 
 import java.util.List;
 import java.util.function.Supplier;
-import org.alphadelta.actor.Journaled;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.Setting;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.inspect.verify.SemanticCheck;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.runtime.Journaled;
 
 /**
  * The dependencies of the commands, supplied by the application at start-up.

@@ -7,7 +7,7 @@ import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.alphadelta.actor.machine.MembershipSettings;
+import org.alphadelta.cluster.machine.MembershipSettings;
 import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.Settings;

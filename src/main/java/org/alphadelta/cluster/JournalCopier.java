@@ -14,7 +14,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import org.alphadelta.actor.node.JournalView;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoppedJournal;
 import org.alphadelta.inspect.read.Timeline;
@@ -23,6 +22,7 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.node.JournalView;
 
 /**
  * Copies this machine's own streams into the database, where all machines read them. The originals

@@ -18,8 +18,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
-import org.alphadelta.actor.Journaled;
-import org.alphadelta.actor.node.JournalView;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.ValidatorId;
@@ -30,6 +28,8 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.JournalUnavailable;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Streams;
+import org.alphadelta.node.JournalView;
+import org.alphadelta.runtime.Journaled;
 
 /**
  * The journal that every machine of a cluster shows, whether or not it holds the seat. It polls the

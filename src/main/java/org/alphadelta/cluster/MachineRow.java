@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.sql.SQLException;
 import java.util.Map;
-import org.alphadelta.actor.chain.MemberHeights;
+import org.alphadelta.chain.MemberHeights;
 import org.alphadelta.wire.ListenAddress;
 
 /**

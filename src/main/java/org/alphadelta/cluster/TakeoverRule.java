@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.actor.chain.MemberHeights.Duty;
+import org.alphadelta.chain.MemberHeights.Duty;
 import org.alphadelta.core.chain.ChainId;
 
 /**

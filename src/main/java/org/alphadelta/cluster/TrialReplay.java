@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
-import org.alphadelta.actor.Journaled;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoredEntry;
@@ -17,6 +16,7 @@ import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
+import org.alphadelta.runtime.Journaled;
 
 /**
  * Replays the validator's streams as this machine's actors would if it took the seat. Threads may

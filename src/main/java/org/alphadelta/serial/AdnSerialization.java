@@ -3,7 +3,7 @@ package org.alphadelta.serial;
 import akka.serialization.SerializationSetup;
 import akka.serialization.SerializerDetails;
 import java.util.List;
-import org.alphadelta.actor.machine.MachineMessage;
+import org.alphadelta.cluster.machine.MachineMessage;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.Linked;
 

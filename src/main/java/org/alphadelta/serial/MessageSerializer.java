@@ -2,7 +2,7 @@ package org.alphadelta.serial;
 
 import akka.serialization.SerializerWithStringManifest;
 import java.io.NotSerializableException;
-import org.alphadelta.actor.machine.MachineMessage;
+import org.alphadelta.cluster.machine.MachineMessage;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Codec;
 

@@ -4,7 +4,7 @@
  * the node's requests in any order.
  *
  * <p>Start with {@link org.alphadelta.signer.SignerMessage}. The signer itself is in the package
- * {@code signer.serve}.
+ * {@code signer.serve}, and the node's side in {@code signer.client}.
  */
 @NullMarked
 package org.alphadelta.signer;

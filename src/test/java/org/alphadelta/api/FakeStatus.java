@@ -2,20 +2,20 @@ package org.alphadelta.api;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.actor.UpgradeStep;
-import org.alphadelta.actor.chain.Activity;
-import org.alphadelta.actor.chain.Freshness;
-import org.alphadelta.actor.chain.Liveness;
-import org.alphadelta.actor.genesis.GenesisSource;
-import org.alphadelta.actor.node.NodePhase;
-import org.alphadelta.actor.node.NodeStatus;
-import org.alphadelta.actor.node.SeatStatus;
+import org.alphadelta.bootstrap.GenesisSource;
+import org.alphadelta.chain.Activity;
+import org.alphadelta.chain.Freshness;
+import org.alphadelta.chain.Liveness;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.node.NodePhase;
+import org.alphadelta.node.NodeStatus;
+import org.alphadelta.node.SeatStatus;
+import org.alphadelta.runtime.UpgradeStep;
 import org.alphadelta.wire.Scope;
 
 /**

@@ -10,7 +10,6 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
-import org.alphadelta.actor.Pairs;
 import org.alphadelta.chaos.sim.SimStore;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Address;
@@ -29,6 +28,7 @@ import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.runtime.Pairs;
 
 /**
  * An account's life through an upgrade that inherits, and one that does not. One validator stays

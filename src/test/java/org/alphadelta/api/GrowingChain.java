@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.alphadelta.Records;
-import org.alphadelta.actor.chain.LedgerView;
+import org.alphadelta.chain.LedgerView;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;

@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
-import org.alphadelta.actor.Pairs;
-import org.alphadelta.actor.chain.ChainLedger;
 import org.alphadelta.api.http.HttpServer;
+import org.alphadelta.chain.ChainLedger;
 import org.alphadelta.chaos.sim.SimStore;
 import org.alphadelta.cli.client.ProvenEntry;
 import org.alphadelta.core.chain.Address;
@@ -20,6 +19,7 @@ import org.alphadelta.governance.ChangeOutlook;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.runtime.Pairs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 

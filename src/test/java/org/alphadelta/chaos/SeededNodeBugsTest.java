@@ -59,7 +59,7 @@ class SeededNodeBugsTest {
     TRANSFERS_WITH_MEMOS_LEFT_OUT(
         "ledger.Execution", "if (bytes + size >", "if (size > 1_000 || bytes + size >", life(BUSY)),
     TRANSFERS_OF_OBSERVERS_NOT_RELAYED(
-        "actor.chain.Mempool",
+        "chain.Mempool",
         "listener = Optional.of(listen.listener());",
         "",
         life(ALONE + "joiners = [j1]")),
@@ -91,17 +91,17 @@ class SeededNodeBugsTest {
         life(BUSY)),
 
     VOTE_NOT_RESENT(
-        "actor.governance.GovernorDuties",
+        "voting.GovernorDuties",
         "vote -> send(chain, new Payload.CastVote(vote.proposal(), vote.ballot()))",
         "vote -> {}",
         crashes("VOTE", "kill at sync journal")),
     DECIDED_TWICE(
-        "actor.governance.Ratifier",
+        "voting.Ratifier",
         "journal .state() .decide(",
         "RatifierState.EMPTY.decide(",
         crashes("SWAP", "kill at sync chains/current.new")),
     COPY_NOT_RETRIED(
-        "actor.node.StateMigrator",
+        "node.StateMigrator",
         "pausedTicks = Math.max(0, pausedTicks - 1);",
         "",
         crashes("SWAP", "no-permission at create chains/.*/alpha/blocks/unfinished")),

@@ -1,9 +1,6 @@
 package org.alphadelta.chaos;
 
 import java.util.List;
-import org.alphadelta.actor.Pairs;
-import org.alphadelta.actor.peer.PeerConnection;
-import org.alphadelta.actor.peer.PeerInterceptor;
 import org.alphadelta.app.Main;
 import org.alphadelta.app.NodeWiring;
 import org.alphadelta.cli.Shell;
@@ -12,6 +9,9 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.p2p.PeerConnection;
+import org.alphadelta.p2p.PeerInterceptor;
+import org.alphadelta.runtime.Pairs;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.PeerMessage;
 

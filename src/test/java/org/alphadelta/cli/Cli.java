@@ -16,12 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.actor.node.JournaledActors;
 import org.alphadelta.cli.root.Commands;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.crypto.QuickKeys;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.NodeEvents;
+import org.alphadelta.node.JournaledActors;
 import picocli.CommandLine;
 
 /** Runs commands in this process and captures their stdout, stderr and exit code. */

@@ -164,23 +164,23 @@ class SeededSeatBugsTest {
         "height <= tried.getOrDefault(key, -1L)",
         "!BUG && @"),
     NO_WATCHDOG(
-        Story.HALT, OnSimulatedCluster.SIGNS_AGAIN, "actor.Watchdog", "sample();", "if (!BUG) @"),
+        Story.HALT, OnSimulatedCluster.SIGNS_AGAIN, "runtime.Watchdog", "sample();", "if (!BUG) @"),
     PROVEN_CONNECTIONS_KEPT(
         Story.PEERS,
         SurvivorIT.ONE_MEMBER,
-        "actor.peer.mesh.Peers",
+        "p2p.mesh.Peers",
         "connector.closeAll();",
         "if (!BUG) @"),
     REQUEST_REPEATED(
         Story.UNANSWERED,
         SurvivorIT.NOT_REPEATED,
-        "actor.machine.HolderRoute",
+        "cluster.machine.HolderRoute",
         ".orElse(",
         "@BUG ? Unanswered.NO_HOLDER : "),
     VOTES_NOT_SHARED(
         Story.SLOWEST_VOTER,
         AnyMachineIT.SHOWS_VOTES,
-        "actor.machine.StatusExchange",
+        "cluster.machine.StatusExchange",
         "own.holds()",
         "!BUG && @");
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.alphadelta.actor.chain.MemberHeights.Duty;
+import org.alphadelta.chain.MemberHeights.Duty;
 import org.alphadelta.cluster.TakeoverRule.Readiness;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

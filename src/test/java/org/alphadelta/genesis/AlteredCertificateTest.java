@@ -4,11 +4,11 @@ import static org.alphadelta.genesis.TestGenesis.SOURCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
-import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.VerifiedSignatures;
+import org.alphadelta.runtime.Pairs;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

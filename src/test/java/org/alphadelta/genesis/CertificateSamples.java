@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
@@ -21,6 +20,7 @@ import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.runtime.Pairs;
 
 /** Valid and invalid upgrade certificates of one chain, for comparing verifiers. */
 public final class CertificateSamples {

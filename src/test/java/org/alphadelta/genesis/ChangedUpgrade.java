@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
-import org.alphadelta.actor.Pairs;
 import org.alphadelta.chaos.sim.SimStore;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -28,6 +27,7 @@ import org.alphadelta.governance.ValidatorChanges;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.runtime.Pairs;
 
 /**
  * An upgrade of chains that no founder runs any more. Validator 1 founds them alone and adds the

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.runtime.Pairs;
 import org.junit.jupiter.api.Test;
 
 class GenesisStateTest {

@@ -15,7 +15,6 @@ import static org.assertj.core.api.Assertions.fail;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.actor.Pairs;
 import org.alphadelta.api.json.ChainApi;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Hash;
@@ -43,6 +42,7 @@ import org.alphadelta.ledger.ChainTrust;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.tree.StateTree;
+import org.alphadelta.runtime.Pairs;
 import org.junit.jupiter.api.Test;
 
 /** Tests the rules of ADR 112: the genesis, block 1, and the two proofs of an inherited root. */

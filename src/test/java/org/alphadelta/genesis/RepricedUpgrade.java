@@ -4,7 +4,6 @@ import static org.alphadelta.Records.with;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.actor.Pairs;
 import org.alphadelta.chaos.sim.SimStore;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainParameters;
@@ -14,6 +13,7 @@ import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.runtime.Pairs;
 
 /** An upgrade of chains whose four governors have first voted for other parameters. */
 public final class RepricedUpgrade {

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.Records;
-import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.runtime.Pairs;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -1,8 +1,8 @@
 package org.alphadelta.home;
 
-import static org.alphadelta.actor.InheritingUpgrade.REAL;
-import static org.alphadelta.actor.InheritingUpgrade.SOURCE;
-import static org.alphadelta.actor.InheritingUpgrade.TARGET;
+import static org.alphadelta.runtime.InheritingUpgrade.REAL;
+import static org.alphadelta.runtime.InheritingUpgrade.SOURCE;
+import static org.alphadelta.runtime.InheritingUpgrade.TARGET;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;

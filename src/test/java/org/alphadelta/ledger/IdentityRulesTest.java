@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.ValidatorId;
@@ -21,6 +20,7 @@ import org.alphadelta.governance.Application;
 import org.alphadelta.governance.ChangeProposal;
 import org.alphadelta.governance.Rationale;
 import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.runtime.Pairs;
 import org.junit.jupiter.api.Test;
 
 /** The chain after an upgrade, before which validator 4 had rotated to key 6. */

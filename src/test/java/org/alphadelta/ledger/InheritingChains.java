@@ -2,11 +2,11 @@ package org.alphadelta.ledger;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.actor.Pairs;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.ledger.tree.StateTree;
+import org.alphadelta.runtime.Pairs;
 
 /** Chains that inherit the accounts of {@link SplitChains}, with the proofs of those accounts. */
 public final class InheritingChains {

@@ -3,12 +3,12 @@ package org.alphadelta.ledger;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.Records;
-import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Hash;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.runtime.Pairs;
 
 /**
  * A chain pair that validators 1 to 3 have left in an upgrade. Validator 4 has since added a block

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.alphadelta.actor.Pairs;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.SignedVote;
@@ -21,6 +20,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.runtime.Pairs;
 import org.junit.jupiter.api.Test;
 
 /** Validator 1 of four counts signatures. Every certificate names validators 1 to 3. */

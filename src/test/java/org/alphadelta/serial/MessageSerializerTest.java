@@ -12,7 +12,7 @@ import akka.serialization.Serializers;
 import akka.testkit.javadsl.TestKit;
 import com.typesafe.config.ConfigFactory;
 import java.io.NotSerializableException;
-import org.alphadelta.actor.machine.MachineMessage;
+import org.alphadelta.cluster.machine.MachineMessage;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.governance.Ballot;

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import org.alphadelta.actor.Pairs;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
@@ -30,6 +29,7 @@ import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.SplitProof;
+import org.alphadelta.runtime.Pairs;
 import org.alphadelta.wire.Samples;
 import org.junit.jupiter.api.Test;
 

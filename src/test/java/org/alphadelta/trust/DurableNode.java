@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.actor.genesis.FetcherJournal;
+import org.alphadelta.bootstrap.FetcherJournal;
 import org.alphadelta.chaos.sim.FaultyDisk;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;

@@ -18,7 +18,6 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
-import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
@@ -51,6 +50,7 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.sync.ChangePage;
+import org.alphadelta.runtime.Pairs;
 
 /** Generates the true story of a network. The node's own rules build and execute every block. */
 final class TruthGenerator {

@@ -22,8 +22,6 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.alphadelta.actor.Pairs;
-import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.consensus.signing.SafetyViolation;
@@ -49,6 +47,8 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.runtime.Pairs;
+import org.alphadelta.runtime.UpgradeProtocol;
 
 /**
  * Replays {@code Swap.tla} on three {@link ReplayedNode}s. It plays consensus and the Byzantine

@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.Records;
-import org.alphadelta.actor.UpgradeProtocol.Foreseen;
-import org.alphadelta.actor.UpgradeProtocol.Supported;
 import org.alphadelta.core.Hash;
 import org.alphadelta.governance.Proposal;
+import org.alphadelta.runtime.UpgradeProtocol.Foreseen;
+import org.alphadelta.runtime.UpgradeProtocol.Supported;
 import org.junit.jupiter.api.Test;
 
 class EarlyPreflightTest {

@@ -9,7 +9,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.alphadelta.Records;
-import org.alphadelta.actor.UpgradeProtocol.Occasion;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.NetworkId;
@@ -34,6 +33,7 @@ import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.journal.Streams;
+import org.alphadelta.runtime.UpgradeProtocol.Occasion;
 
 /**
  * Sample journals of one night, in which a proposal was rejected and the next was approved at

@@ -3,8 +3,8 @@ package org.alphadelta.swap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.alphadelta.actor.NodeEnvironment;
-import org.alphadelta.actor.UpgradeProtocol;
+import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.runtime.UpgradeProtocol;
 
 /**
  * One run of {@link ChainSwap} without its actor. Unlike {@link Saga}, it takes no step unasked.

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.actor.UpgradeProtocol.Occasion;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.codec.Canonical;
@@ -22,6 +21,7 @@ import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.NodeEvents;
+import org.alphadelta.runtime.UpgradeProtocol.Occasion;
 import org.alphadelta.swap.ChainSwapEvent.Activated;
 import org.junit.jupiter.api.Test;
 

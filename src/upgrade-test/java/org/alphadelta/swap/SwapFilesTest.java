@@ -13,18 +13,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.alphadelta.Records;
-import org.alphadelta.actor.NodeEnvironment;
-import org.alphadelta.actor.UpgradeProtocol;
-import org.alphadelta.actor.UpgradeProtocol.HandOver;
-import org.alphadelta.actor.UpgradeProtocol.NoUpgrade;
-import org.alphadelta.actor.UpgradeProtocol.Occasion;
-import org.alphadelta.actor.UpgradeProtocol.Progress;
-import org.alphadelta.actor.UpgradeProtocol.Recovered;
-import org.alphadelta.actor.UpgradeProtocol.RetireSource;
-import org.alphadelta.actor.UpgradeProtocol.Retry;
-import org.alphadelta.actor.UpgradeProtocol.StartAlpha;
-import org.alphadelta.actor.UpgradeProtocol.StartDelta;
-import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.chaos.sim.FaultyDisk;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Bytes;
@@ -36,6 +24,18 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.harness.InterceptedDisk;
+import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.runtime.UpgradeProtocol;
+import org.alphadelta.runtime.UpgradeProtocol.HandOver;
+import org.alphadelta.runtime.UpgradeProtocol.NoUpgrade;
+import org.alphadelta.runtime.UpgradeProtocol.Occasion;
+import org.alphadelta.runtime.UpgradeProtocol.Progress;
+import org.alphadelta.runtime.UpgradeProtocol.Recovered;
+import org.alphadelta.runtime.UpgradeProtocol.RetireSource;
+import org.alphadelta.runtime.UpgradeProtocol.Retry;
+import org.alphadelta.runtime.UpgradeProtocol.StartAlpha;
+import org.alphadelta.runtime.UpgradeProtocol.StartDelta;
+import org.alphadelta.runtime.UpgradeStep;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
@@ -270,11 +270,11 @@ class SwapFilesTest {
   @Test
   void afterARestartTheNodeIsToldThePairAndAllOrdersAgain() {
     NodeEnvironment environment = settled(WORLD, 1);
-    List<org.alphadelta.actor.UpgradeProtocol.Notification> first =
+    List<org.alphadelta.runtime.UpgradeProtocol.Notification> first =
         new Saga(WORLD, environment, journal).run().orders;
     SortedMap<Path, Bytes> files = Saga.files(disk, HOME);
 
-    List<org.alphadelta.actor.UpgradeProtocol.Notification> again =
+    List<org.alphadelta.runtime.UpgradeProtocol.Notification> again =
         new Saga(WORLD, environment, journal).run().orders;
 
     assertThat(again.get(0)).isEqualTo(new Recovered(Optional.of(WORLD.targetId())));

@@ -1,6 +1,5 @@
 package org.alphadelta.swap;
 
-import org.alphadelta.actor.UpgradeProtocol.Occasion;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Canonical;
@@ -9,6 +8,7 @@ import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.journal.PairStarted;
+import org.alphadelta.runtime.UpgradeProtocol.Occasion;
 
 /**
  * The events of an upgrade, which moves this validator from its current chains (the source) to new

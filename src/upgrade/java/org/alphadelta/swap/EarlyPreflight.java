@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
-import org.alphadelta.actor.UpgradeProtocol.Foreseen;
-import org.alphadelta.actor.UpgradeProtocol.Supported;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.governance.Proposal;
+import org.alphadelta.runtime.UpgradeProtocol.Foreseen;
+import org.alphadelta.runtime.UpgradeProtocol.Supported;
 
 /**
  * Checks whether this machine could carry out each open upgrade proposal, before the validator

@@ -2,7 +2,6 @@ package org.alphadelta.swap;
 
 import java.util.Optional;
 import java.util.function.Function;
-import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
@@ -12,6 +11,7 @@ import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.runtime.NodeEnvironment;
 import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.genesis.ParameterStore;
 

@@ -7,18 +7,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.alphadelta.actor.Journaled;
-import org.alphadelta.actor.NodeEnvironment;
-import org.alphadelta.actor.UpgradeProtocol;
-import org.alphadelta.actor.UpgradeProtocol.Command;
-import org.alphadelta.actor.UpgradeProtocol.Notification;
-import org.alphadelta.actor.UpgradeProtocol.Occasion;
-import org.alphadelta.actor.UpgradeProtocol.Retry;
-import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.GovernorState;
 import org.alphadelta.governance.Proposal;
+import org.alphadelta.runtime.Journaled;
+import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.runtime.UpgradeProtocol;
+import org.alphadelta.runtime.UpgradeProtocol.Command;
+import org.alphadelta.runtime.UpgradeProtocol.Notification;
+import org.alphadelta.runtime.UpgradeProtocol.Occasion;
+import org.alphadelta.runtime.UpgradeProtocol.Retry;
+import org.alphadelta.runtime.UpgradeStep;
 import org.alphadelta.store.chain.ChainPointer;
 
 /**

@@ -1,13 +1,13 @@
 package org.alphadelta.swap;
 
 import java.util.Optional;
-import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.runtime.UpgradeStep;
 
 /**
  * The progress of one upgrade on this node, from the chains {@code source} to the new chains {@code

@@ -3,7 +3,7 @@ package org.alphadelta.swap;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.Optional;
-import org.alphadelta.actor.UpgradeProtocol.Occasion;
+import org.alphadelta.runtime.UpgradeProtocol.Occasion;
 
 /** Describes the state of an upgrade and its next step for users. */
 public final class UpgradeStatusText {

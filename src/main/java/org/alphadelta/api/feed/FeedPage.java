@@ -6,9 +6,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.actor.chain.LedgerView;
-import org.alphadelta.actor.node.NodePort;
-import org.alphadelta.actor.node.PairSelector;
 import org.alphadelta.api.feed.FeedCursor.Position;
 import org.alphadelta.api.feed.FeedCursor.Scope;
 import org.alphadelta.api.http.ProblemException;
@@ -17,12 +14,15 @@ import org.alphadelta.api.json.FeedApi.FeedJson;
 import org.alphadelta.api.json.FeedApi.InclusionProofJson;
 import org.alphadelta.api.json.FeedApi.TransferEntryJson;
 import org.alphadelta.api.json.FeedApi.UpgradeEntryJson;
+import org.alphadelta.chain.LedgerView;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Header;
+import org.alphadelta.node.NodePort;
+import org.alphadelta.node.PairSelector;
 
 /**
  * Builds one page of a feed, on the request's thread. A page stays in one generation, and ends with

@@ -3,10 +3,10 @@ package org.alphadelta.api.feed;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.Optional;
-import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.ProblemException;
 import org.alphadelta.api.http.Status;
+import org.alphadelta.chain.LedgerView;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;

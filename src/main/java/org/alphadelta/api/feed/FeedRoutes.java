@@ -2,7 +2,6 @@ package org.alphadelta.api.feed;
 
 import java.util.List;
 import java.util.function.Predicate;
-import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.api.feed.FeedCursor.Scope;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
@@ -13,6 +12,7 @@ import org.alphadelta.api.json.FeedApi.FeedJson;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.node.NodePort;
 
 /** The route of an account's feed. */
 public record FeedRoutes(NodePort node) {

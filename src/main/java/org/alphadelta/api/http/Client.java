@@ -1,7 +1,7 @@
 package org.alphadelta.api.http;
 
 import java.net.InetAddress;
-import org.alphadelta.actor.peer.budget.AddressRange;
+import org.alphadelta.p2p.budget.AddressRange;
 
 /**
  * The sender of a request, as the limits see it.

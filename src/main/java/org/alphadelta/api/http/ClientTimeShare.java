@@ -4,10 +4,10 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import org.alphadelta.actor.peer.budget.CostAccount;
-import org.alphadelta.actor.peer.budget.GroupedQueue;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.TimeDebt;
+import org.alphadelta.p2p.budget.CostAccount;
+import org.alphadelta.p2p.budget.GroupedQueue;
 
 /**
  * Limits the fraction of time that the node spends serving remote HTTP clients. The node serves one

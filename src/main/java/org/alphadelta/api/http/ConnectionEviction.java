@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.actor.peer.budget.AddressRange;
+import org.alphadelta.p2p.budget.AddressRange;
 
 /**
  * Chooses the connection to close when a new client would exceed a connection limit. A new client

@@ -3,9 +3,9 @@ package org.alphadelta.api.http;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.alphadelta.actor.machine.AdminRequest;
-import org.alphadelta.actor.machine.HolderPort;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.cluster.machine.AdminRequest;
+import org.alphadelta.cluster.machine.HolderPort;
 
 /** Both ends of an HTTP request that a standby passes to the machine that holds the seat. */
 public final class Forwarding {

@@ -1,10 +1,10 @@
 package org.alphadelta.api.http;
 
 import java.util.Optional;
-import org.alphadelta.actor.CommandResult;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.RequestApi.ProblemJson;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.runtime.CommandResult;
 
 /**
  * The problem details (RFC 9457) of a failed request, with the extension members {@code code},

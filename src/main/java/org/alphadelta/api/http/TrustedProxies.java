@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.alphadelta.actor.peer.budget.AddressRange;
 import org.alphadelta.config.AddressBlock;
 import org.alphadelta.config.RestKeys.ClientHeader;
+import org.alphadelta.p2p.budget.AddressRange;
 
 /**
  * Finds the client of a request that may have passed reverse proxies. Each proxy appends the

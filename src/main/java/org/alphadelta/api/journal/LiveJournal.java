@@ -8,9 +8,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import org.alphadelta.actor.node.JournalView;
-import org.alphadelta.actor.node.NodeFeed;
-import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.core.Hash;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.RecordSource;
@@ -23,6 +20,9 @@ import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalDamage;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Streams;
+import org.alphadelta.node.JournalView;
+import org.alphadelta.node.NodeFeed;
+import org.alphadelta.node.NodePort;
 
 /**
  * The journal of the node in this process. A read fails with {@link JournalDamage} as its cause if

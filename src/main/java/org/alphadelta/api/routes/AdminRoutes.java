@@ -8,11 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.alphadelta.actor.CommandResult;
-import org.alphadelta.actor.chain.LedgerView;
-import org.alphadelta.actor.machine.HolderPort;
-import org.alphadelta.actor.node.NodePort;
-import org.alphadelta.actor.node.PairSelector;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.Forwarding;
@@ -28,6 +23,8 @@ import org.alphadelta.api.json.RequestApi.AcceptedJson;
 import org.alphadelta.api.json.RequestApi.ProposalRequestJson;
 import org.alphadelta.api.json.RequestApi.TransferRequestJson;
 import org.alphadelta.api.json.RequestApi.VoteRequestJson;
+import org.alphadelta.chain.LedgerView;
+import org.alphadelta.cluster.machine.HolderPort;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -40,6 +37,9 @@ import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.Payload.TransferPublic;
 import org.alphadelta.log.LogLevels;
+import org.alphadelta.node.NodePort;
+import org.alphadelta.node.PairSelector;
+import org.alphadelta.runtime.CommandResult;
 
 /**
  * The routes of the admin port, through which the operator makes the node sign transactions with

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import org.alphadelta.actor.CommandResult;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.HttpOperation;
@@ -18,6 +17,7 @@ import org.alphadelta.api.json.RequestApi.BatchResultJson;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.metrics.MempoolMetrics;
+import org.alphadelta.runtime.CommandResult;
 
 /**
  * One request to the batch route. A remote client's transactions are decoded and submitted one in

@@ -11,9 +11,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.alphadelta.actor.chain.LedgerView;
-import org.alphadelta.actor.node.NodeFeed;
-import org.alphadelta.actor.node.NodeFeed.Chain;
 import org.alphadelta.api.json.ChainApi.AttestReadinessJson;
 import org.alphadelta.api.json.ChainApi.CastVoteJson;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
@@ -29,6 +26,7 @@ import org.alphadelta.api.json.EventApi.HeadEventJson;
 import org.alphadelta.api.json.EventApi.TransactionEventJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.Topic;
+import org.alphadelta.chain.LedgerView;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.chain.Address;
@@ -39,6 +37,8 @@ import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CommittedBlock;
+import org.alphadelta.node.NodeFeed;
+import org.alphadelta.node.NodeFeed.Chain;
 
 /**
  * The topics {@code head}, {@code transaction} and {@code after-split}, read from the stored

@@ -7,8 +7,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
-import org.alphadelta.actor.CommandResult;
-import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.HttpOperation;
@@ -31,6 +29,7 @@ import org.alphadelta.api.json.RequestApi.BatchJson;
 import org.alphadelta.api.json.RequestApi.BatchRequestJson;
 import org.alphadelta.api.json.RequestApi.BroadcastRequestJson;
 import org.alphadelta.api.json.StateApi.AvailableJson;
+import org.alphadelta.chain.LedgerView;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -43,6 +42,7 @@ import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionFate;
 import org.alphadelta.metrics.MempoolMetrics;
+import org.alphadelta.runtime.CommandResult;
 
 /** Routes that read blocks, committees and transactions, and that submit signed transactions. */
 public record ChainRoutes(NodeClient client) {

@@ -1,10 +1,10 @@
 package org.alphadelta.api.routes;
 
 import java.util.Optional;
-import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.StateApi.SupplyJson;
+import org.alphadelta.chain.LedgerView;
 import org.alphadelta.ledger.AccountCounter;
 import org.alphadelta.ledger.AccountTotals;
 import org.alphadelta.ledger.ChainState;

@@ -5,12 +5,6 @@ import static com.google.common.base.Strings.lenientFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.alphadelta.actor.node.ConditionChange;
-import org.alphadelta.actor.node.NodePort;
-import org.alphadelta.actor.node.RecentChanges;
-import org.alphadelta.actor.peer.Departure;
-import org.alphadelta.actor.peer.PeerConnection;
-import org.alphadelta.actor.peer.mesh.PeerChange;
 import org.alphadelta.api.json.EventApi.ConditionEventJson;
 import org.alphadelta.api.json.EventApi.PeerEventJson;
 import org.alphadelta.api.json.NodeApi.ConditionJson;
@@ -18,6 +12,12 @@ import org.alphadelta.api.json.Topic;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.condition.Condition;
+import org.alphadelta.node.ConditionChange;
+import org.alphadelta.node.NodePort;
+import org.alphadelta.node.RecentChanges;
+import org.alphadelta.p2p.Departure;
+import org.alphadelta.p2p.PeerConnection;
+import org.alphadelta.p2p.mesh.PeerChange;
 
 /** The events of a topic whose recent changes the node keeps only in memory. */
 record ChangeEvents<T>(Topic topic, RecentChanges<T> changes, Function<T, Record> json)

@@ -6,12 +6,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.alphadelta.actor.chain.LedgerView;
-import org.alphadelta.actor.chain.Liveness;
-import org.alphadelta.actor.node.NodeStatus;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.Status;
+import org.alphadelta.chain.LedgerView;
+import org.alphadelta.chain.Liveness;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
@@ -23,6 +22,7 @@ import org.alphadelta.governance.ChangeRejections;
 import org.alphadelta.governance.ChangeRules;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.governance.ValidatorChanges;
+import org.alphadelta.node.NodeStatus;
 
 /**
  * Alpha's committee and changes at one height, with the validators that this node has seen lately.

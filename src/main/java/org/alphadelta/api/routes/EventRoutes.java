@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.EventStream;
@@ -18,6 +17,7 @@ import org.alphadelta.api.json.EventApi.GapEventJson;
 import org.alphadelta.api.json.Topic;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.node.NodePort;
 
 /**
  * The route {@code /v1/events}. Each call returns one batch of server-sent events, and {@link

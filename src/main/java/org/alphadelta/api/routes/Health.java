@@ -3,18 +3,18 @@ package org.alphadelta.api.routes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.actor.chain.Freshness;
-import org.alphadelta.actor.node.NodeStatus;
-import org.alphadelta.actor.node.NodeStatus.ChainProgress;
-import org.alphadelta.actor.node.SeatStatus;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Status;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.CheckJson;
 import org.alphadelta.api.json.NodeApi.ReadyJson;
+import org.alphadelta.chain.Freshness;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.node.NodeStatus;
+import org.alphadelta.node.NodeStatus.ChainProgress;
+import org.alphadelta.node.SeatStatus;
 
 /**
  * Answers {@code /readyz}: whether a load balancer should send clients to this node. Unlike a

@@ -10,9 +10,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.alphadelta.actor.node.JournalView;
-import org.alphadelta.actor.node.NodeFeed;
-import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.api.json.EventApi.ProposalEventJson;
 import org.alphadelta.api.json.EventApi.UpgradeEventJson;
 import org.alphadelta.api.json.EventApi.VoteEventJson;
@@ -39,6 +36,9 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.PairStarted;
 import org.alphadelta.journal.Streams;
+import org.alphadelta.node.JournalView;
+import org.alphadelta.node.NodeFeed;
+import org.alphadelta.node.NodePort;
 
 /**
  * The topics that are read from the journal. Each journal stream is a source of its own. A record

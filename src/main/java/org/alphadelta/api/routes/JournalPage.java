@@ -4,10 +4,10 @@ import static com.google.common.base.Strings.lenientFormat;
 import static org.alphadelta.api.http.RouteTable.await;
 
 import java.util.List;
-import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.node.NodePort;
 
 /** A page of records of one journal stream. */
 record JournalPage(String stream, long from, List<JournalRecord> records) {

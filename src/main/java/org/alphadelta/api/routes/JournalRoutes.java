@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.alphadelta.actor.Journaled;
-import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.HttpOperation;
@@ -22,6 +20,8 @@ import org.alphadelta.inspect.read.StateJson;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
+import org.alphadelta.node.NodePort;
+import org.alphadelta.runtime.Journaled;
 
 /** Routes for the journal: its streams, their events and state hashes. */
 public final class JournalRoutes {

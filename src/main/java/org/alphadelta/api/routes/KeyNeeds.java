@@ -6,15 +6,13 @@ import static org.alphadelta.api.http.RouteTable.await;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.actor.chain.Activity;
-import org.alphadelta.actor.chain.LedgerView;
-import org.alphadelta.actor.genesis.ServedGenesis;
-import org.alphadelta.actor.node.NodeStatus;
-import org.alphadelta.actor.node.PairSelector;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.ValidatorApi.KeyNeedJson;
 import org.alphadelta.api.json.ValidatorApi.OwnKeyJson;
 import org.alphadelta.api.json.ValidatorApi.OwnKeysJson;
+import org.alphadelta.bootstrap.ServedGenesis;
+import org.alphadelta.chain.Activity;
+import org.alphadelta.chain.LedgerView;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
@@ -25,6 +23,8 @@ import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.ValidatorChanges;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Payload;
+import org.alphadelta.node.NodeStatus;
+import org.alphadelta.node.PairSelector;
 
 /**
  * Finds the reasons to keep each of a validator's private keys. Destroying a key is final, so

@@ -24,11 +24,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
-import org.alphadelta.actor.UpgradeStep;
-import org.alphadelta.actor.node.NodePhase;
-import org.alphadelta.actor.node.NodeStatus;
-import org.alphadelta.actor.node.NodeStatus.ChainProgress;
-import org.alphadelta.actor.node.SeatStatus;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Status;
 import org.alphadelta.consensus.signing.Bar;
@@ -39,6 +34,11 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.ledger.BlockAge;
+import org.alphadelta.node.NodePhase;
+import org.alphadelta.node.NodeStatus;
+import org.alphadelta.node.NodeStatus.ChainProgress;
+import org.alphadelta.node.SeatStatus;
+import org.alphadelta.runtime.UpgradeStep;
 
 /**
  * Renders the response of {@code /metrics}: the node's recorded metrics, and gauges that describe

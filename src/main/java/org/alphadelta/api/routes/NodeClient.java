@@ -5,19 +5,19 @@ import static org.alphadelta.api.http.RouteTable.await;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.actor.chain.LedgerView;
-import org.alphadelta.actor.genesis.ServedGenesis;
-import org.alphadelta.actor.node.NodePort;
-import org.alphadelta.actor.node.NodeStatus;
-import org.alphadelta.actor.node.PairSelector;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.ProblemException;
 import org.alphadelta.api.http.Status;
+import org.alphadelta.bootstrap.ServedGenesis;
+import org.alphadelta.chain.LedgerView;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.node.NodePort;
+import org.alphadelta.node.NodeStatus;
+import org.alphadelta.node.PairSelector;
 
 /**
  * Queries the node for the HTTP routes, and waits on the request's thread. If a request names a

@@ -6,9 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import org.alphadelta.actor.Hang;
-import org.alphadelta.actor.node.NodePort;
-import org.alphadelta.actor.node.NodeStatus;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.HttpOperation;
@@ -26,6 +23,9 @@ import org.alphadelta.api.json.NodeApi.UpgradeJson;
 import org.alphadelta.api.json.NodeApi.UpgradesJson;
 import org.alphadelta.api.json.NodeApi.VersionJson;
 import org.alphadelta.core.Hash;
+import org.alphadelta.node.NodePort;
+import org.alphadelta.node.NodeStatus;
+import org.alphadelta.runtime.Hang;
 
 /** Routes that describe the node itself: identity, status, upgrades, health and metrics. */
 public record NodeRoutes(NodePort node) {

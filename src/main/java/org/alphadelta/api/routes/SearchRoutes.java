@@ -7,9 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.alphadelta.actor.chain.LedgerView;
-import org.alphadelta.actor.node.NodePort;
-import org.alphadelta.actor.node.PairSelector;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.HttpOperation;
@@ -17,6 +14,7 @@ import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.HistoryApi.MatchJson;
 import org.alphadelta.api.json.HistoryApi.MatchesJson;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.chain.LedgerView;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.Hash;
@@ -25,6 +23,8 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.ledger.Account;
+import org.alphadelta.node.NodePort;
+import org.alphadelta.node.PairSelector;
 
 /** The route that finds what a height, a hash or an address names, by a few lookups per chain. */
 public record SearchRoutes(NodePort node) {

@@ -3,13 +3,13 @@ package org.alphadelta.api.routes;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import java.util.List;
-import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.Status;
 import org.alphadelta.api.json.StateApi.SupplyJson;
+import org.alphadelta.chain.LedgerView;
 import org.alphadelta.core.chain.ChainId;
 
 /** The route for a chain's number of accounts and its supply. */

@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.LongStream;
-import org.alphadelta.actor.CommandResult;
-import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.HttpOperation;
@@ -24,6 +22,7 @@ import org.alphadelta.api.json.ValidatorApi.OutlookJson;
 import org.alphadelta.api.json.ValidatorApi.OwnKeysJson;
 import org.alphadelta.api.json.ValidatorApi.ParameterChangeJson;
 import org.alphadelta.api.json.ValidatorApi.SubmittedChangeJson;
+import org.alphadelta.chain.LedgerView;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
@@ -47,6 +46,7 @@ import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.Transaction;
+import org.alphadelta.runtime.CommandResult;
 
 /**
  * The admin routes that change the validators. They add this node's quorum check to the chain's

@@ -3,8 +3,6 @@ package org.alphadelta.api.routes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.actor.chain.LedgerView;
-import org.alphadelta.actor.node.PairSelector;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.HttpOperation;
@@ -22,6 +20,7 @@ import org.alphadelta.api.json.ValidatorApi.CommitteeMemberJson;
 import org.alphadelta.api.json.ValidatorApi.NamesJson;
 import org.alphadelta.api.json.ValidatorApi.OutlookJson;
 import org.alphadelta.api.json.ValidatorApi.ValidatorsJson;
+import org.alphadelta.chain.LedgerView;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
@@ -34,6 +33,7 @@ import org.alphadelta.governance.ChangeProposal;
 import org.alphadelta.governance.ChangeStatus;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.governance.ValidatorChanges;
+import org.alphadelta.node.PairSelector;
 
 /** Routes that list the validators and their changes. */
 public record ValidatorRoutes(NodeClient client) {

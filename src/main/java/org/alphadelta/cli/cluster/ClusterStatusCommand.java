@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.actor.node.SeatStatus;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.Overview;
@@ -16,6 +15,7 @@ import org.alphadelta.cluster.Seat;
 import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.node.SeatStatus;
 import picocli.CommandLine.Command;
 
 /**

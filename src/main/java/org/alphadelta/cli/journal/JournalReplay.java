@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.alphadelta.actor.Journaled;
 import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
@@ -20,6 +19,7 @@ import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Streams;
+import org.alphadelta.runtime.Journaled;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

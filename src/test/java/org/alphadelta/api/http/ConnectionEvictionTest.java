@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.alphadelta.actor.peer.budget.AddressRange;
 import org.alphadelta.api.http.ConnectionEviction.Activity;
 import org.alphadelta.api.http.ConnectionEviction.Slot;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.p2p.budget.AddressRange;
 import org.junit.jupiter.api.Test;
 
 class ConnectionEvictionTest {

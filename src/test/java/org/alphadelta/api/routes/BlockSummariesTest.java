@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.alphadelta.actor.chain.LedgerView;
+import org.alphadelta.chain.LedgerView;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.TestChains;

@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.alphadelta.actor.Pairs;
-import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.api.json.StateApi.SupplyJson;
+import org.alphadelta.chain.LedgerView;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -19,6 +18,7 @@ import org.alphadelta.genesis.Genesis;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.CommittedBlock;
+import org.alphadelta.runtime.Pairs;
 import org.junit.jupiter.api.Test;
 
 /** Counts a chain on which every block changes every account, and a count needs three steps. */

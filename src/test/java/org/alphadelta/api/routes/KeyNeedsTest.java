@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.actor.Pairs;
-import org.alphadelta.actor.chain.ChainLedger;
-import org.alphadelta.actor.chain.LedgerView;
-import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.api.json.ValidatorApi.KeyNeedJson;
+import org.alphadelta.bootstrap.ServedGenesis;
+import org.alphadelta.chain.ChainLedger;
+import org.alphadelta.chain.LedgerView;
 import org.alphadelta.chaos.sim.SimStore;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
@@ -18,6 +17,7 @@ import org.alphadelta.governance.Application;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.runtime.Pairs;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

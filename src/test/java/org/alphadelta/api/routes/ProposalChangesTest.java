@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.actor.Pairs;
 import org.alphadelta.api.json.GovernanceApi.ChainChangesJson;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisAccount;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.runtime.Pairs;
 import org.junit.jupiter.api.Test;
 
 class ProposalChangesTest {

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.alphadelta.actor.node.NodeStatus;
-import org.alphadelta.actor.node.SeatStatus;
 import org.alphadelta.api.FakeNode;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.metrics.NodeMetrics;
 import org.alphadelta.metrics.Scrape;
 import org.alphadelta.metrics.SignatureTally;
+import org.alphadelta.node.NodeStatus;
+import org.alphadelta.node.SeatStatus;
 
 /** The metrics of an invented clustered validator, on which every metric has a series. */
 public final class SampleMetrics {

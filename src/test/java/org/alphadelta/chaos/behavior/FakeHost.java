@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.alphadelta.actor.Pairs;
 import org.alphadelta.chaos.fault.RuleSchedule;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
@@ -29,6 +28,7 @@ import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.runtime.Pairs;
 import org.alphadelta.wire.PeerMessage;
 
 /**

@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.actor.Pairs;
 import org.alphadelta.chaos.behavior.Forger;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Verdict;
@@ -25,6 +24,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.Payload;
+import org.alphadelta.runtime.Pairs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

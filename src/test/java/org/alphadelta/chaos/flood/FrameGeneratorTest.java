@@ -3,10 +3,10 @@ package org.alphadelta.chaos.flood;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.runtime.Pairs;
 import org.alphadelta.wire.Envelope;
 import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.Frames;

@@ -14,7 +14,6 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.alphadelta.actor.Pairs;
 import org.alphadelta.api.json.ChainApi.BlockJson;
 import org.alphadelta.api.json.GenesisApi.AttestationJson;
 import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
@@ -42,6 +41,7 @@ import org.alphadelta.ledger.SignedHistory;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.tree.StateKey;
+import org.alphadelta.runtime.Pairs;
 
 /**
  * Nodes that a verifier asks one after the other for an account on both chains. The commands and

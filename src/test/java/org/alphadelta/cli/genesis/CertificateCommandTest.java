@@ -1,10 +1,10 @@
 package org.alphadelta.cli.genesis;
 
-import static org.alphadelta.actor.genesis.Generations.FIRST;
-import static org.alphadelta.actor.genesis.Generations.ONE;
-import static org.alphadelta.actor.genesis.Generations.RIVAL;
-import static org.alphadelta.actor.genesis.Generations.SECOND;
-import static org.alphadelta.actor.genesis.Generations.TWO;
+import static org.alphadelta.bootstrap.Generations.FIRST;
+import static org.alphadelta.bootstrap.Generations.ONE;
+import static org.alphadelta.bootstrap.Generations.RIVAL;
+import static org.alphadelta.bootstrap.Generations.SECOND;
+import static org.alphadelta.bootstrap.Generations.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -14,12 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.TestFiles;
-import org.alphadelta.actor.Pairs;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.runtime.Pairs;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.genesis.CertificateStore;

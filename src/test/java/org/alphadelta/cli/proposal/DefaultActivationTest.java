@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.ProposalRules;
+import org.alphadelta.runtime.Pairs;
 import org.junit.jupiter.api.Test;
 
 class DefaultActivationTest {

@@ -1,7 +1,7 @@
 package org.alphadelta.cli.proposal;
 
-import static org.alphadelta.actor.genesis.Generations.ONE;
-import static org.alphadelta.actor.genesis.Generations.RIVAL;
+import static org.alphadelta.bootstrap.Generations.ONE;
+import static org.alphadelta.bootstrap.Generations.RIVAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.Records;
-import org.alphadelta.actor.Pairs;
 import org.alphadelta.api.json.ChainApi.BlockJson;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
@@ -54,6 +53,7 @@ import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.StateProof;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.runtime.Pairs;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

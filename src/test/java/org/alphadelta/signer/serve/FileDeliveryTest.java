@@ -22,7 +22,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.harness.Waiting;
-import org.alphadelta.remote.SignerLink;
+import org.alphadelta.signer.client.SignerLink;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.alphadelta.actor.genesis.Generations;
+import org.alphadelta.bootstrap.Generations;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.store.disk.AtomicFile;

@@ -1,6 +1,6 @@
 package org.alphadelta.store.disk;
 
-import static org.alphadelta.actor.Pairs.attestation;
+import static org.alphadelta.runtime.Pairs.attestation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.Records;
-import org.alphadelta.actor.Pairs;
 import org.alphadelta.chaos.sim.FaultyDisk;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
@@ -22,6 +21,7 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.runtime.Pairs;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.genesis.CachedGenesis;
 import org.alphadelta.store.genesis.CertificateStore;

@@ -4,7 +4,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.actor.BoundedMap;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.ConsensusMessage.ProposalMessage;
@@ -27,6 +26,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.ledger.Block;
+import org.alphadelta.runtime.BoundedMap;
 
 /** Signs anything with a Byzantine node's key, and derives other blocks from genuine ones. */
 public final class Forger {

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.alphadelta.actor.BoundedMap;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.ConsensusMessage.HeightAnswer;
 import org.alphadelta.consensus.message.ConsensusMessage.HeightQuery;
@@ -20,6 +19,7 @@ import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
+import org.alphadelta.runtime.BoundedMap;
 
 /**
  * Keeps the two faces of a Byzantine node apart on one chain. The honest node inside would stop if

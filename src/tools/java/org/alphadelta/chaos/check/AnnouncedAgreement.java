@@ -2,11 +2,11 @@ package org.alphadelta.chaos.check;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.actor.BoundedMap;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.Hash;
+import org.alphadelta.runtime.BoundedMap;
 import org.alphadelta.wire.PeerMessage;
 
 /** Agreement as one node can see it, without the other nodes' block stores. */

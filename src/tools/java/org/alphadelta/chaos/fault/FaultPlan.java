@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
-import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.MessageKind;
 import org.alphadelta.chaos.history.Roster;
@@ -27,6 +26,7 @@ import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Labeled;
+import org.alphadelta.runtime.UpgradeStep;
 import org.alphadelta.wire.TunnelMessage;
 
 /**

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.chaos.history.Scheduler;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.ChainName;
@@ -18,6 +17,7 @@ import org.alphadelta.chaos.scenario.Trigger;
 import org.alphadelta.chaos.scenario.Window;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.Position;
+import org.alphadelta.runtime.UpgradeStep;
 
 /**
  * Switches rules on and off as the network advances. A rule waits for its trigger or for the first

@@ -3,7 +3,6 @@ package org.alphadelta.chaos.history;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.PairName;
@@ -19,6 +18,7 @@ import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.runtime.UpgradeStep;
 
 /** Something that happened in a run, as seen from outside the nodes. */
 public sealed interface Event {

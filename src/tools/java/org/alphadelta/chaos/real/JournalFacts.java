@@ -2,7 +2,6 @@ package org.alphadelta.chaos.real;
 
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.api.json.JournalApi.EventJson;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
@@ -17,6 +16,7 @@ import org.alphadelta.governance.RatifierEvent;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
+import org.alphadelta.runtime.UpgradeStep;
 
 /** Translates the records of a node's journal into events of the history. */
 record JournalFacts(Homes homes, NodeHome node) {

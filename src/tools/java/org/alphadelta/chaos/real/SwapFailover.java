@@ -4,7 +4,6 @@ import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
@@ -12,6 +11,7 @@ import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.runtime.UpgradeStep;
 
 /**
  * Takes a cluster of three machines through an upgrade. The machine that has voted is killed before

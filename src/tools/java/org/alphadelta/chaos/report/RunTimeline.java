@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
@@ -21,6 +20,7 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Hash;
 import org.alphadelta.ledger.Block;
+import org.alphadelta.runtime.UpgradeStep;
 
 /** The course of a run, without its messages: blocks, rules, outages, transfers and the upgrade. */
 final class RunTimeline implements Consumer<Entry> {

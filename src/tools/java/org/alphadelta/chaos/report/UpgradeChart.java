@@ -1,7 +1,7 @@
 package org.alphadelta.chaos.report;
 
 import java.util.List;
-import org.alphadelta.actor.UpgradeStep;
+import org.alphadelta.runtime.UpgradeStep;
 
 /** The steps of the swap on each node, as bars over time. */
 final class UpgradeChart {

@@ -10,11 +10,11 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.chaos.scenario.CatalogEntry.Category;
 import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.ChangeRules;
+import org.alphadelta.runtime.UpgradeStep;
 
 /** Reads the behaviours and faults of a scenario, and checks each against its catalogue entry. */
 final class RuleReader {

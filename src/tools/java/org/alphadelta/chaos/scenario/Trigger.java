@@ -3,8 +3,8 @@ package org.alphadelta.chaos.scenario;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.runtime.UpgradeStep;
 
 /**
  * The position at which a rule starts: a rule's {@code at} block. All given parts must hold at

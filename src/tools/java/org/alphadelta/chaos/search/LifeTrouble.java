@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.scenario.Arguments;
@@ -31,6 +30,7 @@ import org.alphadelta.chaos.scenario.Window;
 import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.runtime.UpgradeStep;
 
 /**
  * Draws the lies and faults that meet the last operation of a life.

@@ -3,11 +3,11 @@ package org.alphadelta.harness.simulator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.alphadelta.actor.Journaling;
-import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.app.Upgrades;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.runtime.Journaling;
+import org.alphadelta.runtime.UpgradeProtocol;
 
 /**
  * Lets each process be the build that its {@code ADN_BUILD} names. The builds differ only in their

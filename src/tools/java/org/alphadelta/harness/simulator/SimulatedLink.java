@@ -11,10 +11,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.alphadelta.actor.machine.MachineLink;
-import org.alphadelta.actor.machine.MachineMessage;
-import org.alphadelta.actor.machine.MachinePort;
-import org.alphadelta.actor.machine.MembershipSettings;
+import org.alphadelta.cluster.machine.MachineLink;
+import org.alphadelta.cluster.machine.MachineMessage;
+import org.alphadelta.cluster.machine.MachinePort;
+import org.alphadelta.cluster.machine.MembershipSettings;
 import org.alphadelta.serial.MessageSerializer;
 import org.alphadelta.wire.ListenAddress;
 

@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.alphadelta.actor.peer.Dial;
-import org.alphadelta.actor.peer.PeerInterceptor;
 import org.alphadelta.app.Main;
 import org.alphadelta.app.NodeWiring;
 import org.alphadelta.chaos.attack.Attacks;
@@ -32,6 +30,8 @@ import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Signer;
 import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.p2p.Dial;
+import org.alphadelta.p2p.PeerInterceptor;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 

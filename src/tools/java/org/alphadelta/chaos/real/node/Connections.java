@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.alphadelta.actor.peer.PeerConnection;
-import org.alphadelta.actor.peer.PeerInterceptor;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.p2p.PeerConnection;
+import org.alphadelta.p2p.PeerInterceptor;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerMessage;
 

@@ -1,10 +1,10 @@
 package org.alphadelta.chaos.real.node;
 
-import org.alphadelta.actor.peer.Departure;
-import org.alphadelta.actor.peer.PeerConnection;
-import org.alphadelta.actor.peer.PeerInterceptor;
 import org.alphadelta.chaos.behavior.Interceptor;
 import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.p2p.Departure;
+import org.alphadelta.p2p.PeerConnection;
+import org.alphadelta.p2p.PeerInterceptor;
 import org.alphadelta.wire.CompactMessage;
 import org.alphadelta.wire.PeerMessage;
 

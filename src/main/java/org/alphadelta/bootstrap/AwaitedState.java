@@ -1,0 +1,123 @@
+package org.alphadelta.bootstrap;
+
+import akka.actor.typed.ActorRef;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.alphadelta.bootstrap.GenesisFetcher.Start;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.ledger.BlockPin;
+import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.chain.InheritedStores;
+import org.alphadelta.store.chain.SnapshotFiles;
+
+/**
+ * Decides what a node must download before it can start from an accepted genesis. That is a peer's
+ * snapshot, or else the accounts that the genesis references by root hash.
+ */
+final class AwaitedState {
+  private final NodeEnvironment environment;
+  private final SnapshotFiles files;
+  private final ActorRef<StateFetcher.Fetched> replyTo;
+  private final GenesisFetcher.Joiner joiner;
+  private Optional<GenesisPairId> polled = Optional.empty();
+
+  private Optional<GenesisPairId> searched = Optional.empty();
+
+  AwaitedState(GenesisFetcher.Joiner joiner, ActorRef<StateFetcher.Fetched> replyTo) {
+    this.joiner = joiner;
+    this.environment = joiner.environment();
+    this.files = new SnapshotFiles(environment.disk(), environment.home());
+    this.replyTo = replyTo;
+  }
+
+  void forget() {
+
+    searched = Optional.empty();
+    polled = Optional.empty();
+  }
+
+  /** Returns the poll that must precede the acceptance of a genesis from peers. */
+  StateFetcher.Command poll(GenesisPair pair) {
+    polled = Optional.of(pair.id());
+    return new StateFetcher.Search(
+        joiner.poll(pair, joiner.start() == Start.SNAPSHOT), OptionalLong.empty(), replyTo);
+  }
+
+  /** Returns the downloads that must finish before the chains can start. */
+  List<StateFetcher.Command> missing(GenesisPair pair, GenesisSource source) {
+    boolean begun =
+        new InheritedStores(environment.disk(), environment.home())
+            .isReady(pair.id(), ChainKind.ALPHA);
+    if (begun
+        || new ChainDirectory(environment.disk(), environment.home(), pair.id()).isDropped()) {
+      return List.of();
+    }
+    if (searched.filter(pair.id()::equals).isEmpty() && asksPeers(pair, source)) {
+      searched = Optional.of(pair.id());
+      return List.of(search(pair, source));
+    }
+    if (joiner.start() == Start.GENESIS) {
+      files.forgetBegin(pair.id());
+    }
+    if (files.begin(pair.id()).isPresent()) {
+      return List.of();
+    }
+    return Stream.of(ChainKind.values())
+        .flatMap(kind -> pair.of(kind).parameters().stored().stream())
+        .distinct()
+        .filter(accounts -> !files.trees().has(accounts))
+        .<StateFetcher.Command>map(accounts -> new StateFetcher.Fetch(accounts, replyTo))
+        .toList();
+  }
+
+  private StateFetcher.Command search(GenesisPair pair, GenesisSource source) {
+    if (joiner.start() == Start.SNAPSHOT) {
+      return new StateFetcher.Search(joiner.poll(pair, true), OptionalLong.of(0), replyTo);
+    }
+    // A node with earlier chains leaves no gap by choice, because an account feed may cross it.
+    boolean isNew =
+        ChainDirectory.all(environment.disk(), environment.home()).stream()
+            .map(GenesisPair::id)
+            .allMatch(pair.id()::equals);
+    // A join that a restart has interrupted must not miss the snapshot because peers connect late.
+    return new StateFetcher.Search(
+        joiner.poll(pair, isNew && source == GenesisSource.CACHE),
+        OptionalLong.of(isNew ? SnapshotSearch.WORTHWHILE_BLOCKS : SnapshotSearch.NEVER),
+        replyTo);
+  }
+
+  /** Returns whether to ask the peers for a snapshot. */
+  private boolean asksPeers(GenesisPair pair, GenesisSource source) {
+    return switch (joiner.start()) {
+      case SNAPSHOT -> true;
+      case GENESIS -> false;
+      case QUICKEST ->
+          polled.equals(Optional.of(pair.id()))
+              || (joiner.configured() > 0
+                  && (isPinnedLate(pair) || !startsWithChain(pair, source)));
+    };
+  }
+
+  /**
+   * A founder and a validator that has imported its genesis usually start with the chain, which may
+   * need their votes.
+   */
+  private boolean startsWithChain(GenesisPair pair, GenesisSource source) {
+    return joiner.rule().isIn(pair.committee())
+        || (source == GenesisSource.IMPORT && joiner.rule().validator().isPresent());
+  }
+
+  /** Returns whether the pin file shows that the chains are old enough for a snapshot. */
+  private boolean isPinnedLate(GenesisPair pair) {
+    return Stream.of(ChainKind.values())
+            .flatMap(kind -> environment.pins().block(pair.id().chain(kind)).stream())
+            .mapToLong(BlockPin::height)
+            .sum()
+        >= SnapshotSearch.WORTHWHILE_BLOCKS;
+  }
+}

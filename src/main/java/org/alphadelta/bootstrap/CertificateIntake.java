@@ -1,0 +1,142 @@
+package org.alphadelta.bootstrap;
+
+import akka.actor.typed.ActorRef;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.alphadelta.bootstrap.GenesisStore.CertificatesContradict;
+import org.alphadelta.bootstrap.GenesisStore.Contested;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.genesis.Succession;
+import org.alphadelta.genesis.Trust;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.p2p.PeerConnection;
+import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.GoodbyeReason;
+
+/**
+ * Takes upgrade certificates in for the {@link GenesisStore}. It has {@link HeldCertificates} judge
+ * and store them, drops peers that send invalid ones, and tells the node about conflicts.
+ */
+final class CertificateIntake {
+
+  private final NodeEnvironment environment;
+  private final HeldCertificates certificates;
+  private final AttestationPool pool;
+  private final ActorRef<GenesisStore.Notification> node;
+
+  private Optional<ImportedUpgrade> imported = Optional.empty();
+  private Optional<String> contradiction = Optional.empty();
+
+  CertificateIntake(
+      NodeEnvironment environment,
+      HeldCertificates certificates,
+      AttestationPool pool,
+      ActorRef<GenesisStore.Notification> node) {
+    this.environment = environment;
+    this.certificates = certificates;
+    this.pool = pool;
+    this.node = node;
+  }
+
+  void await(GenesisStore.AwaitUpgrade await) {
+    imported = Optional.of(new ImportedUpgrade(environment, await.pair(), await.replyTo()));
+  }
+
+  void genesisAccepted() {
+    imported.ifPresent(ImportedUpgrade::proven);
+  }
+
+  void tick(Set<PeerConnection> connections) {
+    imported = imported.filter(search -> search.tick(connections));
+    writeCertificates();
+  }
+
+  void received(PeerConnection.Received message, GenesisMessage.Certificates found) {
+    PeerConnection from = message.connection();
+    imported.ifPresent(search -> offered(search, from, found));
+    List<Trust.Verdict> verdicts = new ArrayList<>();
+    if (!certified(found.certificates(), verdicts::add)) {
+      from.close(GoodbyeReason.MISBEHAVED, "an upgrade certificate is invalid");
+    }
+    if (verdicts.stream().anyMatch(one -> one instanceof Trust.Verdict.Invalid)) {
+      message.refused();
+    } else if (!found.certificates().stream().allMatch(this::isKnownUpgrade)) {
+      message.useless();
+    }
+  }
+
+  /** Honest certificates of one upgrade differ in their signatures. */
+  private boolean isKnownUpgrade(UpgradeCertificate offered) {
+    return certificates.proven().stream()
+        .anyMatch(
+            known ->
+                known.activation().equals(offered.activation())
+                    && known.changes().size() == offered.changes().size());
+  }
+
+  void certified(List<UpgradeCertificate> found) {
+    certified(found, verdict -> {});
+  }
+
+  /** Returns false if a certificate for a served pair is invalid, which no honest peer sends. */
+  private boolean certified(List<UpgradeCertificate> found, Consumer<Trust.Verdict> judged) {
+    for (UpgradeCertificate certificate : Succession.oldestFirst(found)) {
+      Trust.Verdict verdict = certificates.keep(certificate);
+      judged.accept(verdict);
+      switch (verdict) {
+        case Trust.Verdict.New kept -> writeCertificates();
+        case Trust.Verdict.RuledOut rival ->
+            certificates.contested().ifPresent(why -> node.tell(new Contested(why)));
+        case Trust.Verdict.Invalid(Rejection why) -> {
+          LogCode.GENESIS_CERTIFICATE_INVALID.log(
+              "ignoring an upgrade certificate of {}: {}",
+              certificate.source().chain(),
+              why.sentence());
+          if (pool.ofAlpha(certificate.source().hash()).isPresent()) {
+            return false;
+          }
+        }
+        case Trust.Verdict.Ignored ignored -> {}
+      }
+    }
+    return true;
+  }
+
+  private void offered(
+      ImportedUpgrade search, PeerConnection from, GenesisMessage.Certificates found) {
+    search
+        .offered(from, found.certificates())
+        // The first honest offers always lack support, which is no reason for a warning.
+        .filter(why -> !(why instanceof ImportedUpgrade.Unsupported))
+        .ifPresent(
+            why ->
+                LogCode.GENESIS_CERTIFICATE_INVALID.log(
+                    "ignoring the upgrade certificate from {}: {}",
+                    from.address(),
+                    why.sentence()));
+    if (search.vouched().isPresent()) {
+      imported = Optional.empty();
+      certificates.confirm(search.vouched().get());
+      writeCertificates();
+    }
+  }
+
+  /** Also runs on each tick, because other actors can rule a certificate out or dispute it. */
+  void writeCertificates() {
+    if (certificates.mustWrite()) {
+      certificates.write();
+    } else {
+      GenesisStore.toleratingDiskFailure(certificates::write);
+    }
+
+    if (contradiction.isEmpty()) {
+      contradiction = certificates.contradiction();
+      contradiction.ifPresent(reason -> node.tell(new CertificatesContradict(reason)));
+    }
+  }
+}

@@ -1,0 +1,200 @@
+package org.alphadelta.bootstrap;
+
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Cid;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.ledger.sync.AncestorQuery;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.p2p.PeerConnection;
+import org.alphadelta.runtime.LocalMessage;
+import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.runtime.OpenStores;
+import org.alphadelta.store.chain.InheritanceFiles;
+import org.alphadelta.store.chain.SnapshotFiles;
+import org.alphadelta.store.chain.StateFiles;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.genesis.ParameterStore;
+import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.StateMessage;
+
+/**
+ * Serves attestations, genesis headers, parameter files, upgrade certificates, inherited accounts,
+ * ancestor proofs and state snapshots to peers.
+ *
+ * <p>Each connection has at most one response in flight. The next response is read from disk only
+ * after the previous response has been written. A peer that requests everything and reads nothing
+ * therefore holds only one response in memory.
+ */
+final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Command> {
+  sealed interface Command extends LocalMessage {}
+
+  /** Replaces the genesis pairs, attestations and certificates that are served. */
+  record Offer(
+      List<GenesisPair> pairs,
+      List<SignedAttestation> attestations,
+      List<UpgradeCertificate> certificates)
+      implements Command {}
+
+  /** A peer's request. {@code message} is acknowledged once the response has been written. */
+  record Asked(PeerConnection.Received message, GenesisMessage.Request request)
+      implements Command {}
+
+  /** A peer's connection has closed, so its requests need no more responses. */
+  record Gone(PeerConnection connection) implements Command {}
+
+  /** The previous response to this connection has been written to the socket. */
+  private record Left(PeerConnection to) implements Command {}
+
+  private final ParameterStore parameters;
+  private final SnapshotFiles snapshots;
+  private final StateFiles state;
+  private final OpenStores stores;
+  private final InheritanceFiles inheritances;
+
+  /** The requests of each connection, oldest first. The response to the first is being written. */
+  private final Map<PeerConnection, Deque<Asked>> queues = new HashMap<>();
+
+  private Offer offer = new Offer(List.of(), List.of(), List.of());
+
+  static Behavior<Command> create(NodeEnvironment environment) {
+    return Behaviors.setup(context -> new GenesisServer(context, environment));
+  }
+
+  private GenesisServer(ActorContext<Command> context, NodeEnvironment environment) {
+    super(context);
+    this.parameters = new ParameterStore(environment.disk(), environment.home());
+    this.snapshots = new SnapshotFiles(environment.disk(), environment.home());
+    this.state = snapshots.trees();
+    this.stores = environment.stores();
+    this.inheritances = new InheritanceFiles(environment.disk(), environment.home());
+  }
+
+  @Override
+  public Behavior<Command> onMessage(Command command) {
+    switch (command) {
+      case Offer now -> offer = now;
+      case Asked asked -> asked(asked);
+      case Left(PeerConnection to) -> left(to);
+      case Gone(PeerConnection connection) ->
+          Optional.ofNullable(queues.remove(connection))
+              .ifPresent(queue -> queue.forEach(asked -> asked.message().done()));
+    }
+    return this;
+  }
+
+  private void asked(Asked asked) {
+    Deque<Asked> queue =
+        queues.computeIfAbsent(asked.message().connection(), key -> new ArrayDeque<>());
+    queue.addLast(asked);
+    if (queue.size() == 1) {
+      respond(asked);
+    }
+  }
+
+  private void left(PeerConnection to) {
+    Deque<Asked> queue = queues.get(to);
+    if (queue != null) {
+      queue.removeFirst().message().done();
+      if (queue.isEmpty()) {
+        queues.remove(to);
+      } else {
+        respond(queue.getFirst());
+      }
+    }
+  }
+
+  private void respond(Asked asked) {
+    PeerConnection to = asked.message().connection();
+    to.send(answer(asked.request()), getContext().getSelf(), new Left(to));
+  }
+
+  private PeerMessage answer(GenesisMessage.Request request) {
+    return switch (request) {
+      case GenesisMessage.AttestationsRequest ask -> attestations(ask);
+      case GenesisMessage.ParametersRequest(Cid cid) ->
+          new GenesisMessage.ParametersResponse(cid, orEmpty(() -> parameters(cid)));
+      case GenesisMessage.CertificatesRequest ask ->
+          GenesisMessage.Certificates.fitting(
+              offer.certificates().stream().filter(ask::matches).toList());
+      case StateMessage.OutlineRequest(Hash tree) ->
+          new StateMessage.OutlineResponse(tree, ofTree(tree, () -> state.encodedOutline(tree)));
+      case StateMessage.ChunkRequest(Hash tree, Hash part) ->
+          new StateMessage.ChunkResponse(tree, part, ofTree(tree, () -> state.encodedChunk(part)));
+      case StateMessage.SnapshotRequest(GenesisPairId pair) ->
+          new StateMessage.SnapshotResponse(orEmpty(() -> snapshots.offered(pair)));
+      case StateMessage.ChangesRequest(ChainId chain, int page) ->
+          new StateMessage.ChangesResponse(
+              chain,
+              orEmpty(() -> snapshots.changes().encoded(chain, page)),
+              stores.blocksFrom(chain));
+      case StateMessage.AncestorRequest(AncestorQuery query) ->
+          new StateMessage.AncestorResponse(query, stores.read(query.chain(), query::answer));
+      case StateMessage.InheritanceRequest(ChainId chain) ->
+          new StateMessage.InheritanceResponse(chain, orEmpty(() -> inheritances.offered(chain)));
+    };
+  }
+
+  /** The true attestations come first and always fit. Evidence may be cut off. */
+  private GenesisMessage.Attestations attestations(GenesisMessage.AttestationsRequest ask) {
+    return new GenesisMessage.Attestations(
+        offer.attestations().stream()
+            .filter(one -> ask.matches(one.attestation().pair()))
+            .limit(GenesisMessage.Attestations.MAX)
+            .toList(),
+        offer.pairs().stream()
+            .filter(pair -> ask.matches(pair.id()))
+            .limit(1)
+            .flatMap(pair -> Stream.of(pair.alpha().header(), pair.delta().header()))
+            .toList());
+  }
+
+  /** Returns a file of a held pair from memory, or else that of a proposal from disk. */
+  private Optional<Bytes> parameters(Cid cid) {
+    return offer.pairs().stream()
+        .flatMap(pair -> Stream.of(pair.alpha(), pair.delta()))
+        .filter(genesis -> genesis.header().parameters().equals(cid.digest()))
+        .findFirst()
+        .map(genesis -> genesis.parameters().canonical())
+        .or(
+            () ->
+                parameters.read(cid) instanceof ParameterStore.Found(Bytes content)
+                    ? Optional.of(content)
+                    : Optional.empty());
+  }
+
+  /** The first request for inherited accounts has their files written. The peer asks again. */
+  private Bytes ofTree(Hash root, Supplier<Optional<Bytes>> file) {
+    stores.requested(root);
+    return orEmpty(file);
+  }
+
+  /**
+   * A file that cannot be read counts as absent, so that a peer's request cannot stop this node.
+   */
+  private static Bytes orEmpty(Supplier<Optional<Bytes>> content) {
+    try {
+      return content.get().orElse(Bytes.EMPTY);
+    } catch (DiskFailure failure) {
+      LogCode.STORAGE_READ_FAILED.log("cannot serve a peer's request: {}", failure.getMessage());
+      return Bytes.EMPTY;
+    }
+  }
+}

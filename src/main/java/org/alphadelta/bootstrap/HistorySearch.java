@@ -1,0 +1,248 @@
+package org.alphadelta.bootstrap;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.p2p.PeerConnection;
+import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.wire.PeerClass;
+import org.alphadelta.wire.StateMessage;
+
+/**
+ * Gives honest peers the chance to contradict what other peers have claimed. It runs a {@link
+ * ChangeSearch} for both chains that this node is about to join or to catch up on, and for the
+ * source of every upgrade that it knows only from a certificate.
+ *
+ * <p>{@link PollClock} says how long the node waits. Later answers are still read, but nothing
+ * waits for them.
+ */
+final class HistorySearch {
+
+  /**
+   * The pair whose history is polled for.
+   *
+   * @param configured the number of peers that the operator has configured
+   * @param needsPeer whether time stops while no peer is connected
+   */
+  record Subject(GenesisPair pair, int configured, boolean needsPeer) {}
+
+  private final NodeEnvironment environment;
+  private final Set<PeerConnection> peers;
+  private final Map<ChainId, ChangeSearch> chains = new LinkedHashMap<>();
+
+  /** The polls that block sync waits for. */
+  private final List<PollClock> catchUps = new ArrayList<>();
+
+  /** The poll of a joining node. */
+  private Optional<PollClock> poll = Optional.empty();
+
+  /** The peers' claims about the blocks of the polled pair. */
+  private final Map<ChainId, BlockSupply> supplies = new LinkedHashMap<>();
+
+  HistorySearch(NodeEnvironment environment, Set<PeerConnection> peers) {
+    this.peers = peers;
+    this.environment = environment;
+  }
+
+  /** Begins a poll, unless the present one is for the same pair. */
+  void begin(Subject next) {
+    if (poll.filter(present -> present.pair().id().equals(next.pair().id())).isEmpty()) {
+      poll = Optional.of(new PollClock(next, PollClock.MIN_TICKS));
+      supplies.clear();
+      update();
+      peers.forEach(this::opened);
+    }
+  }
+
+  /**
+   * Begins the poll for chains that this node has just opened. Their committee may have changed
+   * while it was away.
+   */
+  void catchUp(Subject next) {
+    if (environment.pins().retires(next.pair().id())) {
+      // No answer would count, and a false own history would make honest peers look like liars.
+      environment.trust().polled(next.pair().id());
+      return;
+    }
+    catchUps.add(new PollClock(next, 0));
+    update();
+    peers.forEach(this::opened);
+  }
+
+  boolean isCatchingUp() {
+    return !catchUps.isEmpty();
+  }
+
+  private Stream<PollClock> clocks() {
+    return Stream.concat(poll.stream(), catchUps.stream());
+  }
+
+  /** Ends the poll and frees its proofs. */
+  void end() {
+    poll = Optional.empty();
+
+    update();
+  }
+
+  /** Starts and ends the searches of single chains, after the certificates have changed. */
+  void update() {
+    Map<ChainId, Committee> wanted = new LinkedHashMap<>();
+    environment
+        .trust()
+        .get()
+        .unconfirmed()
+        .forEach(upgrade -> wanted.put(upgrade.source().chain(), upgrade.founders()));
+    for (ChainKind kind : ChainKind.values()) {
+      clocks()
+          .map(PollClock::pair)
+          .forEach(pair -> wanted.put(pair.id().chain(kind), pair.committee()));
+    }
+    chains.keySet().retainAll(wanted.keySet());
+    wanted.keySet().removeAll(chains.keySet());
+    wanted.forEach(
+        (chain, founders) -> {
+          ChangeSearch search = new ChangeSearch(environment, chain, founders);
+          chains.put(chain, search);
+          peers.forEach(search::ask);
+        });
+  }
+
+  void opened(PeerConnection peer) {
+    ask(peer);
+    poll.ifPresent(clock -> clock.asked(peer));
+    if (!peer.inbound() || peer.peerClass() != PeerClass.UNTRUSTED) {
+      catchUps.forEach(clock -> clock.asked(peer));
+    }
+  }
+
+  /** Asks a peer for any changes that it has not shown yet. */
+  void ask(PeerConnection peer) {
+    chains.values().forEach(search -> search.ask(peer));
+  }
+
+  boolean awaits(PeerConnection peer) {
+    return chains.values().stream().anyMatch(search -> search.awaits(peer));
+  }
+
+  /** Handles a page. Returns the reason if the peer should be dropped. */
+  Optional<Rejection> take(PeerConnection from, StateMessage.ChangesResponse page) {
+    ChangeSearch search = chains.get(page.chain());
+    if (search == null || !search.awaits(from)) {
+      return Optional.empty();
+    }
+    int before = search.longest().changes().size();
+    Optional<Rejection> wrong = search.take(from, page.content());
+    clocks().forEach(clock -> clock.answered(from, search.longest().changes().size() > before));
+    poll.map(PollClock::pair)
+        .filter(
+            pair -> wrong.isEmpty() && pair.id().chain(page.chain().kind()).equals(page.chain()))
+        .ifPresent(pair -> noteSupply(from, page, pair.committee()));
+    return wrong;
+  }
+
+  private void noteSupply(
+      PeerConnection from, StateMessage.ChangesResponse page, Committee founders) {
+    List<CommitteeChange> changes = proofs(page.chain()).changes();
+    supplies
+        .computeIfAbsent(page.chain(), chain -> new BlockSupply())
+        .claimed(from, page.blocksFrom(), changes.isEmpty() ? founders : changes.getLast().next());
+  }
+
+  /** Returns whether the claims about either chain of the polled pair pass this test. */
+  boolean anySupply(Predicate<BlockSupply> test) {
+    return supplies.values().stream().anyMatch(test);
+  }
+
+  /** Returns whether a node that starts at this block would find no peer with the next one. */
+  boolean isDeadEnd(Header block) {
+    BlockSupply supply = supplies.get(block.chain());
+    return supply != null && supply.lacksBlockAfter(block.height());
+  }
+
+  /** Returns whether a configured peer that has not answered yet may have the pruned blocks. */
+  boolean awaitsArchive() {
+    return anySupply(
+        supply ->
+            supply.isPruned()
+                && poll.filter(clock -> clock.awaitsArchive(supply.configuredAnswers()))
+                    .isPresent());
+  }
+
+  /** Returns the proofs for a chain of the polled pair. */
+  ChangeSearch.Proofs proofs(ChainId chain) {
+    return Objects.requireNonNull(chains.get(chain)).longest();
+  }
+
+  /**
+   * Advances time by one tick. Returns whether the node may now rely on its history of the polled
+   * pair.
+   */
+  boolean tick() {
+    tickCatchUps();
+    if (poll.filter(clock -> clock.tick(peers, this::awaits)).isEmpty()) {
+      return false;
+    }
+    boolean known = unknown().isEmpty();
+    if (!known && environment.trust().get().dispute().isEmpty()) {
+      chains.values().forEach(search -> search.tick(peers));
+    }
+    return poll.get().isOver() && known;
+  }
+
+  private void tickCatchUps() {
+    for (PollClock clock : List.copyOf(catchUps)) {
+      clock.tick(peers, this::awaits);
+      if (clock.isOver()) {
+        environment.trust().polled(clock.pair().id());
+        catchUps.remove(clock);
+        update();
+      }
+    }
+  }
+
+  private Optional<ChainId> unknown() {
+    return poll.stream()
+        .flatMap(one -> Stream.of(ChainKind.values()).map(one.pair().id()::chain))
+        .filter(chain -> environment.trust().get().history(chain).isEmpty())
+        .findFirst();
+  }
+
+  /** Names what the poll still lacks, for the operator. */
+  Optional<String> missing() {
+    return unknown()
+        .flatMap(
+            chain ->
+                environment
+                    .pins()
+                    .block(chain)
+                    .map(
+                        pin ->
+                            lenientFormat(
+                                "a peer whose validator changes lead to the pinned block %s of %s",
+                                pin.height(), chain)))
+        .or(
+            () ->
+                poll.filter(one -> !one.isOver())
+                    .map(one -> "its peers' validator changes of " + one.pair().id()));
+  }
+
+  void closed(PeerConnection peer) {
+
+    chains.values().forEach(search -> search.closed(peer));
+  }
+}

@@ -1,0 +1,137 @@
+package org.alphadelta.bootstrap;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.alphadelta.bootstrap.GenesisFetcher.FindInheritance;
+import org.alphadelta.bootstrap.GenesisFetcher.InheritanceFound;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.Inheritance;
+import org.alphadelta.ledger.tree.StateTree;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.p2p.PeerConnection;
+import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.store.chain.InheritanceFiles;
+
+/**
+ * Fetches the accounts that chains inherit, inside the {@link StateFetcher} actor. An {@link
+ * InheritanceSearch} chooses each chain's proof, and a {@link StateDownload} fetches the tree of
+ * that proof. Alpha and Delta may inherit equal trees, and then share one download.
+ *
+ * <p>The root of such a tree is certified, so its accounts need no validation. A search never gives
+ * up, because a chain's proof may not exist yet.
+ */
+final class InheritanceDownloads {
+  private record Wanted(InheritanceSearch search, FindInheritance request) {}
+
+  private final NodeEnvironment environment;
+  private final Set<PeerConnection> peers;
+  private final InheritanceFiles files;
+  private final Map<ChainId, Wanted> wanted = new LinkedHashMap<>();
+  private final Map<Hash, StateDownload> downloads = new LinkedHashMap<>();
+  private long ticks;
+
+  InheritanceDownloads(NodeEnvironment environment, Set<PeerConnection> peers) {
+    this.environment = environment;
+    this.peers = peers;
+    this.files = new InheritanceFiles(environment.disk(), environment.home());
+  }
+
+  void find(FindInheritance request) {
+    ChainId chain = request.pair().id().chain(request.kind());
+    readOwn(
+        chain,
+        wanted.computeIfAbsent(
+            chain,
+            key ->
+                new Wanted(
+                    new InheritanceSearch(environment, request.pair(), request.kind(), peers),
+                    request)));
+  }
+
+  /** Returns the running searches, oldest first. */
+  Stream<InheritanceSearch> searches() {
+    return wanted.values().stream().map(Wanted::search);
+  }
+
+  Optional<InheritanceSearch> search(ChainId chain) {
+    return Optional.ofNullable(wanted.get(chain)).map(Wanted::search);
+  }
+
+  Stream<StateDownload> downloads() {
+    return downloads.values().stream();
+  }
+
+  /** Drops the downloads, whose state may no longer match the disk. The next tick resumes them. */
+  void restart() {
+    downloads.clear();
+  }
+
+  /** Advances time by one tick of {@link StateDownload}, and reports the finished chains. */
+  void tick() {
+    if (++ticks % InheritanceSearch.ASK_TICKS == 0) {
+      wanted.forEach(this::readOwn);
+    }
+    searches().forEach(InheritanceSearch::tick);
+    List<Hash> roots =
+        searches().flatMap(one -> one.chosen().stream()).map(Inheritance::root).distinct().toList();
+    downloads.keySet().retainAll(roots);
+    for (Hash root : roots) {
+      StateDownload download = downloads.computeIfAbsent(root, this::start);
+      download.tick();
+      if (download.verify()) {
+        List.copyOf(wanted.values()).forEach(one -> finish(one, root));
+      }
+    }
+  }
+
+  /** This node's own source chains may have supplied the proof and the tree in the meantime. */
+  private void readOwn(ChainId chain, Wanted one) {
+    Optional<Inheritance> stored = files.proof(chain);
+    if (stored.isPresent()) {
+      Hash root = stored.get().root();
+      environment.stores().requested(root);
+      boolean isNew = one.search().stored(stored.get());
+      downloads
+          .values()
+          .removeIf(download -> download.isOf(root) && (isNew || !download.hasOutline()));
+    }
+  }
+
+  private StateDownload start(Hash root) {
+    files.trees().keepInherited(root);
+    if (root.equals(StateTree.EMPTY.root().hash())) {
+      files.trees().write(StateTree.EMPTY, () -> {});
+    }
+    return new StateDownload(files.trees(), root, peers, StateDownload.Admission.ALL);
+  }
+
+  private void finish(Wanted one, Hash storedRoot) {
+    GenesisPairId pair = one.request().pair().id();
+    ChainId chain = pair.chain(one.request().kind());
+    Optional<Inheritance> proof =
+        one.search()
+            .chosen()
+            .filter(chosen -> chosen.root().equals(storedRoot))
+            .filter(
+                chosen ->
+                    chosen instanceof Inheritance.FromSource
+                        || !environment.trust().awaitsPoll(chain));
+    if (proof.isEmpty()) {
+      return;
+    }
+    files.offer(chain, proof.get());
+    wanted.remove(chain);
+    if (wanted.isEmpty()) {
+      downloads.clear();
+    }
+    LogCode.GENESIS_INHERITANCE_FETCHED.log(
+        "fetched the accounts that {} inherits, with root {}", chain, storedRoot.brief());
+    one.request().replyTo().tell(new InheritanceFound(pair, proof.get()));
+  }
+}

@@ -1,0 +1,34 @@
+package org.alphadelta.bootstrap;
+
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Pins;
+import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.genesis.UpgradeCertificate;
+
+/**
+ * A served genesis pair, with the attestations of exactly its files and the known upgrade
+ * certificates.
+ */
+public record ServedGenesis(
+    GenesisPair pair, List<SignedAttestation> attestations, List<UpgradeCertificate> certificates) {
+  public ServedGenesis {
+    attestations = List.copyOf(attestations);
+    certificates = List.copyOf(certificates);
+  }
+
+  /** Returns how many more attestations the certificate of an upgrade of this pair needs, or 0. */
+  public long attestationsNeeded() {
+    return Math.max(0, Pins.of(pair).needed() - attestations.size());
+  }
+
+  /** Returns the founding governors whose attestations this node lacks, sorted by key. */
+  public List<PublicKey> unattested() {
+    SortedSet<PublicKey> missing = new TreeSet<>(Pins.of(pair).governors());
+    attestations.forEach(one -> missing.remove(one.attestation().governor()));
+    return List.copyOf(missing);
+  }
+}

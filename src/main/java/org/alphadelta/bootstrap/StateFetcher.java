@@ -1,0 +1,417 @@
+package org.alphadelta.bootstrap;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.TimerScheduler;
+import com.google.common.collect.Streams;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.AccountsRoot;
+import org.alphadelta.genesis.ChunkRequests;
+import org.alphadelta.ledger.tree.StatePart;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.p2p.PeerConnection;
+import org.alphadelta.runtime.LocalMessage;
+import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.runtime.WithTimers;
+import org.alphadelta.store.chain.SnapshotFiles;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.wire.StateMessage;
+
+/**
+ * Polls peers for histories, snapshots and proofs of inherited accounts, and downloads the state
+ * trees that a genesis, a proposal or one of those searches names. It handles one chunk per actor
+ * message, because it shares its thread with the actors that serve peers.
+ */
+final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command> {
+  sealed interface Command extends LocalMessage {}
+
+  /** Fetches the accounts that a genesis references. The reply is {@link Fetched}. */
+  record Fetch(AccountsRoot accounts, ActorRef<Fetched> replyTo) implements Command {}
+
+  /**
+   * Polls peers for the history of a chain pair, and then looks for a snapshot. It replaces any
+   * earlier search. The reply is {@link Fetched}, even if no snapshot was found, unless no peer has
+   * the first blocks.
+   *
+   * @param minBlocks how many blocks of both chains a snapshot must skip, unless the peers have
+   *     pruned them; empty for a poll alone
+   */
+  record Search(HistorySearch.Subject poll, OptionalLong minBlocks, ActorRef<Fetched> replyTo)
+      implements Command {}
+
+  /** Polls peers for the history of open chains, and then lets their block sync begin. */
+  record CatchUp(HistorySearch.Subject poll) implements Command {}
+
+  /** No further {@link Search} follows, and a running one is no longer needed. */
+  record EndSearch() implements Command {}
+
+  /**
+   * Replaces the list of accounts to download for proposals. Other downloads for proposals are
+   * cancelled. Each download that ends is reported with {@link Checked}.
+   */
+  record Download(List<AccountsDownload.Wanted> accounts, ActorRef<Checked> replyTo)
+      implements Command {}
+
+  /** Finds and fetches the accounts that a chain inherits. */
+  record Inherit(GenesisFetcher.FindInheritance request) implements Command {}
+
+  /** The upgrade certificates in use have changed. */
+  record Certified() implements Command {}
+
+  /** Deletes all trees that were downloaded for proposals, except those with these roots. */
+  record Retain(Set<Hash> roots) implements Command {}
+
+  /** Makes a tree permanent, even if it was downloaded for a proposal. */
+  record Keep(Hash root) implements Command {}
+
+  /** The accounts of a proposal are stored, or have proved invalid. */
+  record Checked(AccountsRoot accounts, Optional<Rejection> invalid) implements LocalMessage {}
+
+  /** A peer's response to a request for a snapshot or for a part of a state tree. */
+  record Answered(PeerConnection.Received message, StateMessage answer) implements Command {}
+
+  record Opened(PeerConnection connection) implements Command {}
+
+  record Closed(PeerConnection connection) implements Command {}
+
+  /** Another thread has verified a chunk of the tree with root hash {@code tree}. */
+  private record Verified(PeerConnection.Received message, Hash tree, StateAnswer.Chunk chunk)
+      implements Command {}
+
+  private record TickDue() implements Command {}
+
+  /** The pause after a disk failure is over. */
+  private record RetryDue() implements Command {}
+
+  /**
+   * A message to this actor itself, to verify the next downloaded chunk of the state tree with root
+   * hash {@code tree}.
+   */
+  private record CheckDue(Hash tree) implements Command {}
+
+  /**
+   * A download has finished.
+   *
+   * @param root the accounts' root hash or, for a snapshot, the Alpha genesis hash
+   * @param unusable the reason if the accounts match their root hash but are not valid for a
+   *     genesis
+   */
+  record Fetched(Hash root, Optional<Rejection> unusable) implements LocalMessage {}
+
+  private static final Duration TICK = Duration.ofMillis(ChunkRequests.TICK_MILLIS);
+
+  /**
+   * The number of chunks that other threads verify at once, one per core. Each takes about 1 MB.
+   * This actor verifies any further chunk itself, so there is no queue.
+   */
+  private static final int MAX_VERIFYING = Math.min(8, Runtime.getRuntime().availableProcessors());
+
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
+
+  private final NodeEnvironment environment;
+  private final Executor cores;
+  private final SnapshotFiles snapshots;
+  private final WantedAccounts accounts;
+  private final InheritanceDownloads inheritances;
+  private final HistorySearch history;
+  private final ActorRef<GenesisStore.Notification> node;
+  private final TimerScheduler<Command> timers;
+  private final Sources peers = new Sources();
+
+  /** The roots of the last {@link Retain}, until the other trees have been deleted. */
+  private Optional<Set<Hash>> sweepDue = Optional.empty();
+
+  private int verifying;
+  private Optional<SnapshotSearch> snapshot = Optional.empty();
+  private Optional<Search> joining = Optional.empty();
+  private Optional<String> missing = Optional.empty();
+
+  /** Creates the actor. It verifies chunks on the threads of {@code cores}. */
+  static Behavior<Command> create(
+      NodeEnvironment environment, Executor cores, ActorRef<GenesisStore.Notification> node) {
+    return WithTimers.setup(
+        (context, timers) -> new StateFetcher(context, timers, environment, cores, node));
+  }
+
+  private StateFetcher(
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers,
+      NodeEnvironment environment,
+      Executor cores,
+      ActorRef<GenesisStore.Notification> node) {
+    super(context);
+    this.cores = cores;
+    this.node = node;
+    this.history = new HistorySearch(environment, peers.all());
+    this.timers = timers;
+    this.environment = environment;
+    this.snapshots = new SnapshotFiles(environment.disk(), environment.home());
+    this.accounts = new WantedAccounts(environment, snapshots.trees(), peers.all());
+    this.inheritances = new InheritanceDownloads(environment, peers.all());
+  }
+
+  @Override
+  public Behavior<Command> onMessage(Command command) {
+    try {
+      handle(command);
+      settle();
+    } catch (DiskFailure failure) {
+      // A proposal must not stop the running chains. Without its genesis, a node cannot run at all.
+      if (failure.isOfSync() || accounts.missing().isPresent() || snapshot.isPresent()) {
+        throw failure;
+      }
+      retryLater(failure);
+    }
+    updateTimer();
+    report();
+    return this;
+  }
+
+  private void report() {
+    Optional<String> now =
+        joining
+            .flatMap(any -> history.missing())
+            .or(() -> snapshot.map(SnapshotSearch::missing))
+            .or(() -> accounts.missing().map(named -> "a peer that serves " + named))
+            .or(() -> inheritances.searches().findFirst().map(InheritanceSearch::missing));
+    if (!now.equals(missing)) {
+      missing = now;
+      node.tell(new GenesisStore.Awaiting(now));
+    }
+  }
+
+  private void handle(Command command) {
+    switch (command) {
+      case Fetch fetch -> accounts.addForGenesis(fetch);
+      case Download download -> accounts.replaceForProposals(download);
+      case Retain(Set<Hash> roots) -> sweepDue = Optional.of(roots);
+      case Keep(Hash root) -> accounts.keep(root);
+      case Answered answered -> answered(answered.message(), answered.answer());
+      case Verified verified -> verified(verified);
+      case Search wanted -> search(wanted);
+      case CatchUp(HistorySearch.Subject poll) -> history.catchUp(poll);
+      case EndSearch end -> {
+        joining = Optional.empty();
+        snapshot = Optional.empty();
+        history.end();
+      }
+      case Inherit(GenesisFetcher.FindInheritance request) -> inheritances.find(request);
+      case Certified changed -> history.update();
+      case Opened(PeerConnection connection) -> {
+        if (peers.add(connection).isEmpty()) {
+          history.update();
+          history.opened(connection);
+          snapshot.ifPresent(search -> search.ask(connection));
+        }
+      }
+      case Closed(PeerConnection connection) -> closed(connection);
+      case TickDue due -> tick();
+      case RetryDue due -> {}
+      case CheckDue(Hash tree) -> accounts.checkNext(tree);
+    }
+  }
+
+  /** Ends the finished downloads, starts the wanted ones and deletes unneeded trees. */
+  private void settle() {
+    accounts.reportFinished();
+    if (timers.isTimerActive(new RetryDue())) {
+      return;
+    }
+    accounts.advance().forEach(tree -> getContext().getSelf().tell(new CheckDue(tree)));
+    sweepDue = sweepDue.filter(needed -> !snapshots.discardFetchedExcept(needed));
+  }
+
+  /** Drops the downloads, whose state may no longer match the disk. They resume after a pause. */
+  private void retryLater(DiskFailure failure) {
+    accounts.restart();
+    inheritances.restart();
+    timers.startSingleTimer(new RetryDue(), RETRY_DELAY);
+
+    LogCode.STORAGE_WRITE_FAILED.log("{}; the download will be retried", failure.getMessage());
+  }
+
+  private void search(Search wanted) {
+    joining = Optional.of(wanted);
+    history.begin(wanted.poll());
+    snapshot =
+        wanted.minBlocks().isPresent()
+            ? Optional.of(
+                new SnapshotSearch(
+                    environment,
+                    wanted.poll().pair(),
+                    wanted.minBlocks().getAsLong(),
+                    history,
+                    peers))
+            : Optional.empty();
+  }
+
+  private void tick() {
+    accounts.tick();
+    if (history.tick()
+        && joining.isPresent()
+        && snapshot.map(one -> !history.awaitsArchive() && one.tick()).orElse(true)) {
+      searched(joining.get());
+    }
+    if (!timers.isTimerActive(new RetryDue())) {
+      inheritances.tick();
+    }
+  }
+
+  /** Ends a search, or repeats it if the node has neither a snapshot nor a source of blocks. */
+  private void searched(Search search) {
+    GenesisPairId pair = search.poll().pair().id();
+    if (snapshot.isPresent()
+        && history.anySupply(BlockSupply::isGone)
+        && snapshots.begin(pair).isEmpty()) {
+      search(search);
+      return;
+    }
+    search.replyTo().tell(new Fetched(pair.alpha(), Optional.empty()));
+    joining = Optional.empty();
+    snapshot = Optional.empty();
+  }
+
+  private void updateTimer() {
+    if (accounts.isIdle()
+        && joining.isEmpty()
+        && !history.isCatchingUp()
+        && sweepDue.isEmpty()
+        && inheritances.searches().findAny().isEmpty()) {
+      timers.cancel(new TickDue());
+    } else if (!timers.isTimerActive(new TickDue())) {
+      timers.startTimerWithFixedDelay(new TickDue(), TICK);
+    }
+  }
+
+  private void closed(PeerConnection connection) {
+    peers.remove(connection);
+    history.closed(connection);
+    snapshot.ifPresent(search -> search.closed(connection));
+    inheritances.searches().forEach(search -> search.closed(connection));
+    downloads().forEach(download -> download.closed(connection));
+  }
+
+  /**
+   * Returns every running download. One tree may have several, so that a proposal that names it
+   * with a false count cannot hold up a snapshot or an upgrade.
+   */
+  private Stream<StateDownload> downloads() {
+    return Streams.concat(
+        accounts.downloads(),
+        snapshot.stream().flatMap(SnapshotSearch::downloads),
+        inheritances.downloads());
+  }
+
+  private void answered(PeerConnection.Received message, StateMessage answer) {
+    PeerConnection from = message.connection();
+    switch (answer) {
+      case StateMessage.OutlineResponse outline ->
+          take(message, outline.tree(), new StateAnswer.Outline(outline.content()));
+      case StateMessage.ChunkResponse chunk ->
+          verify(
+              message,
+              chunk.tree(),
+              new StateAnswer.Chunk(chunk.part(), chunk.content(), Optional.empty()));
+      case StateMessage.SnapshotResponse offer ->
+          handle(message, () -> snapshot.flatMap(search -> search.offered(from, offer)));
+      case StateMessage.ChangesResponse page -> handle(message, () -> history.take(from, page));
+      case StateMessage.AncestorResponse proof ->
+          handle(
+              message,
+              () ->
+                  snapshot
+                      .flatMap(search -> search.take(from, proof))
+                      .or(
+                          () ->
+                              inheritances
+                                  .search(proof.query().chain())
+                                  .flatMap(search -> search.linked(from, proof))));
+      case StateMessage.InheritanceResponse offer ->
+          handle(
+              message,
+              () ->
+                  inheritances
+                      .search(offer.chain())
+                      .flatMap(search -> search.offered(from, offer.content())));
+      case StateMessage request -> message.done();
+    }
+  }
+
+  /** Verifies a requested chunk on another thread, if it is urgent and a core is free. */
+  private void verify(PeerConnection.Received message, Hash tree, StateAnswer.Chunk chunk) {
+    Optional<StatePart> part =
+        downloads()
+            .filter(download -> download.isOf(tree))
+            .flatMap(download -> download.requested(message.connection(), chunk.part()).stream())
+            .findFirst();
+    if (part.isEmpty() && message.connection().account().isPresent()) {
+      message.useless(); // untrusted peers share a budget, so a late chunk would pause them all
+    }
+    if (part.isEmpty() || chunk.content().isEmpty() || verifying >= MAX_VERIFYING) {
+      take(message, tree, chunk);
+      return;
+    }
+    verifying++;
+    ActorRef<Command> self = getContext().getSelf();
+    cores.execute(
+        () -> {
+          StateAnswer.Chunk result = chunk;
+          try {
+            result = chunk.verified(part.get());
+          } finally {
+            // Without a verdict, this actor verifies the chunk again and meets the same failure.
+            self.tell(new Verified(message, tree, result));
+          }
+        });
+  }
+
+  private void verified(Verified verified) {
+    verifying--;
+    if (verified.chunk().verdict().orElse(null) instanceof StateAnswer.Verdict.Forged forged) {
+      // The download has forgotten its request if the sender has closed the connection meanwhile.
+      handle(verified.message(), () -> Optional.of(forged.why()));
+    } else {
+      take(verified.message(), verified.tree(), verified.chunk());
+    }
+  }
+
+  private void take(PeerConnection.Received message, Hash tree, StateAnswer answer) {
+    handle(
+        message,
+        () ->
+            downloads()
+                .filter(download -> download.isOf(tree))
+                .flatMap(download -> download.take(message.connection(), answer).stream())
+                .findFirst());
+  }
+
+  /** Runs {@code use}, drops the sender if that returns a reason, and acknowledges the message. */
+  private void handle(PeerConnection.Received message, Supplier<Optional<Rejection>> use) {
+    try {
+      Optional<Rejection> wrong = use.get();
+      if (wrong.isPresent()) {
+        message.refused();
+        disconnect(message.connection(), wrong.get());
+      }
+    } finally {
+      message.done();
+    }
+  }
+
+  private void disconnect(PeerConnection from, Rejection why) {
+    peers.ban(from, why);
+    closed(from);
+  }
+}

@@ -1,0 +1,409 @@
+package org.alphadelta.chain;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.PostStop;
+import akka.actor.typed.Signal;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.codec.Decoded;
+import org.alphadelta.crypto.SpareCores;
+import org.alphadelta.ledger.BlockBatch;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.CommittedBlock;
+import org.alphadelta.ledger.SyncRule;
+import org.alphadelta.ledger.sync.AncestorSearch;
+import org.alphadelta.ledger.sync.BlockSync;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.metrics.GaugeShare;
+import org.alphadelta.p2p.PeerConnection;
+import org.alphadelta.runtime.LocalMessage;
+import org.alphadelta.runtime.WithTimers;
+import org.alphadelta.store.genesis.TrustStore;
+import org.alphadelta.wire.Cost;
+import org.alphadelta.wire.FrameKind;
+import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.PeerClass;
+import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.StateMessage;
+
+/**
+ * Runs {@link BlockSync} for one chain. It announces the local height to peers, fetches missing
+ * blocks, verifies them and passes them to the ledger one {@link BlockBatch} at a time. Up to a
+ * checkpoint, {@link CheckpointGuard} must pass each batch too.
+ */
+public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.Command> {
+
+  public sealed interface Command extends LocalMessage {}
+
+  record Event(PeerConnection.Event event) implements Command {}
+
+  /**
+   * The ledger has stored a new block, which consensus decided or this actor fetched from a peer.
+   */
+  record Advanced(ChainHead head) implements Command {}
+
+  /**
+   * Asks this actor to hold a Delta block that consensus has decided but the ledger cannot apply
+   * yet, because Alpha is behind, or any decided block up to a checkpoint. The actor passes the
+   * block to the ledger again later.
+   */
+  record Keep(CertifiedBlock decided) implements Command {}
+
+  /**
+   * The Alpha chain has executed a new block, so a Delta block that refers to it may now be
+   * applicable. Only Delta's fetcher receives this message.
+   */
+  record AlphaAdvanced() implements Command {}
+
+  /**
+   * Says whether this node ends the chain at its split. Until it is told, the fetcher waits there.
+   */
+  record EndAtSplit(boolean ends) implements Command {}
+
+  private record Taken(ChainLedger.Taken result) implements Command {}
+
+  private record VerifiedEarly() implements Command {}
+
+  private record Due() implements Command {}
+
+  static final Duration POLL_INTERVAL = Duration.ofMillis(150);
+
+  /**
+   * If the newest stored block is older, the first request waits for the peers' validator changes.
+   * A cluster's failover is quicker, and must not wait.
+   */
+  private static final long AWAY_MILLIS = 5_000;
+
+  private final SignatureVerifier verifier;
+  private final MonotonicClock clock;
+  private final InstantSource wallClock;
+  private final Predicate<PublicKey> own;
+  private final MemberClocks memberClocks = new MemberClocks();
+  private final ActorRef<ChainLedger.Command> ledger;
+  private final ActorRef<Consensus.EvidenceFound> evidence;
+  private final ActorRef<ChainLedger.Taken> taken;
+  private final BlockSync<PeerConnection> sync;
+  private final HeightAnnouncer announcer;
+  private final EarlyVerification early;
+  private final TrustStore trust;
+  private final AncestorSearch<PeerConnection> ancestors;
+  private final MemberHeights heights;
+  private final GaugeShare lag;
+  private ChainHead head;
+  private ChainTrouble.Lag reportedLag = ChainTrouble.NONE.lag();
+
+  /** The end of the batch for which this actor awaits the ledger's reply, or 0 if none. */
+  private long applyingHeight;
+
+  /** Why {@link CheckpointGuard} holds the next block back, as last reported to the ledger. */
+  private Optional<Freshness.State> held = Optional.empty();
+
+  static Behavior<Command> create(
+      ChainEnvironment environment,
+      ChainHead head,
+      ActorRef<ChainLedger.Command> ledger,
+      ActorRef<Consensus.EvidenceFound> evidence) {
+    return WithTimers.setup(
+        (context, timers) -> {
+          timers.startTimerWithFixedDelay(new Due(), POLL_INTERVAL);
+          return new BlockFetcher(context, environment, head, ledger, evidence);
+        });
+  }
+
+  private BlockFetcher(
+      ActorContext<Command> context,
+      ChainEnvironment environment,
+      ChainHead head,
+      ActorRef<ChainLedger.Command> ledger,
+      ActorRef<Consensus.EvidenceFound> evidence) {
+    super(context);
+    this.verifier = environment.node().verifier();
+    this.clock = environment.monotonic();
+    this.own = environment::holds;
+    this.wallClock = environment.clock();
+    this.head = head;
+    this.ledger = ledger;
+    this.evidence = evidence;
+    this.taken = context.messageAdapter(ChainLedger.Taken.class, Taken::new);
+    this.sync =
+        new BlockSync<>(
+            own,
+            peer -> peer.peerClass() == PeerClass.UNTRUSTED,
+            BlockFetcher::owner,
+            clock.millis());
+    sync.endAtSplit(true);
+    this.announcer = new HeightAnnouncer(clock, sync, this::status, this::reportClock);
+    this.trust = environment.node().trust();
+    this.ancestors = new AncestorSearch<>(head.chain());
+    ActorRef<Command> self = context.getSelf();
+    this.early =
+        new EarlyVerification(verifier, SpareCores::execute, () -> self.tell(new VerifiedEarly()));
+    this.lag = environment.node().metrics().chains().syncLag(head.kind());
+    this.heights = environment.settings().heights();
+    reportHead();
+  }
+
+  @Override
+  public Behavior<Command> onMessage(Command command) {
+    switch (command) {
+      case Event event -> onEvent(event.event());
+      case Advanced advanced -> advanced(advanced.head());
+      case Keep keep -> {
+        sync.keep(keep.decided());
+        applyNext();
+      }
+      case AlphaAdvanced alpha -> applyNext();
+      case EndAtSplit(boolean ends) -> sync.endAtSplit(ends);
+      case Taken(ChainLedger.Taken result) -> taken(result.head());
+      case VerifiedEarly verified -> early.finished();
+      case Due due -> {
+        announcer.announceIfDue(head);
+        applyNext();
+        ask();
+        reportLag();
+      }
+    }
+    return this;
+  }
+
+  @Override
+  public Behavior<Command> onSignal(Signal signal) {
+    if (signal instanceof PostStop) {
+      lag.set(0);
+    }
+    return this;
+  }
+
+  private void onEvent(PeerConnection.Event event) {
+    PeerConnection connection = event.connection();
+    switch (event) {
+      case PeerConnection.Opened opened -> {
+        sync.joined(connection);
+        connection.send(status());
+      }
+      case PeerConnection.Closed closed -> {
+        sync.left(connection);
+        ancestors.left(connection);
+        connection.keys().forEach(memberClocks::left);
+      }
+      case PeerConnection.Received received -> {
+        received(received);
+        received.done();
+      }
+    }
+  }
+
+  private static Object owner(PeerConnection peer) {
+    return peer.account()
+        .filter(key -> peer.peerClass() == PeerClass.MEMBER)
+        .<Object>map(key -> key)
+        .orElse(peer);
+  }
+
+  private PeerMessage status() {
+    return new PeerMessage.ChainStatus(
+        head.kind(), head.height(), head.hash(), Math.max(0, wallClock.millis()));
+  }
+
+  private void reportClock() {
+    memberClocks
+        .aheadMillis(head.committee())
+        .ifPresent(ahead -> ledger.tell(new ChainLedger.ClockCompared(ahead)));
+  }
+
+  private void compareClock(PublicKey validator, PeerMessage.ChainStatus status) {
+    // A standby must judge its clock by the same validators as its holder does.
+    // That of a sole validator has only the holder.
+    boolean isOwn = head.committee().size() > 1 && own.test(validator);
+    if (head.kind() == ChainKind.ALPHA && status.clockMillis() > 0 && !isOwn) {
+      memberClocks.announced(validator, status.clockMillis(), wallClock.millis(), clock.millis());
+    }
+  }
+
+  private void received(PeerConnection.Received received) {
+    PeerConnection connection = received.connection();
+    PeerMessage message = received.message();
+    if (message instanceof PeerMessage.ChainStatus status) {
+      sync.claimed(connection, status.height());
+      // A standby machine opens no tunnels, but would reach these members once it signs.
+      connection.sentryOf().forEach(member -> heights.heard(head.chain(), member, status.height()));
+      connection
+          .keyIn(head.committee())
+          .ifPresent(
+              member -> {
+                compareClock(member, status);
+                heights.heard(head.chain(), member, status.height());
+              });
+      if (status.height() > head.nextHeight()) {
+        ask();
+      }
+    } else if (message instanceof PeerMessage.BlocksResponse response) {
+      if (!sync.awaits(connection) || !answered(connection, response)) {
+        received.useless();
+      }
+    } else if (message instanceof StateMessage.AncestorResponse response) {
+      ancestors
+          .take(connection, response.query(), response.proof())
+          .ifPresent(why -> drop(connection, why));
+      applyNext();
+      ask();
+    }
+  }
+
+  /** Returns whether the response has blocks that this node lacks. */
+  private boolean answered(PeerConnection connection, PeerMessage.BlocksResponse response) {
+    boolean useful = false;
+    switch (response.decode()) {
+      case Decoded.Malformed<List<CommittedBlock>> malformed -> {
+        sync.answered(connection, List.of(), head, clock.millis());
+        connection.close(GoodbyeReason.MALFORMED, malformed.rejection().sentence());
+      }
+      case Decoded.Ok<List<CommittedBlock>> ok -> {
+        if (ok.value().isEmpty() && sync.next(head).isEmpty()) {
+          warnMissingBlock(connection);
+        }
+        List<BlockBatch> buffered = sync.answered(connection, ok.value(), head, clock.millis());
+        if (connection.peerClass() != PeerClass.UNTRUSTED) {
+          early.start(head, buffered);
+        }
+        useful = !buffered.isEmpty();
+        applyNext();
+      }
+    }
+    ask();
+    return useful;
+  }
+
+  /**
+   * Logs a warning that a peer is ahead of this node but could not supply the next block. Such a
+   * peer has pruned the block or has started from a later snapshot.
+   */
+  private void warnMissingBlock(PeerConnection peer) {
+    if (peer.peerClass() != PeerClass.UNTRUSTED) {
+      LogCode.CHAIN_BLOCK_MISSING.log(
+          "{} does not keep block {} of {}; if no peer does, see docs/runbooks/node-behind.md",
+          peer.address(),
+          head.nextHeight(),
+          head.chain());
+    }
+  }
+
+  private void ask() {
+    boolean wasAway = Math.abs(wallClock.millis() - head.timeMillis()) > AWAY_MILLIS;
+    if ((wasAway && trust.awaitsPoll(head.chain())) || !trust.get().maySync(head.chain())) {
+      return;
+    }
+    sync.due(head, clock.millis())
+        .ifPresent(
+            ask ->
+                ask.peer()
+                    .send(new PeerMessage.BlocksRequest(head.kind(), ask.from(), ask.count())));
+  }
+
+  private void reportLag() {
+    ChainTrouble.Lag now = new ChainTrouble.Lag(sync.lag(head), sync.gap(head));
+    lag.set(now.blocks());
+    if (!now.equals(reportedLag)) {
+      reportedLag = now;
+      ledger.tell(new ChainLedger.Reported(head.kind(), now));
+    }
+  }
+
+  private void reportHead() {
+    heights.stored(head.chain(), head.committee(), head.height());
+    heights.setInterval(head.chain(), head.parameters().blockIntervalMillis());
+  }
+
+  private void advanced(ChainHead newer) {
+    if (newer.height() > head.height()) {
+      head = newer;
+      reportHead();
+      sync.advanced(head, clock.millis());
+      announcer.announceNew();
+    }
+  }
+
+  /**
+   * Handles the ledger's reply to a batch. If the ledger has applied it, sends the next one
+   * immediately.
+   */
+  private void taken(ChainHead newest) {
+    // Do not compare with head. The message Advanced may have overtaken the reply.
+    boolean applied = newest.height() >= applyingHeight;
+    applyingHeight = 0;
+    advanced(newest);
+    if (applied) {
+      applyNext();
+      ask();
+    }
+  }
+
+  /** Passes the next batch to the ledger if it fits the checkpoints and is certified. */
+  private void applyNext() {
+    if (applyingHeight == 0) {
+      sync.next(head).ifPresent(this::judge);
+    }
+  }
+
+  private void judge(BlockBatch batch) {
+    CheckpointGuard.Verdict verdict = CheckpointGuard.judge(trust.get(), ancestors, head, batch);
+    report(
+        verdict instanceof CheckpointGuard.Held(Freshness.State why)
+            ? Optional.of(why)
+            : Optional.empty());
+    switch (verdict) {
+      case CheckpointGuard.Passed passed ->
+          SyncRule.check(head, batch, verifier)
+              .ifPresentOrElse(why -> refused(batch, why), () -> apply(batch));
+      case CheckpointGuard.Held waiting ->
+          ancestors
+              .due(sync.peers(), clock.millis())
+              .forEach(ask -> ask.peer().send(new StateMessage.AncestorRequest(ask.query())));
+      case CheckpointGuard.Forged(Rejection why) -> refused(batch, why);
+      case CheckpointGuard.AgainstPin(Rejection why) ->
+          ledger.tell(new ChainLedger.PinContradicted(why));
+    }
+  }
+
+  private void report(Optional<Freshness.State> why) {
+    if (!why.equals(held)) {
+      held = why;
+      ledger.tell(new ChainLedger.SyncHeld(head.kind(), why));
+    }
+  }
+
+  private void apply(BlockBatch batch) {
+    applyingHeight = batch.height();
+    ledger.tell(new ChainLedger.Take(batch, taken));
+  }
+
+  private static void drop(PeerConnection peer, Rejection why) {
+    LogCode.PEER_BAD_DATA.log(
+        "{} ({}) sent invalid data: {}", peer.address(), peer.nodeKey().brief(), why.sentence());
+    peer.close(GoodbyeReason.MISBEHAVED, why.sentence());
+  }
+
+  private void refused(BlockBatch batch, Rejection why) {
+    SyncRule.evidence(head, batch.last().certificate(), verifier)
+        .forEach(found -> evidence.tell(new Consensus.EvidenceFound(head.kind(), found)));
+    sync.refused(clock.millis())
+        .ifPresent(
+            sender -> {
+              // The rest of its response was decoded too, and is lost with it.
+              sender.charge(Cost.decodingNanos(FrameKind.BLOCKS_RESPONSE.cap()));
+              drop(sender, why);
+            });
+  }
+}

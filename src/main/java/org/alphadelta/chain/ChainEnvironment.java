@@ -1,0 +1,53 @@
+package org.alphadelta.chain;
+
+import java.time.InstantSource;
+import java.util.Optional;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.genesis.Trust;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.runtime.NodeEnvironment;
+
+/** The node's shared resources together with the operator's chain settings. */
+public record ChainEnvironment(NodeEnvironment node, ChainSettings settings) {
+  /** Returns the wall clock, for block timestamps. */
+  InstantSource clock() {
+    return settings.clock();
+  }
+
+  /** Returns the monotonic clock, for intervals. */
+  MonotonicClock monotonic() {
+    return settings.monotonic();
+  }
+
+  /** Returns whether this node holds a validator key, which may be an earlier or a later one. */
+  boolean holds(PublicKey key) {
+    return node.keys().filter(keys -> keys.holds(key)).isPresent();
+  }
+
+  /** Returns this node's key in a committee, if it has one there. */
+  Optional<PublicKey> selfIn(Committee committee) {
+    return node.keys().flatMap(keys -> keys.in(committee)).map(Signer::publicKey);
+  }
+
+  /**
+   * Returns whether consensus may run at the next height. It may at a checkpoint's own height,
+   * because a Byzantine validator can show that header and withhold its block.
+   */
+  boolean mayVote(ChainHead head) {
+    Trust trust = node.trust().get();
+    return trust.dispute(head.chain()).isEmpty()
+        && trust.checkpoint(head.chain(), head.nextHeight() + 1).isEmpty();
+  }
+
+  /**
+   * Returns whether a chain is disputed or below a checkpoint, so that its committee may have left.
+   */
+  boolean isUnproven(ChainHead head) {
+    Trust trust = node.trust().get();
+    return trust.dispute(head.chain()).isPresent()
+        || trust.checkpoint(head.chain(), head.nextHeight()).isPresent();
+  }
+}

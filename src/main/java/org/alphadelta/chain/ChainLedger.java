@@ -1,0 +1,521 @@
+package org.alphadelta.chain;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.TimerScheduler;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.UnsafeState;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.RulesVersion;
+import org.alphadelta.core.codec.Decoded;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.ledger.AlphaBlock;
+import org.alphadelta.ledger.AlphaView;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockBatch;
+import org.alphadelta.ledger.BlockContext;
+import org.alphadelta.ledger.BlockExecutor;
+import org.alphadelta.ledger.BlockPin;
+import org.alphadelta.ledger.BlockStore;
+import org.alphadelta.ledger.BuiltBlock;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.History;
+import org.alphadelta.ledger.Ledger;
+import org.alphadelta.ledger.LedgerStep;
+import org.alphadelta.ledger.OwnSignatures;
+import org.alphadelta.ledger.SharedBlocks;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.SyncRule;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.metrics.DiskMetrics;
+import org.alphadelta.metrics.NodeMetrics;
+import org.alphadelta.runtime.LocalMessage;
+import org.alphadelta.runtime.Stop;
+import org.alphadelta.runtime.WithTimers;
+import org.alphadelta.store.genesis.TrustStore;
+
+/**
+ * Owns one chain's blocks and state. It builds and validates blocks for consensus, and executes and
+ * stores final blocks. It never talks to peers; {@link BlockFetcher} and {@link BlockServer} do
+ * that.
+ */
+public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Command> {
+
+  public sealed interface Command extends LocalMessage {}
+
+  /**
+   * Asks the ledger to validate a block proposed for the next height. The reply is {@link
+   * Validated}. A Delta block refers to an Alpha block, so its reply is delayed until this node has
+   * executed that Alpha block.
+   */
+  record Validate(
+      BlockExecutor.Candidate candidate, Optional<Block> decoded, ActorRef<Answer> replyTo)
+      implements Command {}
+
+  /** Builds the next block from candidate transactions. The reply is {@link Built}. */
+  record Build(long height, int round, List<SignedTransaction> candidates, ActorRef<Answer> replyTo)
+      implements Command {}
+
+  /** A reply from the ledger to the consensus actor. */
+  sealed interface Answer extends LocalMessage {}
+
+  /** The result of validating a block. {@code refusal} is empty if the block is valid. */
+  record Validated(long height, Hash id, Optional<Rejection> refusal) implements Answer {}
+
+  record Built(long height, int round, Block block, Bytes body) implements Answer {}
+
+  /** Consensus has decided this block. */
+  record Decided(Bytes body, CommitCertificate certificate) implements Command {}
+
+  /**
+   * The Alpha chain has executed a new block, so Delta blocks that refer to it can now be
+   * validated. Only Delta's ledger receives this message.
+   */
+  record AlphaAdvanced() implements Command {}
+
+  /** Applies fetched blocks that have passed {@link SyncRule}. The reply is {@link Taken}. */
+  record Take(BlockBatch batch, ActorRef<Taken> replyTo) implements Command {}
+
+  /** The chain head after a {@link Take}. It is unchanged if the batch cannot be applied yet. */
+  record Taken(ChainHead head) implements LocalMessage {}
+
+  /**
+   * Applies the blocks that a cluster's other machines have shared, and shares the head and all
+   * later blocks. {@link CaughtUp} follows the last {@link Advanced}.
+   */
+  record CatchUp(SharedBlocks blocks) implements Command {}
+
+  /** Ends the sharing, and runs {@code then}. */
+  record StopSharing(Runnable then) implements Command {}
+
+  private record RetryDue() implements Command {}
+
+  /** Continues verifying the transaction signatures of a proposed block. */
+  private record CheckDue(ProposedBlock block) implements Command {}
+
+  /** Notifications from the ledger to its {@link ChainPair}. */
+  sealed interface Notification extends LocalMessage {}
+
+  /**
+   * Reports that the ledger has executed and synced a block or a batch, so a receiver does not see
+   * every height. Also sent once when the chain is opened.
+   *
+   * @param next the context of the next block, against which the mempool checks new transactions
+   * @param included the transactions of the new blocks
+   * @param own this validator's votes in the last block's commit certificate. Before consensus
+   *     signs again, it checks that its own record of signed messages is not behind these votes.
+   * @param signers the members that have made the blocks
+   */
+  record Advanced(
+      ChainKind kind,
+      View view,
+      BlockContext next,
+      List<SignedTransaction> included,
+      List<SignedVote> own,
+      List<PublicKey> signers)
+      implements Notification {}
+
+  /**
+   * Consensus has decided a block that the ledger cannot apply yet. It is a Delta block whose Alpha
+   * block is missing, or only {@link CheckpointGuard} can tell whether it is true.
+   */
+  record Postponed(ChainKind kind, CertifiedBlock decided) implements Notification {}
+
+  /** The estimate of {@link MemberClocks}. The ledger passes it on from {@link BlockFetcher}. */
+  record ClockCompared(long aheadMillis) implements Command, Notification {}
+
+  /** Why {@link BlockFetcher} holds the next block back, if it does. The ledger passes this on. */
+  record SyncHeld(ChainKind kind, Optional<Freshness.State> why) implements Command, Notification {}
+
+  /** A report of another of the chain's actors. The ledger passes on those of the fetcher. */
+  record Reported(ChainKind kind, ChainTrouble.Report report) implements Command, Notification {}
+
+  /** {@link BlockFetcher} has proof that the stored blocks do not lead to the pinned block. */
+  record PinContradicted(Rejection why) implements Command {}
+
+  /**
+   * The committee has certified a block that this node finds invalid, or that contradicts the pin
+   * file. The chain cannot go on.
+   */
+  record Contradicted(ChainKind kind, String reason, boolean isAgainstPin)
+      implements Notification {}
+
+  /** This build lacks the version of the rules for the next block. The chain cannot go on. */
+  record RulesUnknown(String reason) implements Notification {}
+
+  record CaughtUp(ChainKind kind) implements Notification {}
+
+  /**
+   * The ledger goes on without sharing. It says so before it reports a block that is not shared.
+   */
+  record SharingFailed(Stop why) implements Notification {}
+
+  /** A reader on any thread has found damage in the block store. The node must stop. */
+  record Damaged(String reason) implements Notification {}
+
+  /** The chain's newest state together with its block store. */
+  public record View(Genesis genesis, ChainHead head, BlockStore store, long signedHeight)
+      implements HeadView {}
+
+  /**
+   * The interval at which the ledger retries proposed blocks that it could not validate yet, such
+   * as a Delta block that refers to an Alpha block that is not executed yet.
+   */
+  private static final Duration RETRY_EVERY = Duration.ofMillis(150);
+
+  private final SignatureVerifier verifier;
+  private final InstantSource clock;
+  private final MonotonicClock monotonic;
+  private final NodeMetrics metrics;
+  private final Genesis genesis;
+  private final BlockStore store;
+  private final AlphaView alpha;
+  private final ActorRef<Notification> pair;
+  private final Function<Committee, Optional<PublicKey>> selfIn;
+  private final Optional<BlockPin> pin;
+  private final TrustStore trust;
+  private final Predicate<ChainHead> isUnproven;
+  private final BlockExecutor executor;
+  private final OwnSignatures own;
+
+  /** The consensus actor, which receives the results of validation. */
+  private Optional<ActorRef<Answer>> consensus = Optional.empty();
+
+  private SharedBlocks shared = SharedBlocks.NONE;
+  private ChainHead head;
+  private long signedHeight;
+
+  /**
+   * A certified block that has failed. If the node goes on, the fetcher offers it again and again.
+   */
+  private Optional<Hash> invalid = Optional.empty();
+
+  static Behavior<Command> create(
+      ChainEnvironment environment, StoredChain chain, ActorRef<Notification> pair) {
+    return WithTimers.setup(
+        (context, timers) -> new ChainLedger(context, timers, environment, chain, pair));
+  }
+
+  private ChainLedger(
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers,
+      ChainEnvironment environment,
+      StoredChain chain,
+      ActorRef<Notification> pair) {
+    super(context);
+    this.verifier = environment.node().verifier();
+    this.clock = environment.clock();
+    this.monotonic = environment.monotonic();
+    this.metrics = environment.node().metrics();
+    this.genesis = chain.genesis();
+    this.head = chain.head();
+    this.store = chain.store();
+    this.alpha = chain.alpha();
+    this.pair = pair;
+    this.selfIn = environment::selfIn;
+    this.pin = environment.node().pins().block(head.chain());
+    this.trust = environment.node().trust();
+    this.isUnproven = environment::isUnproven;
+    this.executor = new BlockExecutor(alpha, verifier);
+    this.own = new OwnSignatures(environment::holds);
+    if (isAgainstPin(pin.flatMap(pinned -> pinned.checkStore(head.chain(), store)))
+        || lacksRules()) {
+      return; // without a head, the pair neither signs nor serves clients
+    }
+    this.signedHeight = own.newest(store, head.height());
+    recordHistory();
+    timers.startTimerWithFixedDelay(new RetryDue(), RETRY_EVERY);
+    tell(List.of(), List.of(), List.of());
+  }
+
+  @Override
+  public Behavior<Command> onMessage(Command command) {
+    switch (command) {
+      case Validate judge -> {
+        consensus = Optional.of(judge.replyTo());
+        executor.admit(judge.candidate().id());
+        check(new ProposedBlock(judge.candidate(), judge.decoded()));
+      }
+      case CheckDue(ProposedBlock block) -> check(block);
+      case Build build -> build(build);
+      case Decided decided -> decided(decided);
+      case Take(BlockBatch batch, ActorRef<Taken> replyTo) -> {
+        take(batch);
+        replyTo.tell(new Taken(head));
+      }
+      case CatchUp(SharedBlocks blocks) -> catchUp(blocks);
+      case StopSharing(Runnable then) -> {
+        shared = SharedBlocks.NONE;
+        then.run();
+      }
+      case AlphaAdvanced advanced -> validateHeld();
+      case ClockCompared compared -> pair.tell(compared);
+      case Reported reported -> pair.tell(reported);
+      case SyncHeld held -> pair.tell(held);
+      case PinContradicted(Rejection why) -> isAgainstPin(Optional.of(why));
+      case RetryDue due -> validateHeld();
+    }
+    return this;
+  }
+
+  /**
+   * Verifies the next few transaction signatures of a proposed block. The rest follow in later
+   * actor messages, so that other work can run in between.
+   */
+  private void check(ProposedBlock block) {
+    if (block.candidate().height() != head.nextHeight()
+        || !executor.isAdmitted(block.candidate().id())) {
+      return;
+    }
+    if (block.follows(head) && block.checkSome(verifier)) {
+      getContext().getSelf().tell(new CheckDue(block));
+    } else {
+      judge(block);
+    }
+  }
+
+  private void validateHeld() {
+    executor.held().forEach(held -> judge(new ProposedBlock(held)));
+  }
+
+  private void judge(ProposedBlock block) {
+    BlockExecutor.Candidate candidate = block.candidate();
+    if (candidate.height() != head.nextHeight()) {
+      return;
+    }
+    switch (block.judge(executor, head, clock.millis())) {
+      case BlockExecutor.Verdict.Valid valid -> validated(candidate, Optional.empty());
+      case BlockExecutor.Verdict.Invalid invalid ->
+          validated(candidate, Optional.of(invalid.reason()));
+      case BlockExecutor.Verdict.Later later -> {}
+    }
+  }
+
+  private void validated(BlockExecutor.Candidate candidate, Optional<Rejection> refusal) {
+    consensus.ifPresent(to -> to.tell(new Validated(candidate.height(), candidate.id(), refusal)));
+  }
+
+  private void build(Build build) {
+    Optional<PublicKey> self = selfIn.apply(head.committee());
+    if (build.height() != head.nextHeight() || self.isEmpty()) {
+      return;
+    }
+    switch (executor.build(head, self.get(), build.candidates(), clock.millis())) {
+      case BuiltBlock.Built built ->
+          build
+              .replyTo()
+              .tell(
+                  new Built(
+                      build.height(), build.round(), built.block(), built.block().canonical()));
+      case BuiltBlock.BeforeGate gate ->
+          LogCode.CHAIN_WAITING.log(
+              "{} waits for alpha height {}", head.chain(), gate.alphaHeight());
+      case BuiltBlock.Refused refused ->
+          warn("cannot build a block: " + refused.rejection().sentence());
+    }
+  }
+
+  private void decided(Decided decided) {
+    if (decided.certificate().height() != head.nextHeight()) {
+      return;
+    }
+    // Consensus may have begun this height before the checkpoint became known.
+    boolean trusted = !isUnproven.test(head);
+    Optional<LedgerStep.Applied> known = executor.known(head, decided.certificate());
+    if (trusted && known.isPresent()) {
+      advance(known.get(), List.of());
+      return;
+    }
+    switch (Block.CODEC.decode(decided.body())) {
+      case Decoded.Malformed<Block> malformed -> invalid(head.nextHeight(), malformed.rejection());
+      case Decoded.Ok<Block> ok -> {
+        CertifiedBlock block = new CertifiedBlock(ok.value(), decided.certificate());
+        if (trusted) {
+          take(BlockBatch.of(block));
+        }
+        if (head.height() < block.block().height()) {
+          pair.tell(new Postponed(kind(), block));
+        }
+      }
+    }
+  }
+
+  private void take(BlockBatch batch) {
+    CommitCertificate certificate = batch.last().certificate();
+    if (batch.first().height() != head.nextHeight()
+        || invalid.filter(certificate.value()::equals).isPresent()) {
+      return;
+    }
+    // Verify the signatures in parallel first, so that execution finds them in the cache.
+    ProposedBlock.areSigned(batch.transactions(), verifier);
+    switch (Ledger.apply(head, batch, alpha, verifier)) {
+      case LedgerStep.Applied applied -> advance(applied, own.in(certificate));
+      case LedgerStep.Refused refused ->
+          throw new UnsafeState(
+              "the block's commit certificate is invalid: " + refused.rejection().sentence());
+      case LedgerStep.Waits waits -> {}
+      case LedgerStep.Contradicted(long height, Rejection why) -> {
+        invalid = Optional.of(certificate.value());
+        invalid(height, why);
+      }
+    }
+  }
+
+  /** Shared blocks are validated like those of a peer. */
+  private void catchUp(SharedBlocks blocks) {
+    for (long before = -1; head.height() > before; ) {
+      before = head.height();
+      if (lacksRules()) {
+        return;
+      }
+      Optional<BlockBatch> next;
+      try {
+        next = blocks.batch(head.chain(), head.nextHeight());
+      } catch (RuntimeException failure) {
+        sharingFailed(failure);
+        return;
+      }
+      if (next.isPresent()
+          && Ledger.apply(head, next.get(), alpha, verifier)
+              instanceof LedgerStep.Applied applied) {
+        advance(applied, List.of());
+      }
+    }
+    shared = blocks;
+    // This machine may have the only copy, and must not sign on top of it and then fail.
+    store.certified(head.height()).map(BlockBatch::of).ifPresent(this::share);
+    pair.tell(new CaughtUp(kind()));
+  }
+
+  private void share(BlockBatch batch) {
+    try {
+      shared.share(head.chain(), batch);
+    } catch (RuntimeException failure) {
+      sharingFailed(failure);
+    }
+  }
+
+  private void sharingFailed(RuntimeException failure) {
+    shared = SharedBlocks.NONE;
+    pair.tell(new SharingFailed(Stop.of("ledger-" + kind().label(), failure)));
+  }
+
+  private void advance(LedgerStep.Applied applied, List<SignedVote> shown) {
+    BlockBatch batch = applied.batch();
+    for (Block block : batch.blocks()) {
+      if (isAgainstPin(pin.flatMap(pinned -> pinned.checkBlock(block.header())))) {
+        return;
+      }
+    }
+    List<PublicKey> signers = Attendance.signers(batch, head.committee());
+    share(batch);
+    store(applied);
+    if (batch.last().block().header().endsEpoch() || batch.height() == 1) {
+      recordHistory();
+    }
+    executor.advanced(head);
+    if (!own.in(batch.last().certificate()).isEmpty()) {
+      signedHeight = head.height();
+    }
+    if (!lacksRules()) {
+      tell(batch.transactions(), shown, signers);
+    }
+  }
+
+  /**
+   * Stops the node if this build lacks the rules of the next block, and returns whether it does.
+   * The pair must not learn of such a head, or consensus would start on it.
+   */
+  private boolean lacksRules() {
+    Optional<Rejection> unknown = RulesVersion.check(head.parameters().rulesVersion());
+    unknown.ifPresent(why -> pair.tell(new RulesUnknown(at(head.nextHeight(), why.sentence()))));
+    return unknown.isPresent();
+  }
+
+  /** Lets this chain rule out rival histories, of itself and of the upgrades that led to it. */
+  private void recordHistory() {
+    History executed = History.of(head.chain(), store);
+    trust.update(
+        known -> (head.height() > 0 ? known.running(head.chain()) : known).executed(executed));
+  }
+
+  /** Stops the node if its history contradicts the pin file, and returns whether it does. */
+  private boolean isAgainstPin(Optional<Rejection> rejection) {
+    rejection.ifPresent(
+        why ->
+            contradicted(
+                head.nextHeight(),
+                why.sentence()
+                    + " Either the pin file is wrong, or old keys have signed this node's blocks;"
+                    + " see \"Pin a recent block\" in docs/background/joining.md",
+                true));
+    return rejection.isPresent();
+  }
+
+  private void store(LedgerStep.Applied applied) {
+    ChainHead parent = head;
+    long start = monotonic.nanos();
+    head = applied.storeIn(store);
+    metrics.disk().synced(DiskMetrics.Store.BLOCKS, monotonic.nanos() - start);
+    BlockBatch batch = applied.batch();
+    metrics
+        .chains()
+        .executed(kind(), batch.last().certificate().round(), batch.transactions().size());
+    if (parent.height() > 0 && batch.linked().isEmpty()) {
+      metrics.chains().blockInterval(kind(), head.timeMillis() - parent.timeMillis());
+    }
+  }
+
+  private void tell(
+      List<SignedTransaction> included, List<SignedVote> shown, List<PublicKey> signers) {
+    Optional<AlphaBlock> anchor =
+        kind() == ChainKind.DELTA ? Optional.of(alpha.newest()) : Optional.empty();
+    pair.tell(new Advanced(kind(), view(), head.next(anchor), included, shown, signers));
+  }
+
+  private View view() {
+    return new View(genesis, head, store, signedHeight);
+  }
+
+  private void warn(String what) {
+    LogCode.CHAIN_BLOCK_FAILED.log("{} at height {}: {}", head.chain(), head.nextHeight(), what);
+  }
+
+  private ChainKind kind() {
+    return head.kind();
+  }
+
+  private void invalid(long height, Rejection why) {
+    contradicted(
+        height,
+        "this build finds a certified block invalid ("
+            + why.sentence()
+            + "). This release of adn or the validators' may be faulty; see docs/runbooks/faulty-release.md.",
+        false);
+  }
+
+  private void contradicted(long height, String reason, boolean isAgainstPin) {
+    pair.tell(new Contradicted(kind(), at(height, reason), isAgainstPin));
+  }
+
+  private String at(long height, String reason) {
+    return head.chain() + " at height " + height + ": " + reason;
+  }
+}

@@ -1,0 +1,627 @@
+package org.alphadelta.chain;
+
+import akka.Done;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.PostStop;
+import akka.actor.typed.Scheduler;
+import akka.actor.typed.Signal;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.TimerScheduler;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import org.alphadelta.consensus.signing.Bar;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.UnsafeState;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Inheritance;
+import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.genesis.Standings;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.Draft;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.runtime.ChildFailures;
+import org.alphadelta.runtime.CommandResult;
+import org.alphadelta.runtime.LocalMessage;
+import org.alphadelta.runtime.Replies;
+import org.alphadelta.runtime.Stop;
+import org.alphadelta.runtime.Term;
+import org.alphadelta.runtime.Watchdog;
+import org.alphadelta.runtime.WithTimers;
+
+/**
+ * Runs an Alpha chain and its Delta chain. This actor opens their stores and starts their actors.
+ * While a term is attached ({@link PairTerm}), it starts consensus on each height whose committee
+ * has one of the term's keys. Otherwise it follows the chains.
+ *
+ * <p>A validator that voted for an approved upgrade leaves these chains. It stops signing on Alpha
+ * at the upgrade's activation height, and on Delta after the Delta block that refers to that Alpha
+ * height. {@link PairLifecycle} lists these transitions. Any other node that follows the upgrade
+ * ends the chains at the same two splits ({@link Standings#endsAtSplit}).
+ *
+ * <p>Once the node runs later chains, a pair that has ended comes to rest. Only its block servers
+ * remain, and its stores are open only while somebody reads them. {@link PairState} lists these
+ * transitions.
+ */
+public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command> {
+
+  public sealed interface Command extends LocalMessage {}
+
+  /**
+   * Lets a term work on Alpha, and perhaps on Delta. A repeat changes nothing, but may add Delta.
+   */
+  public record Attach(Term term, TermLinks links, boolean withDelta) implements Command {}
+
+  /**
+   * Ends the work of the term, if any. After the reply, nothing signs, shares or has its files
+   * open.
+   */
+  public record Detach(ActorRef<Done> replyTo) implements Command {}
+
+  /** Opens the Delta chain in addition to Alpha. */
+  public record StartDelta() implements Command {}
+
+  /**
+   * Makes this validator leave Alpha because of an upgrade. {@code height} is stored on disk as the
+   * last Alpha height at which the validator may sign, even if this node has not reached that
+   * height yet. {@link AlphaMarked} confirms the write, in this term and in each later one.
+   */
+  public record LeaveAlpha(long height) implements Command {}
+
+  /** The node has moved to other chains. */
+  public record Moved(Standings standings) implements Command {}
+
+  /** Signs and submits a transaction. */
+  public record Submit(ChainKind kind, Draft draft, Optional<ActorRef<CommandResult>> replyTo)
+      implements Command {
+    public Submit(ChainKind kind, Payload payload, Optional<ActorRef<CommandResult>> replyTo) {
+      this(kind, Draft.of(payload), replyTo);
+    }
+  }
+
+  public record Broadcast(
+      SignedTransaction transaction, boolean isLocal, ActorRef<CommandResult> replyTo)
+      implements Command {}
+
+  public record AskView(ChainKind kind, ActorRef<Optional<LedgerView>> replyTo)
+      implements Command {}
+
+  /**
+   * Asks for the certificate that proves the approval of an upgrade proposal. It is assembled from
+   * the blocks and state of the Alpha chain.
+   */
+  public record Certify(
+      Hash proposal,
+      List<SignedAttestation> attestations,
+      ActorRef<Optional<UpgradeCertificate>> replyTo)
+      implements Command {}
+
+  /** The accounts that a chain inherits are now on disk, so it may be able to open. */
+  public record AccountsReady() implements Command {}
+
+  /**
+   * It is proven that Delta has closed for an upgrade. A validator that is leaving, and lacks the
+   * closing block, is no longer needed and leaves at once. Its peers may have pruned its next
+   * block.
+   */
+  public record ClosedElsewhere() implements Command {}
+
+  /** The background task that opens a block store has finished, successfully or not. */
+  private record Loaded(ChainKind kind) implements Command {}
+
+  /** The reply to {@link Inherited}, once the accounts are journaled. */
+  public record Run(ChainKind kind) implements Command {}
+
+  private record FromLedger(ChainLedger.Notification notification) implements Command {}
+
+  private record FromConsensus(Consensus.Notification notification) implements Command {}
+
+  private record PollDue() implements Command {}
+
+  private record ReleaseDue() implements Command {}
+
+  /** A remote signer has named its keys, which a stalled chain may be waiting for. */
+  private record KeysChanged() implements Command {}
+
+  private record Released(ActorRef<?> actor) implements Command {}
+
+  private record Polled(ChainKind kind, Optional<Consensus.Progress> standing) implements Command {}
+
+  /** Notifications from the {@link ChainPair} actor to the node's root actor. */
+  public sealed interface Notification extends LocalMessage {
+    GenesisPairId pair();
+  }
+
+  /**
+   * The status of a chain. Sent when the chain opens, after every block and once a second.
+   *
+   * @param votedHeight the newest height at which this term has sent a vote, or 0
+   * @param withheldHeight the last height at which a raised watermark forbids signing, or 0
+   * @param bar why the validator never signs on this chain again, if so
+   * @param clockAheadMillis this machine's clock minus the members' clocks; 0 if unknown
+   * @param isAttached whether a term works on the chain, and has caught up
+   */
+  public record Advanced(
+      GenesisPairId pair,
+      ChainKind kind,
+      ChainLedger.View view,
+      long round,
+      Activity activity,
+      long votedHeight,
+      long withheldHeight,
+      Optional<Bar> bar,
+      Liveness liveness,
+      Freshness freshness,
+      long clockAheadMillis,
+      ChainTrouble trouble,
+      boolean isAttached)
+      implements Notification {}
+
+  /**
+   * Confirms that this validator's signing limit on Alpha is stored on disk. The validator is
+   * leaving the chain because of an upgrade, and will never sign above that height.
+   */
+  public record AlphaMarked(GenesisPairId pair) implements Notification {}
+
+  /**
+   * This node has ended both chains at their splits. If it is a validator, the files that guard its
+   * signing forbid any later signature on either chain.
+   */
+  public record Closed(GenesisPairId pair) implements Notification {}
+
+  /** A chain is about to run on inherited accounts. It waits for {@link Run}. */
+  public record Inherited(GenesisPairId pair, Inheritance proof, ActorRef<Command> replyTo)
+      implements Notification {}
+
+  public record Unsafe(GenesisPairId pair, String reason) implements Notification {}
+
+  /** This build lacks the version of the rules for a chain's next block. The node must stop. */
+  public record RulesUnknown(GenesisPairId pair, String reason) implements Notification {}
+
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+  /**
+   * A left pair's store is released when it has not been read for this long, or at most twice that.
+   */
+  private static final Duration RELEASE_AFTER = Duration.ofSeconds(10);
+
+  /** The most evidence that waits for the next term. */
+  private static final int MAX_UNKEPT = 64;
+
+  private final TimerScheduler<Command> timers;
+  private final GenesisPair pair;
+  private final ChainEnvironment environment;
+  private final PairLinks links;
+  private final PairChains chains;
+
+  private final ChainViews views = new ChainViews();
+
+  /** The chains whose consensus waits for a checkpoint or for the end of a dispute. */
+  private final Set<ChainKind> unproven = EnumSet.noneOf(ChainKind.class);
+
+  private final PairMonitor monitor;
+  private final TermRelease release = new TermRelease();
+  private final List<Consensus.EvidenceFound> unkept = new ArrayList<>();
+  private final Runnable unsubscribe;
+  private final ActorRef<SnapshotWriter.Command> snapshots;
+
+  private Standings standings;
+
+  private PairState state = PairState.OPENED;
+
+  /** The term is kept until it is released, because its last failures may still arrive. */
+  private Optional<PairTerm> term = Optional.empty();
+
+  /**
+   * The monotonic time of the last new block. A pair that has ended before this start rests at
+   * once.
+   */
+  private long advancedMillis;
+
+  public static Behavior<Command> create(
+      GenesisPair pair, Standings standings, ChainEnvironment environment, PairLinks links) {
+    return Watchdog.watched(
+        Command.class,
+        "chain-pair",
+        WithTimers.setup(
+            (context, timers) ->
+                new ChainPair(context, timers, new Setup(pair, environment, links), standings)));
+  }
+
+  private record Setup(GenesisPair pair, ChainEnvironment environment, PairLinks links) {}
+
+  private ChainPair(
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers,
+      Setup setup,
+      Standings standings) {
+    super(context);
+    this.timers = timers;
+    this.standings = standings;
+    this.pair = setup.pair();
+    this.environment = setup.environment();
+    this.links = setup.links();
+    this.advancedMillis = environment.monotonic().millis() - PairState.REST_AFTER.toMillis();
+    this.monitor = new PairMonitor(environment, links);
+    OpenChain.Opener opener =
+        new OpenChain.Opener(
+            context,
+            pair,
+            environment,
+            context.messageAdapter(Consensus.Notification.class, FromConsensus::new),
+            context.messageAdapter(ChainLedger.Notification.class, FromLedger::new));
+
+    this.snapshots =
+        context.spawn(
+            SnapshotWriter.create(pair.id(), environment, opener.ledgers().narrow()),
+            "snapshots",
+            DispatcherSelector.blocking());
+    ActorRef<Command> self = context.getSelf();
+    this.chains = new PairChains(opener, kind -> self.tell(new Loaded(kind)));
+    links.serve(pair, chains.open(), state.isClosed());
+    timers.startTimerWithFixedDelay(new PollDue(), POLL_INTERVAL);
+    timers.startTimerWithFixedDelay(new ReleaseDue(), RELEASE_AFTER);
+    // This comes last, because an actor whose constructor fails gets no PostStop.
+    this.unsubscribe = environment.node().onKeyChange(() -> self.tell(new KeysChanged()));
+  }
+
+  @Override
+  public Behavior<Command> onSignal(Signal signal) {
+    if (signal instanceof PostStop) {
+      unsubscribe.run();
+      chains.close();
+      return this;
+    }
+    return ChildFailures.escalate(signal);
+  }
+
+  @Override
+  public Behavior<Command> onMessage(Command command) {
+    switch (command) {
+      case Attach attach -> attach(attach);
+      case Detach(ActorRef<Done> replyTo) -> detach(replyTo);
+      case Released(ActorRef<?> actor) -> release.released(actor);
+      case StartDelta start -> chains.wantDelta();
+      case AccountsReady ready -> chains.load();
+      case ClosedElsewhere proven -> state = state.closedElsewhere();
+      case Loaded(ChainKind kind) -> loaded(kind);
+      case Run(ChainKind kind) -> run(kind);
+      case LeaveAlpha(long height) -> leaveAlpha(height);
+      case Moved moved -> {
+        standings = moved.standings();
+        endAtSplits();
+        closeIfOver();
+      }
+      case Submit submit -> chains.submit(submit, state.isResting());
+      case Broadcast broadcast -> chains.broadcast(broadcast);
+      case AskView poll -> views.answer(poll, chains.isStarted(poll.kind()));
+      case Certify certify -> views.answer(certify);
+      case FromLedger ledgers -> onLedger(ledgers.notification());
+      case FromConsensus from -> onConsensus(from.notification());
+      case KeysChanged changed -> {
+        followKeys();
+        endAtSplits();
+        chains.open().keySet().forEach(this::driveConsensus);
+      }
+      case PollDue due -> poll();
+      case ReleaseDue due -> {
+        if (rules().isLeft()) {
+          chains.open().values().forEach(chain -> chain.store().releaseIfUnused());
+        }
+      }
+      case Polled polled -> views.get(polled.kind()).ifPresent(view -> polled(polled, view));
+    }
+    return this;
+  }
+
+  private void attach(Attach attach) {
+    boolean isNew = term.isEmpty();
+    if (isNew) {
+      ActorRef<Submission> submissions =
+          getContext()
+              .messageAdapter(
+                  Submission.class, s -> new Submit(ChainKind.ALPHA, s.payload(), s.replyTo()));
+      PairReports reports = new PairReports(pair.id(), attach.links(), submissions);
+      term = Optional.of(new PairTerm(attach.term(), reports, chains, views));
+      state = state.attached();
+      keepEvidence();
+    }
+    PairTerm now =
+        attached()
+            .filter(same -> same.term().equals(attach.term()))
+            .orElseThrow(() -> new UnsafeState("two terms overlap on " + pair.id()));
+    if ((attach.withDelta() && now.grantDelta()) || isNew) {
+      resumeTerm();
+    }
+  }
+
+  private void resumeTerm() {
+    term.orElseThrow().proceed(state);
+    mark();
+    chains.open().keySet().forEach(this::resume);
+  }
+
+  private void detach(ActorRef<Done> replyTo) {
+    if (state.isAttached() && !state.isResting()) {
+      ActorRef<Command> self = getContext().getSelf();
+      for (OpenChain chain : chains.open().values()) {
+        release.await(chain);
+        chain.release(actor -> self.tell(new Released(actor)));
+      }
+    }
+    state = state.detached();
+    monitor.termEnded();
+    release.then(() -> term = Optional.empty());
+    release.then(() -> replyTo.tell(Done.done()));
+  }
+
+  private Optional<PairTerm> attached() {
+    return term.filter(any -> state.isAttached());
+  }
+
+  private Optional<PairTerm> granted(ChainKind kind) {
+    return attached().filter(now -> now.isGranted(kind));
+  }
+
+  private Optional<PairTerm> ready(ChainKind kind) {
+    return attached().filter(now -> now.isReady(kind));
+  }
+
+  /** Goes on from a chain's head, which is new or new to the term. */
+  private void resume(ChainKind kind) {
+    driveConsensus(kind);
+    if (kind == ChainKind.ALPHA) {
+      ready(kind).ifPresent(now -> views.get(kind).ifPresent(now.reports()::alphaAdvanced));
+    }
+    progress(kind);
+  }
+
+  private void loaded(ChainKind kind) {
+    ActorRef<Command> self = getContext().getSelf();
+    chains
+        .inheritance(kind)
+        .ifPresentOrElse(
+            proof -> links.node().tell(new Inherited(pair.id(), proof, self)), () -> run(kind));
+  }
+
+  private void run(ChainKind kind) {
+    chains.run(kind);
+    attached().ifPresent(now -> now.proceed(state));
+    mark();
+    links.serve(pair, chains.open(), state.isClosed());
+  }
+
+  private void leaveAlpha(long height) {
+    state = state.leaveAlpha(height);
+    mark();
+    endAtSplits();
+    if (state.isResting() || rules().hasSplit(ChainKind.DELTA)) { // no further block may come
+      resume(ChainKind.DELTA);
+    }
+  }
+
+  private void endAtSplits() {
+    if (rules().hasSplit(ChainKind.ALPHA)) {
+      BlockFetcher.Command end = new BlockFetcher.EndAtSplit(rules().endsAtSplit());
+      chains.open().values().forEach(chain -> chain.peerSide().fetcher().tell(end));
+    }
+  }
+
+  private void mark() {
+    if (!chains.open().isEmpty()) { // a resting pair's engines must have closed their files
+      release.then(() -> attached().ifPresent(now -> now.mark(rules())));
+    } else if (state.isAttached() && state.alphaLimit().isPresent()) {
+      // Alpha may never get its accounts. If it does, it gets the limit before any height.
+      links.node().tell(new AlphaMarked(pair.id()));
+    }
+  }
+
+  private void onLedger(ChainLedger.Notification notification) {
+    switch (notification) {
+      case ChainLedger.Advanced advanced -> advanced(advanced);
+      case ChainLedger.ClockCompared(long aheadMillis) -> {
+        monitor.clockCompared(aheadMillis);
+        attached().ifPresent(now -> now.reports().clock(aheadMillis));
+      }
+      case ChainLedger.CaughtUp(ChainKind kind) -> {
+        attached().ifPresent(now -> now.caughtUp(kind));
+        attached().ifPresent(now -> now.proceed(state));
+        resume(kind);
+      }
+      case ChainLedger.SharingFailed(Stop why) -> term.ifPresent(now -> now.fail(why));
+      case ChainLedger.Reported reported -> monitor.reported(reported);
+      case ChainLedger.SyncHeld held -> monitor.syncHeld(held);
+      case ChainLedger.Postponed(ChainKind kind, CertifiedBlock decided) ->
+          chains.get(kind).peerSide().fetcher().tell(new BlockFetcher.Keep(decided));
+      case ChainLedger.Contradicted contradicted ->
+          fault(contradicted.reason(), !rules().stopsAt(contradicted), Unsafe::new);
+      case ChainLedger.RulesUnknown(String reason) ->
+          fault(reason, rules().isLeft(), RulesUnknown::new);
+      case ChainLedger.Damaged(String reason) -> fault(reason, rules().isObsolete(), Unsafe::new);
+    }
+  }
+
+  private void fault(
+      String reason, boolean isHarmless, BiFunction<GenesisPairId, String, Notification> stop) {
+    if (isHarmless) {
+      PairMonitor.ignored(pair.id(), reason);
+    } else {
+      links.node().tell(stop.apply(pair.id(), reason));
+    }
+  }
+
+  private void onConsensus(Consensus.Notification notification) {
+    switch (notification) {
+      case Consensus.EvidenceFound found -> {
+        if (unkept.size() < MAX_UNKEPT) {
+          unkept.add(found);
+        }
+        keepEvidence();
+      }
+      case Consensus.Marked mark -> marked(mark.kind());
+      case Consensus.Failed(Stop why) -> term.ifPresent(now -> now.fail(why));
+      case Consensus.SafetyStop stop -> term.ifPresent(now -> now.stopped(stop, rules()));
+    }
+  }
+
+  private void keepEvidence() {
+    if (state.isAttached()) {
+      unkept.forEach(found -> term.orElseThrow().reports().keep(found, rules().isLeft()));
+      unkept.clear();
+    }
+  }
+
+  /** Only an upgrade waits for terminal marks. A removed validator goes on as a follower. */
+  private void marked(ChainKind kind) {
+    if (state.hasLeft() || state.isLeaving(rules().facts())) {
+      state = state.marked(kind);
+      if (kind == ChainKind.ALPHA) {
+        links.node().tell(new AlphaMarked(pair.id()));
+      }
+      closeIfOver();
+    }
+  }
+
+  private void advanced(ChainLedger.Advanced advanced) {
+    ChainKind kind = advanced.kind();
+    if (views.get(kind).isPresent()) {
+      advancedMillis = environment.monotonic().millis();
+    }
+    views.update(kind, advanced.view(), getContext().getSelf());
+    if (kind == ChainKind.ALPHA) {
+      followKeys();
+    }
+    endAtSplits();
+    chains.get(kind).advanced(advanced);
+    snapshots.tell(new SnapshotWriter.Advanced(kind, advanced.view()));
+    attached().ifPresent(now -> now.proceed(state));
+    monitor.advanced(advanced);
+    if (kind == ChainKind.ALPHA) {
+      chains.find(ChainKind.DELTA).ifPresent(OpenChain::alphaAdvanced);
+      driveConsensus(ChainKind.DELTA);
+      if (views.get(ChainKind.DELTA).filter(view -> view.height() == 0).isPresent()) {
+        progress(ChainKind.DELTA); // this block may have made Delta's first block due
+      }
+    }
+    resume(kind);
+    closeIfOver();
+  }
+
+  private void followKeys() {
+    Optional<ValidatorKeys> ours = environment.node().keys();
+    views
+        .head(ChainKind.ALPHA)
+        .ifPresent(at -> ours.ifPresent(keys -> keys.follow(at.committees())));
+  }
+
+  private void driveConsensus(ChainKind kind) {
+    if (views.head(kind).filter(head -> !environment.mayVote(head)).isPresent()) {
+      unproven.add(kind);
+    } else {
+      unproven.remove(kind);
+    }
+    if (!state.isResting()) {
+      ready(kind).ifPresent(now -> now.drive(kind, rules(), !unproven.contains(kind)));
+    }
+  }
+
+  private PairRules rules() {
+    return rules(attached());
+  }
+
+  private PairRules rules(Optional<PairTerm> working) {
+    PairLifecycle lifecycle =
+        new PairLifecycle(
+            working.flatMap(now -> now.term().keys()),
+            views.head(ChainKind.ALPHA),
+            views.head(ChainKind.DELTA),
+            state.hasLeft(),
+            state.alphaLimit().isPresent());
+    return new PairRules(pair.id(), state, standings, lifecycle);
+  }
+
+  private Committee awaited(ChainKind kind) {
+    return unproven.contains(kind) ? Committee.EMPTY : rules().awaited(kind);
+  }
+
+  private void closeIfOver() {
+    become(state.closeIfOver(rules().facts()));
+  }
+
+  private void become(PairState next) {
+    PairState before = state;
+    state = next;
+    if (!next.equals(before)) {
+      if (!before.isResting()) {
+        links.serve(pair, chains.open(), true);
+      }
+      links.node().tell(new Closed(pair.id()));
+      progress(ChainKind.ALPHA);
+      progress(ChainKind.DELTA);
+    }
+  }
+
+  /** Stops everything but the block servers. The node keeps the last status of each chain. */
+  private void rest() {
+    timers.cancel(new PollDue());
+    for (ChainKind kind : ChainKind.values()) {
+      OpenChain chain = chains.get(kind);
+      chain.rest(getContext(), views.head(kind).orElseThrow());
+      release.await(chain);
+      chain.termUsers().forEach(actor -> getContext().watchWith(actor, new Released(actor)));
+    }
+    links.rest(pair.id(), chains.open());
+    if (state.isAttached() && ready(ChainKind.DELTA).isEmpty()) { // it was still catching up
+      resumeTerm();
+    }
+  }
+
+  private void poll() {
+    Duration quiet = Duration.ofMillis(environment.monotonic().millis() - advancedMillis);
+    become(state.restIfQuiet(rules().facts(), quiet));
+    if (state.isResting()) {
+      rest();
+      return;
+    }
+    attached().ifPresent(now -> state = now.poll(rules()));
+    List.copyOf(unproven).forEach(this::driveConsensus);
+    Scheduler scheduler = getContext().getSystem().scheduler();
+    for (ChainKind kind : chains.open().keySet()) {
+      var answer =
+          Replies.<Consensus.Command, Consensus.Progress>ask(
+              chains.get(kind).consensus(), Consensus.AskProgress::new, POLL_INTERVAL, scheduler);
+      getContext().pipeToSelf(answer, (now, late) -> new Polled(kind, Optional.ofNullable(now)));
+    }
+  }
+
+  private void polled(Polled polled, ChainLedger.View view) {
+    ChainKind kind = polled.kind();
+    boolean signs = granted(kind).flatMap(now -> now.term().keys()).isPresent();
+    monitor.polled(polled.standing(), view, awaited(kind), signs);
+    if (kind == ChainKind.ALPHA) {
+      ready(kind).ifPresent(now -> now.reports().alphaPolled(view));
+    }
+    progress(kind);
+  }
+
+  private void progress(ChainKind kind) {
+    if (views.get(kind).isPresent()) {
+      ChainLedger.View view = views.get(kind).get();
+      monitor.report(view, rules(granted(kind)), awaited(kind), attached());
+      ready(kind).ifPresent(now -> now.reports().progress(kind, view, state.hasLeft()));
+    }
+  }
+}

@@ -1,0 +1,94 @@
+package org.alphadelta.chain;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.util.Optional;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.AncestorProof;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.genesis.Trust;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockBatch;
+import org.alphadelta.ledger.BlockPin;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.SyncRule;
+import org.alphadelta.ledger.sync.AncestorSearch;
+
+/**
+ * Applies {@link Trust} to block sync. Up to a checkpoint, a commit certificate may come from keys
+ * that have left since, so a block counts only if an {@link AncestorSearch} proves its hash.
+ */
+final class CheckpointGuard {
+  sealed interface Verdict {}
+
+  /** The batch may be applied if its commit certificate is valid. */
+  record Passed() implements Verdict {}
+
+  /** No block may be applied for now. */
+  record Held(Freshness.State why) implements Verdict {}
+
+  /** A block is not an ancestor of a checkpoint. */
+  record Forged(Rejection why) implements Verdict {}
+
+  /** The block leads to the pinned block, and this node's own blocks do not. */
+  record AgainstPin(Rejection why) implements Verdict {}
+
+  private CheckpointGuard() {}
+
+  /**
+   * Judges the batch after {@code head}. It must contain each checkpoint among its heights, and its
+   * last block must lead to the next one. Sets the goal of the search if that proof is missing.
+   */
+  static Verdict judge(Trust trust, AncestorSearch<?> ancestors, ChainHead head, BlockBatch batch) {
+    Optional<Anchor> checkpoint = trust.checkpoint(head.chain(), head.nextHeight());
+    boolean disputed = trust.dispute(head.chain()).isPresent();
+    if (disputed || checkpoint.isEmpty()) {
+      ancestors.clear();
+      return disputed ? new Held(Freshness.State.DISPUTED) : new Passed();
+    }
+    Optional<Rejection> broken = SyncRule.checkLinks(batch);
+    if (broken.isPresent()) {
+      return new Forged(broken.get());
+    }
+    while (checkpoint.isPresent()) {
+      Anchor known = checkpoint.get();
+      Block block = batch.above(known.height() - 1).first();
+      Optional<Hash> proven =
+          block.height() == known.height()
+              ? Optional.of(known.hash())
+              : ancestors.hashAt(block.height(), known);
+      if (proven.isEmpty()) {
+        return new Held(Freshness.State.AWAITS_PROOF);
+      }
+      if (!proven.get().equals(block.hash())) {
+        return new Forged(AncestorProof.notAncestor(block.header(), known));
+      }
+      if (!batch.first().header().previous().equals(head.hash())) {
+        return diverged(trust, head);
+      }
+      checkpoint =
+          trust
+              .checkpoint(head.chain(), block.height() + 1)
+              .filter(next -> block.height() < batch.height());
+    }
+    return new Passed();
+  }
+
+  /** A pin fixes every checkpoint before it. Any later checkpoint may itself be the forgery. */
+  private static Verdict diverged(Trust trust, ChainHead head) {
+    return trust
+        .pins()
+        .block(head.chain())
+        .filter(pin -> pin.height() > head.height())
+        .<Verdict>map(
+            pin ->
+                new AgainstPin(
+                    Rejection.of(
+                        BlockPin.CONTRADICTED,
+                        lenientFormat(
+                            "Block %s of %s contradicts the pinned block %s.",
+                            head.height(), head.chain(), pin.height()))))
+        .orElse(new Held(Freshness.State.DIVERGED));
+  }
+}

@@ -1,0 +1,177 @@
+package org.alphadelta.chain;
+
+import akka.actor.typed.ActorRef;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
+import org.alphadelta.chain.TransactionRelay.GossipDue;
+import org.alphadelta.chain.TransactionRelay.Offered;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.pool.GossipPace;
+import org.alphadelta.ledger.pool.TransactionPool.Source;
+import org.alphadelta.ledger.pool.TransactionTracker;
+import org.alphadelta.p2p.PeerConnection;
+import org.alphadelta.wire.Limits;
+import org.alphadelta.wire.PeerMessage.TransactionGossip;
+
+/**
+ * Sends the mempool's transactions to peers: new ones in batches, overdue ones again, and the
+ * backlog to each new peer. {@link GossipRoutes} chooses the recipients. It runs inside {@link
+ * TransactionRelay}.
+ */
+final class GossipSender {
+  private final ActorRef<TransactionRelay.Command> relay;
+  private final TransactionRelay.Timer timer;
+  private final Map<String, PeerConnection> connections = new LinkedHashMap<>();
+  private final GossipRoutes routes;
+
+  /**
+   * The new transactions that wait for the end of the interval, in order of arrival. They do not
+   * wait if nothing was gossiped recently, if one is urgent, or if they fill a message.
+   */
+  private final Map<PeerConnection, List<SignedTransaction>> fresh = new LinkedHashMap<>();
+
+  /** The peers that have not read their last repeated offer. They get no other until they have. */
+  private final Set<PeerConnection> unread = new HashSet<>();
+
+  /** Whether a {@link GossipDue} is on its way. */
+  private boolean collecting;
+
+  private Duration gossipInterval = GossipPace.MIN_INTERVAL;
+
+  GossipSender(ActorRef<TransactionRelay.Command> relay, TransactionRelay.Timer timer) {
+    this.relay = relay;
+    this.timer = timer;
+    this.routes = new GossipRoutes(connections.values());
+  }
+
+  void opened(PeerConnection connection) {
+    connections.put(connection.name(), connection);
+  }
+
+  void closed(PeerConnection connection) {
+    connections.remove(connection.name(), connection);
+    unread.remove(connection);
+    fresh.remove(connection);
+  }
+
+  void offerWritten(PeerConnection peer) {
+    unread.remove(peer);
+  }
+
+  void intervalEnded() {
+    collecting = false;
+    gossipFresh();
+  }
+
+  void onNews(Mempool.News news) {
+    switch (news) {
+      case Mempool.Fresh added -> collect(added);
+      case Mempool.Proposers(Committee committee) -> routes.proposers(committee);
+      case Mempool.RoleChanged(boolean signs, List<TransactionTracker.Offer> offers) -> {
+        routes.signs(signs);
+        connections.values().stream()
+            .filter(GossipRoutes::receivesGossip)
+            .forEach(to -> offerBacklog(to, offers));
+      }
+      case Mempool.Backlog(String peer, List<TransactionTracker.Offer> offers) ->
+          Optional.ofNullable(connections.get(peer)).ifPresent(to -> offerBacklog(to, offers));
+      case Mempool.Overdue(List<TransactionTracker.Offer> offers) -> offerAgain(offers);
+    }
+  }
+
+  /** Sends a new peer the pending transactions that it would get if they were new. */
+  private void offerBacklog(PeerConnection peer, List<TransactionTracker.Offer> offers) {
+    Map<Source, Function<SignedTransaction, List<PeerConnection>>> bySource = new HashMap<>();
+    List<SignedTransaction> missed = new ArrayList<>();
+    for (TransactionTracker.Offer offer : offers) {
+      var route = bySource.computeIfAbsent(offer.from().orElse(Mempool.PORT), routes::fresh);
+      offer.transactions().stream()
+          .filter(signed -> route.apply(signed).contains(peer))
+          .forEach(missed::add);
+    }
+    if (!missed.isEmpty()) {
+      offer(peer, missed);
+    }
+  }
+
+  /**
+   * Gossips overdue transactions. If they have no route, an untrusted peer may be the only way to
+   * the committee.
+   */
+  private void offerAgain(List<TransactionTracker.Offer> offers) {
+    Optional<PeerConnection> lastResort = anyUntrusted();
+    Map<PeerConnection, List<SignedTransaction>> byPeer = new LinkedHashMap<>();
+    for (TransactionTracker.Offer offer : offers) {
+      Source source = offer.from().orElse(Mempool.PORT);
+      List<PeerConnection> peers = routes.overdue(source, offer.transactions());
+      if (peers.isEmpty() && !routes.isProposer(source)) {
+        peers = lastResort.filter(peer -> !peer.name().equals(source.name())).stream().toList();
+      }
+      for (PeerConnection peer : peers) {
+        byPeer.computeIfAbsent(peer, key -> new ArrayList<>()).addAll(offer.transactions());
+      }
+    }
+    byPeer.forEach(this::offer);
+  }
+
+  /** Picks at random, because a rotation could give one sender the same peer every time. */
+  private Optional<PeerConnection> anyUntrusted() {
+    List<PeerConnection> untrusted =
+        connections.values().stream().filter(peer -> !GossipRoutes.receivesGossip(peer)).toList();
+    return untrusted.isEmpty()
+        ? Optional.empty()
+        : Optional.of(untrusted.get(ThreadLocalRandom.current().nextInt(untrusted.size())));
+  }
+
+  private void offer(PeerConnection peer, List<SignedTransaction> transactions) {
+    if (unread.add(peer)) {
+      List<TransactionGossip> frames = TransactionGossip.batches(transactions);
+      frames.subList(0, frames.size() - 1).forEach(peer::send);
+      peer.send(frames.getLast(), relay, new Offered(peer));
+    }
+  }
+
+  private void collect(Mempool.Fresh news) {
+    var route = routes.fresh(news.source());
+    boolean full = false;
+    for (SignedTransaction signed : news.transactions()) {
+      for (PeerConnection peer : route.apply(signed)) {
+        List<SignedTransaction> waiting = fresh.computeIfAbsent(peer, key -> new ArrayList<>());
+        waiting.add(signed);
+        full |= waiting.size() >= Limits.MAX_GOSSIPED_TRANSACTIONS;
+      }
+    }
+    gossipInterval = news.interval();
+    if (news.urgent() || full || !collecting) {
+      gossipFresh();
+    }
+  }
+
+  private void gossipFresh() {
+    if (fresh.isEmpty()) {
+      return;
+    }
+    if (!collecting) {
+      collecting = true;
+      timer.after(gossipInterval, () -> relay.tell(new GossipDue()));
+    }
+    Map<List<SignedTransaction>, List<PeerConnection>> alike = new LinkedHashMap<>();
+    fresh.forEach(
+        (peer, waiting) -> alike.computeIfAbsent(waiting, key -> new ArrayList<>()).add(peer));
+    alike.forEach(
+        (waiting, peers) ->
+            TransactionGossip.batches(waiting)
+                .forEach(batch -> PeerConnection.broadcast(peers, batch)));
+    fresh.clear();
+  }
+}

@@ -1,0 +1,92 @@
+package org.alphadelta.chain;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.Inheritance;
+import org.alphadelta.genesis.SourceAccounts;
+import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.governance.Proposal;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.BlockStore;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.tree.StateTree;
+import org.alphadelta.store.chain.LevelBlockStore;
+
+/**
+ * Finds the inherited accounts that one chain pair can offer to peers: those that its chains began
+ * with, and those that an upgrade passes on from them. Each is reported once per run of the node,
+ * and again with a better proof when the chain has its block 1.
+ */
+final class InheritedTrees {
+  /** The accounts that {@code heir} inherits. */
+  record Tree(ChainId heir, Inheritance proof, StateTree accounts) {}
+
+  private final Map<ChainKind, ChainLedger.View> views = new EnumMap<>(ChainKind.class);
+  private final Set<ChainKind> begun = EnumSet.noneOf(ChainKind.class);
+  private final Set<ChainKind> certified = EnumSet.noneOf(ChainKind.class);
+  private final Set<ChainKind> passedOn = EnumSet.noneOf(ChainKind.class);
+
+  /** Returns the trees that this new head makes available. */
+  List<Tree> advanced(ChainKind kind, ChainLedger.View view) {
+    views.put(kind, view);
+    List<Tree> found = new ArrayList<>();
+    if (view.head().origin().inherited().isPresent()
+        && view.store() instanceof LevelBlockStore store) {
+      boolean hasBlock = view.height() > 0;
+      once(hasBlock ? certified : begun, kind, () -> inherited(view.head(), store), found);
+    }
+    views.forEach(
+        (one, source) -> {
+          if (source.head().split().isPresent() && hasActivated()) {
+            once(passedOn, one, () -> passedOn(one), found);
+          }
+        });
+    return found;
+  }
+
+  private static void once(
+      Set<ChainKind> done, ChainKind kind, Supplier<Optional<Tree>> tree, List<Tree> found) {
+    if (done.add(kind)) {
+      tree.get().ifPresent(found::add);
+    }
+  }
+
+  private boolean hasActivated() {
+    return alpha().filter(view -> view.head().split().isPresent()).isPresent();
+  }
+
+  private Optional<ChainLedger.View> alpha() {
+    return Optional.ofNullable(views.get(ChainKind.ALPHA));
+  }
+
+  private static Optional<Tree> inherited(ChainHead head, LevelBlockStore store) {
+    Optional<Inheritance> best =
+        store.firstBlockProof().map(Inheritance.class::cast).or(store::inheritance);
+    return best.flatMap(
+        proof ->
+            store.inheritedAccounts().map(accounts -> new Tree(head.chain(), proof, accounts)));
+  }
+
+  /** Returns empty if the upgrade inherits nothing, or if this node began after the split. */
+  private Optional<Tree> passedOn(ChainKind kind) {
+    ChainLedger.View alpha = alpha().orElseThrow();
+    Optional<BlockStore> delta =
+        Optional.ofNullable(views.get(ChainKind.DELTA)).map(ChainLedger.View::store);
+    Optional<ProposalTerms> upgrade = alpha.state().governance().approved().map(Proposal::terms);
+    if (upgrade.isEmpty() || !upgrade.get().alphaHeader().inherits()) {
+      return Optional.empty();
+    }
+    ChainId heir = UpgradeCertificates.successor(upgrade.get()).chain(kind);
+    return SourceAccounts.read(
+            kind, new SourceAccounts.Stores(alpha.genesis(), alpha.store(), delta))
+        .map(own -> new Tree(heir, own.proof(), own.tree()));
+  }
+}

@@ -1,0 +1,76 @@
+package org.alphadelta.chain;
+
+import akka.actor.typed.ActorRef;
+import com.google.common.collect.Maps;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.ledger.pool.TransactionFate;
+
+/**
+ * A thread-safe registry that maps each chain to its {@link TransactionRelay} actor. The public
+ * HTTP port uses it to submit transactions directly, without going through the mailboxes of the
+ * root actor and {@link ChainPair}. It also lists the {@link Mempool} actors, for lookups.
+ */
+public final class OpenRelays {
+  private final Map<ChainId, ActorRef<TransactionRelay.Command>> relays = new ConcurrentHashMap<>();
+  private final Map<ChainId, ActorRef<Mempool.Command>> mempools = new ConcurrentHashMap<>();
+  private final Map<ChainKind, Retired> retired = new ConcurrentHashMap<>();
+
+  private record Retired(ChainId chain, Map<Hash, TransactionFate> drops) {}
+
+  /**
+   * Returns the mempools of all Alpha or all Delta chains, including those that were left a moment
+   * ago.
+   */
+  public List<ActorRef<Mempool.Command>> mempools(ChainKind kind) {
+    return mempools.entrySet().stream()
+        .filter(entry -> entry.getKey().kind() == kind)
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
+  /** Returns the mempool of a chain, or empty if the chain is not open. */
+  public Optional<ActorRef<Mempool.Command>> mempool(ChainId chain) {
+    return Optional.ofNullable(mempools.get(chain));
+  }
+
+  void register(ChainId chain, ActorRef<Mempool.Command> mempool) {
+    mempools.put(chain, mempool);
+  }
+
+  /**
+   * Returns the actor that accepts transactions for a chain. Returns empty if the chain is unknown,
+   * is not open yet, or has been left by this validator.
+   */
+  public Optional<ActorRef<TransactionRelay.Command>> of(ChainId chain) {
+    return Optional.ofNullable(relays.get(chain));
+  }
+
+  void open(ChainId chain, ActorRef<TransactionRelay.Command> relay) {
+    relays.put(chain, relay);
+  }
+
+  void close(ChainId chain) {
+    relays.remove(chain);
+  }
+
+  /** Returns why a mempool that has stopped since dropped a client's transaction. */
+  public Optional<TransactionFate> dropped(ChainKind kind, Hash transaction) {
+    return Optional.ofNullable(retired.get(kind))
+        .flatMap(last -> Optional.ofNullable(last.drops().get(transaction)));
+  }
+
+  /** Replaces a stopping mempool by its drops. Only those of the latest generation are kept. */
+  void retire(ChainId chain, List<TransactionFate> drops) {
+    retired.merge(
+        chain.kind(),
+        new Retired(chain, Maps.uniqueIndex(drops, TransactionFate::id)),
+        (before, now) -> before.chain().isLaterThan(now.chain()) ? before : now);
+    mempools.remove(chain);
+  }
+}

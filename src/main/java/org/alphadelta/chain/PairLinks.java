@@ -1,0 +1,58 @@
+package org.alphadelta.chain;
+
+import akka.actor.typed.ActorRef;
+import java.util.List;
+import java.util.Map;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.p2p.Recipient;
+import org.alphadelta.p2p.mesh.Peers;
+import org.alphadelta.wire.Scope;
+
+/** The actors that a {@link ChainPair} talks to for as long as the node runs. */
+public record PairLinks(
+    ActorRef<ChainPair.Notification> node, ActorRef<Peers.Command> peers, OpenRelays relays) {
+  /**
+   * Makes the Alpha and Delta chains available to peers by registering them with {@link Peers}. If
+   * this node has left the chains through an upgrade ({@code closed}), peers can only read blocks,
+   * and no transactions are accepted.
+   */
+  void serve(GenesisPair pair, Map<ChainKind, OpenChain> chains, boolean closed) {
+    chains.forEach(
+        (kind, chain) -> {
+          relays.register(pair.id().chain(kind), chain.mempool());
+          if (closed) {
+            relays.close(pair.id().chain(kind));
+            chain.mempool().tell(new Mempool.Leave());
+          } else {
+            relays.open(pair.id().chain(kind), chain.peerSide().relay());
+          }
+        });
+    peers.tell(
+        new Peers.Serve(
+            pair.id(),
+            closed ? Scope.READ_ONLY : Scope.FULL,
+            !closed,
+            committee(pair, chains),
+            chains.values().stream().flatMap(c -> c.recipients().stream()).toList()));
+  }
+
+  /** Leaves only the block servers to peers and clients. */
+  void rest(GenesisPairId pair, Map<ChainKind, OpenChain> chains) {
+    chains.forEach(
+        (kind, chain) -> chain.mempool().tell(new Mempool.Retire(pair.chain(kind), relays)));
+    peers.tell(
+        new Peers.Rest(
+            pair, chains.values().stream().<Recipient<?>>map(OpenChain::server).toList()));
+  }
+
+  /** Returns Alpha's committee according to its store, for the moment until it reports its head. */
+  private static Committee committee(GenesisPair pair, Map<ChainKind, OpenChain> chains) {
+    OpenChain alpha = chains.get(ChainKind.ALPHA);
+    List<CommitteeChange> changes = alpha == null ? List.of() : alpha.store().changes();
+    return changes.isEmpty() ? pair.committee() : changes.getLast().next();
+  }
+}

@@ -1,0 +1,257 @@
+package org.alphadelta.chain;
+
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.consensus.round.Timeouts;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.Trust;
+import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.ledger.BlockExecutor;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.p2p.mesh.Peers;
+
+/**
+ * Tracks the consensus round, liveness and freshness of an Alpha chain and its Delta chain. It also
+ * keeps the latest comparison of this machine's clock with the clocks of the committee, and reports
+ * all this to the node.
+ */
+final class PairMonitor {
+  /** Comparisons arrive every second while members are connected. An older one is void. */
+  private static final long MAX_COMPARISON_AGE_MILLIS = 5_000;
+
+  /** A vote is due after this many block intervals, or when the proposal has timed out. */
+  private static final int DUE_INTERVALS = 3;
+
+  private final ChainEnvironment environment;
+  private final PairLinks links;
+  private final Map<ChainKind, ChainMonitor> monitors = new EnumMap<>(ChainKind.class);
+  private final Map<ChainKind, FreshnessCheck> checks = new EnumMap<>(ChainKind.class);
+  private final Map<ChainKind, ChainTrouble> troubles = new EnumMap<>(ChainKind.class);
+  private final Map<ChainKind, Liveness> liveness = new EnumMap<>(ChainKind.class);
+  private final Map<ChainKind, Freshness.State> held = new EnumMap<>(ChainKind.class);
+  private final Map<ChainKind, Integer> rounds = new EnumMap<>(ChainKind.class);
+  private final Map<ChainKind, Long> votedHeights = new EnumMap<>(ChainKind.class);
+
+  private final Map<ChainKind, ChainSummary> summaries = new EnumMap<>(ChainKind.class);
+  private final MemberWatch members = new MemberWatch();
+  private long clockAheadMillis;
+  private long comparedMillis;
+
+  PairMonitor(ChainEnvironment environment, PairLinks links) {
+    this.links = links;
+    this.environment = environment;
+  }
+
+  void clockCompared(long aheadMillis) {
+    clockAheadMillis = aheadMillis;
+    environment
+        .settings()
+        .heights()
+        .setClockWrong(Math.abs(aheadMillis) > BlockExecutor.MAX_DRIFT_MILLIS);
+    comparedMillis = environment.monotonic().millis();
+  }
+
+  /** Returns how far this machine's clock is ahead of the members' clocks, or 0 if unknown. */
+  private long clockAheadMillis() {
+    return environment.monotonic().millis() - comparedMillis > MAX_COMPARISON_AGE_MILLIS
+        ? 0
+        : clockAheadMillis;
+  }
+
+  private int round(ChainKind kind) {
+    return rounds.getOrDefault(kind, 0);
+  }
+
+  /** Reports a chain's status. {@code rules} has the keys that may sign on that chain. */
+  void report(ChainLedger.View view, PairRules rules, Committee awaited, Optional<PairTerm> term) {
+    ChainHead head = view.head();
+    ChainKind kind = head.kind();
+    RaisedWatermarks watermarks = term.map(PairTerm::watermarks).orElse(RaisedWatermarks.NONE);
+    Activity activity = rules.activity(head, watermarks);
+    position(
+        new ChainPair.Advanced(
+            rules.pair(),
+            kind,
+            view,
+            round(kind),
+            activity,
+            votedHeights.getOrDefault(kind, 0L),
+            watermarks.withheldHeight(head.chain()),
+            watermarks.bar(head.chain()),
+            rules.state().isClosed() ? Liveness.IDLE : liveness.getOrDefault(kind, Liveness.IDLE),
+            freshness(view, awaited, rules.hasEnded(kind)),
+            clockAheadMillis(),
+            trouble(kind),
+            term.filter(now -> now.isReady(kind)).isPresent()),
+        environment.monotonic().millis());
+    if (term.flatMap(now -> now.term().tenure()).isPresent()) {
+      reportDuty(head, activity, awaited);
+    }
+  }
+
+  /**
+   * Sends a chain's position to the node and changed members to the peers, and logs the chain's
+   * summary if it is due.
+   */
+  private void position(ChainPair.Advanced now, long nowMillis) {
+    links.node().tell(now);
+    ChainHead head = now.view().head();
+    members
+        .advanced(head)
+        .ifPresent(changed -> links.peers().tell(new Peers.Follow(now.pair(), changed)));
+    summaries
+        .computeIfAbsent(now.kind(), kind -> new ChainSummary(nowMillis, head.height()))
+        .update(nowMillis, head.height(), now.round(), now.activity())
+        .ifPresent(minute -> minute.log(head.chain(), now.activity(), head.committee().size()));
+  }
+
+  void termEnded() {
+    votedHeights.clear();
+  }
+
+  /**
+   * Returns whether this node's copy of a chain is up to date now.
+   *
+   * @param awaited the committee that should produce the next block; empty if no block is expected
+   * @param hasEnded whether this node has ended the chain at its split
+   */
+  private Freshness freshness(ChainLedger.View view, Committee awaited, boolean hasEnded) {
+    ChainHead head = view.head();
+    if (environment.isUnproven(head)) {
+      return unproven(head);
+    }
+    if (head.concluded()) {
+      return Freshness.of(Freshness.State.ENDED);
+    }
+    if (hasEnded) {
+      return Freshness.of(Freshness.State.LEFT);
+    }
+    return awaited.isEmpty()
+        ? Freshness.of(Freshness.State.CURRENT) // Delta waits for Alpha's first blocks
+        : check(view).of(head.height(), environment.clock().millis() - head.timeMillis());
+  }
+
+  private Freshness unproven(ChainHead head) {
+    long ageMillis = head.height() == 0 ? 0 : environment.clock().millis() - head.timeMillis();
+    Trust trust = environment.node().trust().get();
+    boolean isReplaced =
+        trust.line().certificates().stream()
+            .anyMatch(
+                one -> UpgradeCertificates.source(one).chain(head.kind()).equals(head.chain()));
+    Freshness.State state =
+        held.getOrDefault(
+            head.kind(),
+            isReplaced ? Freshness.State.BELOW_UPGRADE : Freshness.State.BELOW_CHECKPOINT);
+    return trust
+        .checkpoint(head.chain(), head.nextHeight())
+        .map(block -> new Freshness(state, ageMillis, block.height()))
+        .orElse(new Freshness(Freshness.State.DISPUTED, ageMillis));
+  }
+
+  /**
+   * Publishes which votes the holder of a cluster's seat owes, so that its standbys can judge it.
+   */
+  private void reportDuty(ChainHead head, Activity activity, Committee awaited) {
+    MemberHeights heights = environment.settings().heights();
+    boolean votes = activity == Activity.VALIDATING || activity == Activity.CLOSING;
+    if (votes && environment.selfIn(awaited).isPresent()) {
+      Timeouts timeouts = environment.settings().timeouts(head.kind(), head.parameters());
+      long silence = timeouts.betweenVotesMillis(Math.max(0, round(head.kind())));
+      long interval = ChainSettings.emptyBlockInterval(head.kind(), head.parameters()).toMillis();
+      heights.owes(head.chain(), 0, Math.max(DUE_INTERVALS * interval, silence));
+    } else {
+      // A holder that may have to vote later must keep up with the chain.
+      boolean keepsUp =
+          activity == Activity.WAITING
+              || (!awaited.isEmpty()
+                  && (activity == Activity.FOLLOWING || activity == Activity.BELOW_WATERMARK));
+      heights.owes(head.chain(), keepsUp ? head.height() : Long.MAX_VALUE, 0);
+    }
+  }
+
+  private ChainTrouble trouble(ChainKind kind) {
+    return troubles.getOrDefault(kind, ChainTrouble.NONE);
+  }
+
+  void reported(ChainLedger.Reported now) {
+    troubles.put(now.kind(), trouble(now.kind()).with(now.report()));
+  }
+
+  /** The keys of chains that the node has left may have leaked, so their faults only stall them. */
+  static void ignored(GenesisPairId pair, String reason) {
+    LogCode.CHAIN_OLD_FAULT.log(
+        "ignoring a fault of {}, which an upgrade has replaced: {}", pair, reason);
+  }
+
+  void syncHeld(ChainLedger.SyncHeld now) {
+    now.why().ifPresentOrElse(why -> held.put(now.kind(), why), () -> held.remove(now.kind()));
+  }
+
+  /** Notes the signers of a new block, and resets the round that is shown to 0. */
+  void advanced(ChainLedger.Advanced block) {
+    rounds.put(block.kind(), 0);
+    Optional.ofNullable(summaries.get(block.kind()))
+        .ifPresent(summary -> summary.included(block.included().size()));
+    signed(block.view(), block.signers());
+  }
+
+  private void signed(ChainLedger.View view, Collection<PublicKey> members) {
+    monitor(view).signed(members, view.height(), environment.monotonic().millis());
+  }
+
+  /**
+   * Updates a chain's round and liveness after the periodic poll of its consensus actor.
+   *
+   * @param answer the consensus actor's reply; empty if the poll timed out
+   * @param awaited the committee that should produce the next block; empty if no block is expected
+   */
+  void polled(
+      Optional<Consensus.Progress> answer,
+      ChainLedger.View view,
+      Committee awaited,
+      boolean signs) {
+    Consensus.Progress progress = answer.orElse(Consensus.Progress.UNKNOWN);
+    ChainKind kind = view.head().chain().kind();
+    rounds.put(kind, progress.round());
+    answer.ifPresent(now -> votedHeights.put(kind, now.votedHeight()));
+    check(view).sample(view.height());
+    signed(view, progress.voters());
+    Set<PublicKey> heard = new LinkedHashSet<>(progress.heard());
+    environment.selfIn(awaited).filter(self -> signs).ifPresent(heard::add);
+    Liveness now =
+        monitor(view)
+            .take(
+                new ChainMonitor.Sample(
+                    environment.monotonic().millis(),
+                    view.height(),
+                    awaited,
+                    Math.max(0, progress.round()),
+                    heard,
+                    progress.unvoted(),
+                    progress.votedHeight()));
+    liveness.put(kind, now);
+  }
+
+  private ChainMonitor monitor(ChainLedger.View view) {
+    ChainHead head = view.head();
+    Timeouts timeouts = environment.settings().timeouts(head.kind(), head.parameters());
+    ChainMonitor monitor =
+        monitors.computeIfAbsent(head.kind(), kind -> new ChainMonitor(timeouts));
+    monitor.setTimeouts(timeouts); // a vote may have changed the block interval
+    return monitor;
+  }
+
+  private FreshnessCheck check(ChainLedger.View view) {
+    return checks.computeIfAbsent(
+        view.head().kind(),
+        kind -> new FreshnessCheck(monitor(view)::overdueMillis, view.height()));
+  }
+}

@@ -1,0 +1,102 @@
+package org.alphadelta.chain;
+
+import akka.actor.typed.ActorRef;
+import java.util.Optional;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.ledger.GovernanceSnapshots;
+import org.alphadelta.runtime.UpgradeProtocol;
+
+/**
+ * Reports the state of Alpha and Delta to the governance actors and to the upgrade actor. Reports
+ * are repeated, so a receiver catches up even if it was not ready, has restarted or has lost a
+ * message.
+ */
+final class PairReports {
+  /**
+   * While Alpha produces no blocks, its state is sent to the governance actors again after this
+   * many polls. {@link ChainPair} polls once a second.
+   */
+  static final int REPEAT_POLLS = 5;
+
+  private final GenesisPairId pair;
+  private final TermLinks links;
+  private final ActorRef<Submission> submissions;
+  private final GovernanceSnapshots snapshots;
+  private int polls;
+
+  /**
+   * Creates the reporter. {@code submissions} is passed to the governance actors, which send it the
+   * transactions that this validator must sign, such as votes.
+   */
+  PairReports(GenesisPairId pair, TermLinks links, ActorRef<Submission> submissions) {
+    this.pair = pair;
+    this.links = links;
+    this.submissions = submissions;
+    this.snapshots = new GovernanceSnapshots(pair);
+  }
+
+  /**
+   * Sends Alpha's current governance state to the governance actors. Called after each Alpha block.
+   */
+  void alphaAdvanced(ChainLedger.View alpha) {
+    polls = 0;
+    links.governance().accept(snapshots.at(alpha.head(), alpha.store()), submissions);
+  }
+
+  /**
+   * Called once a second. If Alpha has produced no block for {@link #REPEAT_POLLS} calls, sends its
+   * governance state to the governance actors again.
+   */
+  void alphaPolled(ChainLedger.View alpha) {
+    polls++;
+    if (polls >= REPEAT_POLLS) {
+      alphaAdvanced(alpha);
+    }
+  }
+
+  /**
+   * Reports a chain's head to the upgrade actor. If this validator has left both chains through an
+   * upgrade ({@code closed}), the report for Delta also names the last Delta block that this
+   * validator had to vote on.
+   */
+  void progress(ChainKind kind, ChainLedger.View view, boolean closed) {
+    tell(new UpgradeProtocol.ChainAdvanced(pair, kind, view.height(), view.headHash()));
+    if (closed && kind == ChainKind.DELTA) {
+      // The chain may be past the closing block, and may have pruned it.
+      long last = view.head().split().orElse(0);
+      tell(
+          new UpgradeProtocol.DeltaClosed(
+              pair, last, last == 0 ? pair.delta() : view.split().orElseThrow().header().hash()));
+    }
+  }
+
+  /** Tells the upgrade actor that this validator has left a Delta that it has not even opened. */
+  void skipDelta() {
+    tell(new UpgradeProtocol.DeltaClosed(pair, 0, pair.delta()));
+  }
+
+  /** Reports how far the local clock is ahead of another validator's clock. */
+  void clock(long aheadMillis) {
+    tell(new UpgradeProtocol.ClockCompared(pair, aheadMillis));
+  }
+
+  /** Sends evidence of misbehaviour to the actor that journals it. */
+  void keep(Consensus.EvidenceFound found, boolean retired) {
+    Optional.ofNullable(links.evidence().get(found.kind()))
+        .ifPresent(
+            to ->
+                to.tell(
+                    new EvidenceKeeper.Keep(pair.chain(found.kind()), found.evidence(), retired)));
+  }
+
+  /** Asks for an upgrade that this validator carries out without a Yes. */
+  void follow(UpgradeCertificate upgrade) {
+    tell(new UpgradeProtocol.Activate(pair, upgrade, true));
+  }
+
+  private void tell(UpgradeProtocol.Command command) {
+    links.upgrade().ifPresent(upgrade -> upgrade.tell(command));
+  }
+}

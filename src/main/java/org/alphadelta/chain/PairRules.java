@@ -1,0 +1,103 @@
+package org.alphadelta.chain;
+
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.chain.PairState.Fact;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.Standing;
+import org.alphadelta.genesis.Standings;
+import org.alphadelta.ledger.ChainHead;
+
+/** Derives from a pair's state, its heads and the node's standings how far its chains go on. */
+record PairRules(
+    GenesisPairId pair, PairState state, Standings standings, PairLifecycle lifecycle) {
+  Set<Fact> facts() {
+    Set<Fact> facts = EnumSet.allOf(Fact.class);
+    facts.removeIf(fact -> !holds(fact));
+    return facts;
+  }
+
+  private boolean holds(Fact fact) {
+    return switch (fact) {
+      case REPLACED -> isLeft() && lifecycle.alpha().isPresent() && lifecycle.delta().isPresent();
+      case STANDS_BY -> standings.keys().isPresent() && lifecycle.keys().isEmpty();
+      case ALPHA_SPLIT -> hasSplit(ChainKind.ALPHA);
+      case ALPHA_DEPARTED -> lifecycle.leavesInUpgrade();
+      case BOTH_DEPARTED -> lifecycle.over();
+      // An archive has no other chains, and goes on dialling the peers of these.
+      case DELTA_ENDED -> !standings.rule().isArchive() && hasEnded(ChainKind.DELTA);
+    };
+  }
+
+  /** Returns whether the node runs later chains. */
+  boolean isLeft() {
+    return standings.of(pair) == Standing.LEFT;
+  }
+
+  /** Returns whether the node runs later chains, and its validator owes these nothing. */
+  boolean isObsolete() {
+    return isLeft() && !state.isLeaving(facts());
+  }
+
+  boolean endsAtSplit() {
+    return state.alphaLimit().isPresent()
+        || lifecycle.alpha().filter(alpha -> standings.endsAtSplit(pair, alpha)).isPresent();
+  }
+
+  boolean hasSplit(ChainKind kind) {
+    return lifecycle.head(kind).filter(head -> head.split().isPresent()).isPresent();
+  }
+
+  /** Returns whether a chain has reached its split, and this node goes no further. */
+  boolean hasEnded(ChainKind kind) {
+    return hasSplit(kind) && endsAtSplit();
+  }
+
+  boolean stopsAt(ChainLedger.Contradicted fault) {
+    return lifecycle
+        .head(fault.kind())
+        .filter(head -> !fault.isAgainstPin())
+        .map(head -> standings.stopsAtInvalidBlock(pair, head))
+        .orElse(!isLeft());
+  }
+
+  Optional<Consensus.Command> next(ChainKind kind) {
+    return lifecycle
+        .next(kind)
+        .filter(next -> !(next instanceof Consensus.Start && hasEnded(kind)));
+  }
+
+  /** Returns the terminal mark that an upgrade demands, even if the chain has not reached it. */
+  Optional<Consensus.StopAfter> earlyLimit(ChainKind kind) {
+    return kind == ChainKind.ALPHA
+        ? state.alphaLimit()
+        : lifecycle.delta().flatMap(state::deltaLimit);
+  }
+
+  /** Returns the terminal mark that a chain's signing state must have by now. */
+  Optional<Consensus.StopAfter> limit(ChainKind kind) {
+    return next(kind)
+        .filter(Consensus.StopAfter.class::isInstance)
+        .map(Consensus.StopAfter.class::cast)
+        .or(() -> earlyLimit(kind));
+  }
+
+  /** Chains that a certificate proves to be further on are not stalled, even if this node is. */
+  Committee awaited(ChainKind kind) {
+    long height = lifecycle.alpha().map(ChainHead::height).orElse(0L);
+    return state.lastAlphaHeight().orElse(0L) > height || hasEnded(kind) || isObsolete()
+        ? Committee.EMPTY
+        : lifecycle.awaited(kind);
+  }
+
+  Activity activity(ChainHead head, RaisedWatermarks watermarks) {
+    if (state.isClosed()) {
+      return Activity.ARCHIVED;
+    }
+    Activity activity = hasEnded(head.kind()) ? Activity.STOPPED : lifecycle.activity(head.kind());
+    return lifecycle.isMember(head) ? watermarks.activity(activity, head) : activity;
+  }
+}

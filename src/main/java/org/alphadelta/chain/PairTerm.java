@@ -1,0 +1,253 @@
+package org.alphadelta.chain;
+
+import java.io.IOException;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.consensus.signing.Bar;
+import org.alphadelta.consensus.signing.SafetyViolation;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.Trust;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.ledger.OwnSignatures;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.runtime.Stop;
+import org.alphadelta.runtime.Term;
+
+/**
+ * The work of one {@link Term} on a {@link ChainPair}: its engines, terminal marks and reports. It
+ * runs inside that actor. Each chain that the term is granted goes through these phases:
+ *
+ * <pre>
+ * none        -> BEGUN        the chain is open; its engine can write marks
+ * BEGUN       -> CATCHING_UP  a cluster's holder has the chain's head; Delta waits for Alpha
+ * CATCHING_UP -> READY        the ledger has the shared blocks, and has shared its head
+ * BEGUN       -> READY        any other term has the head, or the pair rests
+ * </pre>
+ *
+ * <p>Only a ready chain signs, or reports to the term's actors. On an older head, the engine would
+ * find its log ahead, and the governor would journal old votes again.
+ */
+final class PairTerm {
+  /** A node leaves barred chains without their last blocks if none arrives in this many polls. */
+  private static final int BARRED_PATIENCE_POLLS = 15;
+
+  private enum Phase {
+    BEGUN,
+    CATCHING_UP,
+    READY
+  }
+
+  private final Term term;
+  private final PairReports reports;
+  private final PairChains chains;
+  private final ChainViews views;
+  private final Map<ChainKind, Phase> phases = new EnumMap<>(ChainKind.class);
+  private final Set<ChainKind> granted = EnumSet.of(ChainKind.ALPHA);
+
+  /** The chains whose engine has stopped at a harmless fault. */
+  private final Set<ChainKind> halted = EnumSet.noneOf(ChainKind.class);
+
+  private RaisedWatermarks watermarks = RaisedWatermarks.NONE;
+  private boolean hasFailed;
+
+  /** The number of polls since the last block. */
+  private long quietPolls;
+
+  PairTerm(Term term, PairReports reports, PairChains chains, ChainViews views) {
+    this.term = term;
+    this.reports = reports;
+    this.chains = chains;
+    this.views = views;
+    try {
+      watermarks = RaisedWatermarks.of(term.environment());
+    } catch (RuntimeException failure) {
+      fail(Stop.of("signing state", failure));
+    }
+  }
+
+  Term term() {
+    return term;
+  }
+
+  PairReports reports() {
+    return reports;
+  }
+
+  RaisedWatermarks watermarks() {
+    return watermarks;
+  }
+
+  /** Lets the term work on Delta too. Returns false if it already may. */
+  boolean grantDelta() {
+    return granted.add(ChainKind.DELTA);
+  }
+
+  boolean isGranted(ChainKind kind) {
+    return granted.contains(kind);
+  }
+
+  boolean isReady(ChainKind kind) {
+    return !hasFailed && phases.get(kind) == Phase.READY;
+  }
+
+  /** Reports a failure, after which this term starts no further height. */
+  void fail(Stop why) {
+    hasFailed = true;
+    term.failed().accept(why);
+  }
+
+  void stopped(Consensus.SafetyStop stop, PairRules rules) {
+    if (rules.isObsolete()) {
+      halted.add(stop.kind());
+      PairMonitor.ignored(rules.pair(), stop.reason());
+    } else {
+      fail(new Stop(ExitCode.SAFETY_STOP, rules.pair() + ": " + stop.reason()));
+    }
+  }
+
+  /** Takes each chain as far through its phases as it can go now. */
+  void proceed(PairState state) {
+    quietPolls = 0;
+    granted.forEach(kind -> chains.find(kind).ifPresent(chain -> proceed(kind, chain, state)));
+  }
+
+  private void proceed(ChainKind kind, OpenChain chain, PairState state) {
+    if (state.isResting()) {
+      phases.put(kind, Phase.READY);
+    } else if (phases.putIfAbsent(kind, Phase.BEGUN) == null) {
+      chain.consensus().tell(new Consensus.Begin(() -> chains.opener().consensus(chain, term)));
+    }
+    if (phases.get(kind) != Phase.BEGUN || views.get(kind).isEmpty()) {
+      return;
+    }
+    if (term.tenure().isEmpty()) {
+      caughtUp(kind);
+    } else if (kind == ChainKind.ALPHA || isReady(ChainKind.ALPHA)) {
+      phases.put(kind, Phase.CATCHING_UP);
+      chain.ledger().tell(new ChainLedger.CatchUp(term.tenure().get().blocks()));
+    }
+  }
+
+  /** Makes a chain ready. Its engine first compares the newest own vote with the signing state. */
+  void caughtUp(ChainKind kind) {
+    if (hasFailed) {
+      return;
+    }
+    phases.put(kind, Phase.READY);
+    OpenChain chain = chains.get(kind);
+    OwnSignatures own = new OwnSignatures(chains.opener().environment()::holds);
+    chain.store().certified(views.get(kind).orElseThrow().signedHeight()).stream()
+        .flatMap(newest -> own.in(newest.certificate()).stream())
+        .forEach(vote -> chain.consensus().tell(new Consensus.OwnSeen(vote)));
+    chain.mempool().tell(new Mempool.SignFor(term));
+  }
+
+  /** Tells a ready chain's engine what follows from the heads. */
+  void drive(ChainKind kind, PairRules rules, boolean mayVote) {
+    OpenChain chain = chains.get(kind);
+    PairLifecycle now = rules.lifecycle();
+    if (kind == ChainKind.DELTA) {
+      now.deltaEmptyBlockInterval()
+          .map(Mempool.SetEmptyBlockInterval::new)
+          .ifPresent(chain.mempool()::tell);
+    }
+    now.membership(kind).map(Consensus.Membership::new).ifPresent(chain.consensus()::tell);
+    if (mayVote) {
+      rules.next(kind).ifPresent(chain.consensus()::tell);
+    }
+  }
+
+  /** Asks for the terminal marks that are due. {@link Consensus.Marked} confirms each. */
+  void mark(PairRules rules) {
+    for (ChainKind kind : granted) {
+      if (rules.state().isResting() || halted.contains(kind)) {
+        markWithoutEngine(kind, rules);
+      } else if (kind == ChainKind.ALPHA || isReady(kind)) {
+        chains
+            .find(kind)
+            .ifPresent(chain -> rules.earlyLimit(kind).ifPresent(chain.consensus()::tell));
+      }
+    }
+  }
+
+  /**
+   * A pair that has given up below Delta's split writes no mark there: the next start tries again.
+   */
+  private void markWithoutEngine(ChainKind kind, PairRules rules) {
+    Optional<Consensus.StopAfter> limit = rules.limit(kind);
+    try {
+      if (limit.isPresent()) {
+        chains.opener().mark(chains.get(kind), term, limit.get().height());
+      }
+      if (limit.isPresent() || rules.state().isResting()) {
+        chains.opener().consensusListener().tell(new Consensus.Marked(kind));
+      }
+    } catch (IOException | SafetyViolation failure) {
+      fail(new Stop(ExitCode.SAFETY_STOP, rules.pair() + ": " + failure.getMessage()));
+    } catch (RuntimeException failure) {
+      fail(Stop.of("signing state", failure));
+    }
+  }
+
+  /** Does the work that is due once a second, and returns the pair's next state. */
+  PairState poll(PairRules rules) {
+    rules
+        .lifecycle()
+        .missingKey()
+        .ifPresent(
+            key ->
+                LogCode.CHAIN_SIGNING_REFUSED.log(
+                    "this validator has rotated to key {}, which this node lacks. Copy its file into keys/ and restart. If you did not rotate, see docs/runbooks/stolen-key.md",
+                    key.brief()));
+
+    if (isReady(ChainKind.DELTA)) {
+      rules.earlyLimit(ChainKind.DELTA).ifPresent(chains.get(ChainKind.DELTA).consensus()::tell);
+    }
+    quietPolls++;
+    PairState next = rules.state();
+    Trust trust = chains.opener().environment().node().trust().get();
+    for (UpgradeCertificate upgrade : trust.line().certificates()) {
+      if (UpgradeCertificates.source(upgrade).equals(rules.pair())) {
+        next = leaveIfBarred(upgrade, rules) ? next.closedElsewhere() : next;
+        leaveIfChosen(upgrade, rules);
+      }
+    }
+    return next;
+  }
+
+  /**
+   * A validator that was recovered on later chains goes there. It reads these chains while peers
+   * supply them, but waits for no closing block, on which it could not vote anyway. Returns whether
+   * it has stopped waiting.
+   */
+  private boolean leaveIfBarred(UpgradeCertificate upgrade, PairRules rules) {
+    Optional<Bar> bar = watermarks.bar(rules.pair().chain(ChainKind.DELTA));
+    if (!bar.equals(Optional.of(Bar.RECOVERED_LATER))
+        || !rules.standings().leavesWhenBarred(upgrade)) {
+      return false;
+    }
+    boolean isStuck = quietPolls >= BARRED_PATIENCE_POLLS;
+    // At the split, a Yes voter is already on its way.
+    if (isStuck || (rules.hasSplit(ChainKind.ALPHA) && !rules.endsAtSplit())) {
+      reports.follow(upgrade);
+    }
+    if (isStuck && views.get(ChainKind.DELTA).isEmpty()) { // it may never get its accounts
+      reports.skipDelta();
+    }
+    return isStuck;
+  }
+
+  private void leaveIfChosen(UpgradeCertificate upgrade, PairRules rules) {
+    watermarks
+        .lastHeight(rules.pair().chain(ChainKind.ALPHA))
+        .filter(
+            mark ->
+                rules.state().alphaLimit().isEmpty() && rules.standings().hasChosen(upgrade, mark))
+        .ifPresent(mark -> reports.follow(upgrade));
+  }
+}

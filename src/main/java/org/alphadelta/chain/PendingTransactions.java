@@ -1,0 +1,277 @@
+package org.alphadelta.chain;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.ledger.Account;
+import org.alphadelta.ledger.BlockContext;
+import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
+import org.alphadelta.ledger.pool.DropReasons;
+import org.alphadelta.ledger.pool.FullPool;
+import org.alphadelta.ledger.pool.Share;
+import org.alphadelta.ledger.pool.TransactionFate;
+import org.alphadelta.ledger.pool.TransactionPool;
+import org.alphadelta.ledger.pool.TransactionPool.Check;
+import org.alphadelta.ledger.pool.TransactionPool.Source;
+import org.alphadelta.ledger.pool.TransactionTracker;
+import org.alphadelta.metrics.GaugeShare;
+import org.alphadelta.metrics.MempoolMetrics;
+import org.alphadelta.metrics.MempoolMetrics.Origin;
+import org.alphadelta.store.chain.MempoolFile;
+
+/**
+ * The state of a {@link Mempool}. It keeps the {@link TransactionPool}, its {@link
+ * TransactionTracker} and the {@link MempoolFile} in step. Each method writes its changes to the
+ * file before it returns, so before a client learns of them.
+ */
+final class PendingTransactions implements AutoCloseable {
+  private final SignatureVerifier verifier;
+  private final MonotonicClock clock;
+  private final List<TransactionFate> unsaved = new ArrayList<>();
+  private final UnpaidGossip unpaid = new UnpaidGossip();
+  private final TransactionTracker tracker;
+  private final TransactionPool pool;
+
+  /** Who pays for the last dropped transaction, and for the later ones that fall with it. */
+  private Optional<Share> debtor = Optional.empty();
+
+  private final MempoolFile file;
+  private final ChainKind kind;
+  private final MempoolMetrics metrics;
+  private final GaugeShare size;
+
+  /** Restores the transactions that clients submitted before the node last stopped. */
+  PendingTransactions(
+      ChainEnvironment environment, ChainState state, BlockContext next, Consumer<String> warning) {
+    ChainSettings settings = environment.settings();
+    this.verifier = environment.node().verifier();
+    this.clock = environment.monotonic();
+    this.kind = next.chain().kind();
+    this.metrics = environment.node().metrics().mempool();
+    this.size = metrics.opened(kind, settings.mempoolMaxTransactions());
+    this.tracker = new TransactionTracker(settings.mempoolLifetime().toMillis(), unsaved::add);
+    this.pool = new TransactionPool(settings.mempoolMaxTransactions(), state, next, this::dropped);
+    this.file =
+        new MempoolFile(
+            environment.node().disk(),
+            environment.node().home().mempool(next.chain()),
+            environment.clock());
+    for (TransactionFate fate : file.read(warning)) {
+      switch (fate) {
+        case TransactionFate.Pending pending -> restore(pending, state, environment::holds);
+        case TransactionFate.Dropped dropped -> tracker.restored(dropped, clock.millis());
+        case TransactionFate.Included included -> {}
+      }
+    }
+    expire();
+  }
+
+  private void dropped(SignedTransaction signed, Rejection reason) {
+    if (!reason.equals(DropReasons.EARLIER_DROPPED)) {
+      // An evicted transfer stays valid, so a node that has received it can still make it pay.
+      debtor =
+          tracker
+              .asOffer(signed)
+              .from()
+              .map(Source::share)
+              .filter(share -> !reason.equals(DropReasons.EVICTED));
+    }
+    debtor.ifPresent(share -> unpaid.dropped(share, clock.nanos()));
+    tracker.dropped(signed, reason, clock.millis());
+    metrics.dropped(kind, reason);
+  }
+
+  /** Counts a rejection. The public port counts its own, because it has further reasons. */
+  private Check counted(Check check, Source source) {
+    if (check instanceof Check.Refused(Rejection reason) && !Mempool.isPort(source)) {
+      metrics.rejected(kind, source.isClient() ? Origin.CLIENT : Origin.PEER, reason.code());
+    }
+    return check;
+  }
+
+  private void restore(TransactionFate.Pending before, ChainState state, Predicate<PublicKey> own) {
+    Transaction transaction = before.transaction().transaction();
+    Source source =
+        own.test(transaction.sender()) ? Mempool.OWN : withRoomFor(before.transaction());
+    Check check = pool.add(before.transaction(), source, verifier);
+    if (check instanceof Check.Applies) {
+      tracker.restored(before, source, clock.millis());
+    } else if (check instanceof Check.Refused(Rejection rejection)) {
+      boolean used = transaction.sequence() < state.account(transaction.sender()).nextSequence();
+      var dropped =
+          new TransactionFate.Dropped(before.id(), used ? DropReasons.SEQUENCE_USED : rejection);
+      tracker.restored(dropped, clock.millis());
+      unsaved.add(dropped);
+    }
+  }
+
+  /** The file does not say under which quota a transaction was accepted. */
+  private Source withRoomFor(SignedTransaction signed) {
+    return Stream.of(Mempool.PORT, Source.LOCAL)
+        .filter(source -> pool.check(signed, source) instanceof Check.Applies)
+        .findFirst()
+        .orElse(Mempool.OWN);
+  }
+
+  int size() {
+    return pool.size();
+  }
+
+  int credibleSize() {
+    return pool.credibleSize();
+  }
+
+  boolean hasTransfersOfClients() {
+    return pool.hasTransfersOfClients();
+  }
+
+  Optional<FullPool> fullness() {
+    return pool.fullness();
+  }
+
+  /** Returns those of a source's new transactions that may be gossiped at once. */
+  List<SignedTransaction> paced(List<SignedTransaction> fresh, Source source) {
+    return unpaid.isInDebt(source.share(), clock.nanos())
+            || tracker.holdsBack(source, clock.millis())
+        ? fresh.stream().filter(signed -> !signed.isTransfer()).toList()
+        : fresh;
+  }
+
+  Account available(PublicKey sender) {
+    return pool.available(sender);
+  }
+
+  Optional<Rejection> checkNonce(PublicKey sender, Bytes nonce) {
+    return pool.checkNonce(sender, nonce);
+  }
+
+  /** Runs the cheap checks. A pending transaction that a client sends again is offered again. */
+  List<Check> screen(Mempool.Batch batch) {
+    List<Check> checks = new ArrayList<>(pool.check(batch.transactions(), batch.source()));
+    for (int i = 0; i < checks.size(); i++) {
+      checks.set(i, pool.claimIfKnown(batch.transactions().get(i), batch.source(), checks.get(i)));
+      if (counted(checks.get(i), batch.source()) instanceof Check.Known
+          && batch.source().isClient()) {
+        tracker.submitted(batch.transactions().get(i), true, clock.millis());
+      }
+    }
+    save();
+    return checks;
+  }
+
+  /** Adds transactions. One that this node has signed itself gets its costly checks here. */
+  List<Check> add(Mempool.Batch batch) {
+    List<Check> checks = new ArrayList<>();
+    batch.transactions().forEach(signed -> checks.add(add(signed, batch.source())));
+    save();
+    return checks;
+  }
+
+  private Check add(SignedTransaction signed, Source source) {
+    long now = clock.millis();
+    if (!source.isClient() && tracker.hasJustExpired(signed, now)) {
+      return counted(new Check.Refused(DropReasons.EXPIRED), source);
+    }
+    Check check =
+        source.equals(Mempool.OWN)
+            ? pool.add(signed, source, verifier)
+            : pool.addVerified(signed, source);
+    if (check instanceof Check.Applies) {
+      tracker.added(signed, source, now);
+    }
+    if (source.isClient() && !(check instanceof Check.Refused)) {
+      tracker.submitted(signed, check instanceof Check.Known, now);
+    }
+    return counted(check, source);
+  }
+
+  Optional<SignedTransaction> last(PublicKey sender) {
+    return pool.last(sender);
+  }
+
+  List<SignedTransaction> candidates() {
+    List<SignedTransaction> candidates = pool.candidates();
+    save();
+    return candidates;
+  }
+
+  TransactionTracker.Offer asOffer(SignedTransaction signed) {
+    return tracker.asOffer(signed);
+  }
+
+  void advance(ChainState state, BlockContext next, List<SignedTransaction> included) {
+    included.forEach(tracker::included);
+    tracker.reached(next.height() - 1);
+    pool.advance(state, next, included);
+    save();
+  }
+
+  /** Drops the expired transactions and those that depend on them. */
+  void expire() {
+    tracker.expired(clock.millis()).forEach(signed -> pool.drop(signed, DropReasons.EXPIRED));
+    save();
+  }
+
+  void dropAll(Rejection reason) {
+    pool.dropAll(reason);
+    save();
+  }
+
+  /**
+   * Returns the transactions that are due to be offered again. If there are any, it syncs the file.
+   * A sync for every transaction would cost much of the throughput, and most are in a block sooner.
+   */
+  List<TransactionTracker.Offer> offers() {
+    List<TransactionTracker.Offer> offers = tracker.offers(clock.millis());
+    if (!offers.isEmpty()) {
+      file.sync();
+    }
+    return offers;
+  }
+
+  Iterable<SignedTransaction> all() {
+    return tracker.all();
+  }
+
+  Optional<TransactionFate> fate(Hash id) {
+    return tracker.fate(id, clock.millis());
+  }
+
+  /** Returns the dropped transactions that clients had submitted to this node. */
+  List<TransactionFate> localDrops() {
+    return tracker.local(clock.millis()).stream()
+        .filter(TransactionFate.Dropped.class::isInstance)
+        .toList();
+  }
+
+  private void save() {
+    size.set(pool.size());
+    if (unsaved.isEmpty()) {
+      return;
+    }
+    if (file.needsCompaction()) {
+      file.replace(tracker.local(clock.millis()));
+    } else {
+      file.append(unsaved);
+    }
+    unsaved.clear();
+  }
+
+  @Override
+  public void close() {
+    size.set(0);
+    file.close();
+  }
+}

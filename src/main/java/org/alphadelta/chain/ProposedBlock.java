@@ -1,0 +1,75 @@
+package org.alphadelta.chain;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.crypto.SpareCores;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockExecutor;
+import org.alphadelta.ledger.BlockExecutor.Candidate;
+import org.alphadelta.ledger.BlockRules;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.SignedTransaction;
+
+/**
+ * A proposed block whose transaction signatures are verified in small steps, so that the ledger can
+ * do other work in between. A malicious proposer can fill a block with signatures that take longer
+ * than a round to verify. Verifying them all at once would delay the block of the next round.
+ */
+final class ProposedBlock {
+  /**
+   * The number of transaction signatures that one call of {@link #checkSome} verifies. This takes a
+   * few milliseconds.
+   */
+  static final int STEP = 32;
+
+  private final Candidate candidate;
+  private final Optional<Block> block;
+  private int checked;
+
+  /** Decodes the candidate's body, unless the caller has it {@code decoded} already. */
+  ProposedBlock(Candidate candidate, Optional<Block> decoded) {
+    this.candidate = candidate;
+    this.block = decoded.or(() -> Block.CODEC.decode(candidate.body()).toOptional());
+  }
+
+  ProposedBlock(BlockExecutor.Postponed held) {
+    this.candidate = held.candidate();
+    this.block = Optional.of(held.block());
+  }
+
+  Candidate candidate() {
+    return candidate;
+  }
+
+  /** Returns whether the header follows {@code head}. If not, no signature is worth verifying. */
+  boolean follows(ChainHead head) {
+    return block.filter(b -> BlockRules.checkHeader(head, b.header()).isEmpty()).isPresent();
+  }
+
+  /**
+   * Verifies the next few signatures. Returns false once all are verified or an invalid signature
+   * is found. The verifier caches the results for the block's execution.
+   */
+  boolean checkSome(SignatureVerifier verifier) {
+    List<SignedTransaction> transactions = block.map(Block::transactions).orElse(List.of());
+    int end = Math.min(checked + STEP, transactions.size());
+    boolean valid = areSigned(transactions.subList(checked, end), verifier);
+    checked = end;
+    return valid && checked < transactions.size();
+  }
+
+  /**
+   * Validates the proposed block by executing it. Reuses the block that the constructor decoded.
+   */
+  BlockExecutor.Verdict judge(BlockExecutor executor, ChainHead head, long nowMillis) {
+    return block
+        .map(decoded -> executor.judge(candidate, decoded, head, nowMillis))
+        .orElseGet(() -> executor.judge(candidate, head, nowMillis));
+  }
+
+  /** Returns whether all transactions have valid signatures. Uses all CPU cores. */
+  static boolean areSigned(List<SignedTransaction> transactions, SignatureVerifier verifier) {
+    return SpareCores.allMatch(transactions, one -> one.verify(verifier));
+  }
+}

@@ -1,0 +1,395 @@
+package org.alphadelta.chain;
+
+
+import akka.actor.CoordinatedShutdown;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.PostStop;
+import akka.actor.typed.PreRestart;
+import akka.actor.typed.Signal;
+import akka.actor.typed.SupervisorStrategy;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.TimerScheduler;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.ledger.BlockStore;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.SplitProof;
+import org.alphadelta.ledger.StateSnapshot;
+import org.alphadelta.ledger.sync.PairSnapshot;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.runtime.LocalMessage;
+import org.alphadelta.runtime.OpenStores;
+import org.alphadelta.runtime.WithTimers;
+import org.alphadelta.store.chain.InheritanceFiles;
+import org.alphadelta.store.chain.SnapshotFiles;
+import org.alphadelta.store.chain.StateFiles;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.FreeSpaceCheck;
+import org.alphadelta.store.disk.StoreDamage;
+
+/**
+ * Periodically writes a snapshot of the Alpha and Delta states, from which new nodes can start.
+ * This actor may block, and shares nothing with consensus except the stores.
+ *
+ * <p>A snapshot is due when Alpha has passed a multiple of the configured interval since the last
+ * one. It is written as soon as a Delta block refers to that Alpha height or a later height. On a
+ * node that prunes blocks, Delta's multiples count too, because Delta may grow much faster than
+ * Alpha. A child actor writes, for as long as it takes, while both states are held in their stores.
+ *
+ * <p>The actor also writes the validator changes for joining nodes, and the accounts that cross an
+ * upgrade ({@link InheritedTrees}). It cuts those into chunks only when a peer asks for them, and
+ * only once, so that peers cannot make the node repeat the work.
+ */
+final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Command> {
+  sealed interface Command extends LocalMessage {}
+
+  /** A chain has a new head. */
+  record Advanced(ChainKind kind, ChainLedger.View view) implements Command {}
+
+  private record InheritanceDue(InheritedTrees.Tree tree, boolean isRequested) implements Command {}
+
+  /** The child that writes a snapshot has stopped. */
+  private record Written() implements Command {}
+
+  /** A head whose state the store keeps until it is released. */
+  private record Held(ChainLedger.View view, BlockStore.Hold hold) {
+    static Optional<Held> of(ChainLedger.View view) {
+      return view.store().hold(view.height()).map(hold -> new Held(view, hold));
+    }
+
+    long height() {
+      return view.height();
+    }
+
+    /** A joiner needs the snapshot's block, its proof and all later blocks. */
+    boolean isPruned() {
+      return view.store().pruned() >= height();
+    }
+  }
+
+  /** Ends a write that cannot be finished now. A later one may succeed. */
+  private static final class Abandoned extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    Abandoned(String reason) {
+      super(reason);
+    }
+  }
+
+  /** The pause before inherited accounts are written again after a failure. */
+  private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
+
+  /**
+   * The disk space, in MiB, that must stay free while a snapshot is written. Otherwise the snapshot
+   * is abandoned, because a full disk would stop the node.
+   */
+  private static final int SPARE_MIB = 512;
+
+  /**
+   * How many Alpha blocks a pending snapshot waits for Delta before a newer snapshot may replace
+   * it. The wait is needed because a snapshot of an Alpha height can be written only once a Delta
+   * block refers to that height or a later one.
+   */
+  private static final int ANCHOR_LAG = 10;
+
+  /**
+   * Ensures that only one snapshot is written at a time, even when the node runs both old and new
+   * chains after an upgrade. Finishing a snapshot deletes all chunk files that no snapshot refers
+   * to, which would include the chunks of another unfinished snapshot.
+   */
+  private static final Object ONE_AT_A_TIME = new Object();
+
+  private static final String PRUNED =
+      "its blocks were pruned before it was written; raise adn.ledger.keep-blocks";
+
+  private final GenesisPairId pair;
+  private final long every;
+  private final boolean prunes;
+  private final SnapshotFiles files;
+  private final FreeSpaceCheck room;
+  private final ActorRef<ChainLedger.Reported> reports;
+  private final CoordinatedShutdown shutdown;
+  private final TimerScheduler<Command> timers;
+  private final InheritedTrees inherited = new InheritedTrees();
+  private final InheritanceFiles inheritances;
+  private final OpenStores stores;
+
+  /** For each chain, the height of the newest change that peers are offered. */
+  private final Map<ChainKind, Long> offeredChanges = new EnumMap<>(ChainKind.class);
+
+  private Optional<ChainLedger.View> newestAlpha = Optional.empty();
+
+  /**
+   * The Alpha state for the next snapshot, held until Delta has caught up with it. Empty if no
+   * snapshot is due.
+   */
+  private Optional<Held> due = Optional.empty();
+
+  /** For each chain, the height of the last snapshot that was offered or attempted. */
+  private final Map<ChainKind, Long> lastHeights = new EnumMap<>(ChainKind.class);
+
+  private boolean isWriting;
+
+  /**
+   * Creates the actor. It restarts after a failure, because a failed snapshot must not stop the
+   * validator or prevent later snapshots.
+   */
+  static Behavior<Command> create(
+      GenesisPairId pair, ChainEnvironment environment, ActorRef<ChainLedger.Reported> reports) {
+    return Behaviors.supervise(
+            WithTimers.<Command>setup(
+                (context, timers) ->
+                    new SnapshotWriter(context, timers, pair, environment, reports)))
+        .onFailure(SupervisorStrategy.restart());
+  }
+
+  private SnapshotWriter(
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers,
+      GenesisPairId pair,
+      ChainEnvironment environment,
+      ActorRef<ChainLedger.Reported> reports) {
+    super(context);
+    this.timers = timers;
+    this.inheritances = new InheritanceFiles(environment.node().disk(), environment.node().home());
+    this.stores = environment.node().stores();
+    this.pair = pair;
+    this.every = environment.settings().retention().snapshots();
+    this.prunes = environment.settings().retention().blocks() > 0;
+    this.files = new SnapshotFiles(environment.node().disk(), environment.node().home());
+    this.room = new FreeSpaceCheck(environment.node().home().state(), SPARE_MIB);
+    this.reports = reports;
+    this.shutdown = CoordinatedShutdown.get(context.getSystem());
+    files
+        .newest(pair)
+        .ifPresent(
+            offered -> {
+              for (ChainKind kind : ChainKind.values()) {
+                lastHeights.put(kind, offered.of(kind).header().height());
+              }
+            });
+  }
+
+  @Override
+  public Behavior<Command> onSignal(Signal signal) {
+    if (signal instanceof PreRestart || signal instanceof PostStop) {
+      replaceDue(Optional.empty());
+    }
+    return this;
+  }
+
+  @Override
+  public Behavior<Command> onMessage(Command command) {
+    return switch (command) {
+      case Advanced now -> advanced(now);
+      case InheritanceDue inheritance -> offer(inheritance);
+      case Written done -> {
+        isWriting = false;
+        yield this;
+      }
+    };
+  }
+
+  private Behavior<Command> advanced(Advanced now) {
+    inherited.advanced(now.kind(), now.view()).forEach(this::offer);
+    ChainHead head = now.view().head();
+    offerChanges(now.view());
+    boolean possible = every > 0 && head.height() > 0 && !head.concluded();
+    boolean passed =
+        possible
+            && !isWriting
+            && head.height() / every > lastHeights.getOrDefault(head.kind(), 0L) / every;
+    switch (now.kind()) {
+      case ALPHA -> {
+        newestAlpha = Optional.of(now.view()).filter(view -> possible);
+        if (passed && !isAwaited(head)) {
+          replaceDue(Held.of(now.view()));
+        }
+      }
+      case DELTA -> {
+        if (passed && prunes && due.isEmpty()) {
+          replaceDue(newestAlpha.flatMap(Held::of));
+        }
+        long anchor = head.anchor().map(Anchor::height).orElse(0L);
+        if (!possible) {
+          replaceDue(Optional.empty());
+        } else if (due.filter(alpha -> alpha.height() <= anchor).isPresent()) {
+          Held.of(now.view()).ifPresent(this::startWriting);
+        }
+      }
+    }
+    return this;
+  }
+
+  private void replaceDue(Optional<Held> next) {
+    due.ifPresent(old -> old.hold().release());
+    next.ifPresent(alpha -> lastHeights.put(ChainKind.ALPHA, alpha.height()));
+    due = next;
+  }
+
+  private void startWriting(Held delta) {
+    Held alpha = due.orElseThrow();
+    due = Optional.empty();
+    lastHeights.put(ChainKind.DELTA, delta.height());
+    isWriting = true;
+    Behavior<Void> writing =
+        Behaviors.setup(
+            child -> {
+              try {
+                synchronized (ONE_AT_A_TIME) {
+                  write(alpha, delta);
+                }
+              } finally {
+                alpha.hold().release();
+                delta.hold().release();
+              }
+              return Behaviors.stopped();
+            });
+    getContext()
+        .watchWith(
+            getContext().spawnAnonymous(writing, DispatcherSelector.blocking()), new Written());
+  }
+
+  /**
+   * Writes each validator change at once, not only with the next snapshot. A joining node then
+   * learns that keys have left, and refuses the snapshots that those keys sign.
+   */
+  private void offerChanges(ChainLedger.View view) {
+    ChainHead head = view.head();
+    long last = head.committees().lastChange();
+    if (offeredChanges.getOrDefault(head.kind(), 0L) == last) {
+      return;
+    }
+    try {
+      files.changes().write(head.chain(), view.store().changes(), view.store().split());
+      offeredChanges.put(head.kind(), last);
+    } catch (IllegalArgumentException | StoreDamage | DiskFailure unfinished) {
+      LogCode.STORAGE_SNAPSHOT_SKIPPED.log(
+          "cannot write the validator changes of {}: {}", head.chain(), unfinished.getMessage());
+    }
+  }
+
+  private void offer(InheritedTrees.Tree tree) {
+    ActorRef<Command> self = getContext().getSelf();
+    stores.onRequest(tree.proof().root(), () -> self.tell(new InheritanceDue(tree, true)));
+    offer(new InheritanceDue(tree, false));
+  }
+
+  /**
+   * Writes the proof of inherited accounts, and their chunks if those are requested and missing.
+   */
+  private Behavior<Command> offer(InheritanceDue inheritance) {
+    InheritedTrees.Tree tree = inheritance.tree();
+    StateFiles trees = inheritances.trees();
+    try {
+      inheritances.offer(tree.heir(), tree.proof());
+      if (inheritance.isRequested()) {
+        synchronized (ONE_AT_A_TIME) {
+          trees.keepInherited(tree.proof().root());
+          if (!trees.holds(tree.proof().root())) {
+            StateFiles.writing(
+                () -> trees.write(tree.accounts(), this::requireRunningAndFreeSpace));
+            LogCode.STORAGE_INHERITANCE_WRITTEN.log(
+                "wrote the accounts that {} inherits", tree.heir());
+          }
+        }
+      }
+    } catch (Abandoned | IllegalArgumentException | DiskFailure unfinished) {
+      LogCode.STORAGE_INHERITANCE_POSTPONED.log(
+          "cannot write the accounts that {} inherits yet: {}",
+          tree.heir(),
+          unfinished.getMessage());
+      timers.startSingleTimer(
+          List.of(tree.heir(), inheritance.isRequested()), inheritance, RETRY_DELAY);
+    }
+    return this;
+  }
+
+  /**
+   * Returns whether a pending snapshot should be kept, although a newer Alpha height is due for a
+   * snapshot. A snapshot is written only once Delta has caught up with its Alpha height. Delta
+   * always lags a little, so it might never catch up if that height were raised every time.
+   */
+  private boolean isAwaited(ChainHead alpha) {
+    return due.filter(earlier -> alpha.height() - earlier.height() < ANCHOR_LAG).isPresent();
+  }
+
+  /** Runs in the child, so it touches none of this actor's variables. */
+  private void write(Held alpha, Held delta) {
+    try {
+      PairSnapshot snapshot = new PairSnapshot(snapshot(alpha.view()), snapshot(delta.view()));
+      files.prepare(pair, snapshot);
+      StateFiles.writing(
+          () -> {
+            write(alpha.view().state());
+            write(delta.view().state());
+            if (alpha.isPruned() || delta.isPruned()) {
+              throw new Abandoned(PRUNED);
+            }
+            files.offer(pair, snapshot);
+          });
+      report(Optional.empty());
+      LogCode.STORAGE_SNAPSHOT_WRITTEN.log(
+          "snapshot written: alpha {}, delta {}", alpha.height(), delta.height());
+    } catch (Abandoned
+        | IllegalArgumentException
+        | IllegalStateException
+        | DiskFailure unfinished) {
+      report(Optional.of(String.valueOf(unfinished.getMessage())));
+      LogCode.STORAGE_SNAPSHOT_SKIPPED.log(
+          "skipped the snapshot at alpha height {}: {}", alpha.height(), unfinished.getMessage());
+      files.giveUp(
+          pair,
+          Stream.of(alpha, delta)
+              .flatMap(held -> held.view().state().trees().stream())
+              .map(tree -> tree.root().hash())
+              .toList());
+    }
+  }
+
+  private void report(Optional<String> failure) {
+    reports.tell(
+        new ChainLedger.Reported(ChainKind.ALPHA, new ChainTrouble.SnapshotEnded(failure)));
+  }
+
+  private static StateSnapshot snapshot(ChainLedger.View view) {
+    CertifiedBlock block = view.certified(view.height()).orElseThrow(() -> new Abandoned(PRUNED));
+    Optional<SplitProof> split =
+        view.head().split().isEmpty() ? Optional.empty() : view.store().split();
+    if (split.isPresent() != view.head().split().isPresent()) {
+      throw new Abandoned("the store has no proof of the committee split");
+    }
+    return StateSnapshot.of(block, view.state(), split, view.head().ancestors());
+  }
+
+  private void write(ChainState state) {
+    state.trees().forEach(tree -> files.trees().write(tree, this::requireRunningAndFreeSpace));
+  }
+
+  /**
+   * Aborts the snapshot if the disk is nearly full or the node is stopping. A long snapshot would
+   * delay a restart, because the block stores cannot be reopened until this actor has stopped.
+   */
+  private void requireRunningAndFreeSpace() {
+    if (shutdown.getShutdownReason().isPresent()) {
+      throw new Abandoned("the node is stopping");
+    }
+    Optional<String> full = room.warning();
+    if (full.isPresent()) {
+      throw new Abandoned(full.get());
+    }
+  }
+}

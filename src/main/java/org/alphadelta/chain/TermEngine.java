@@ -1,0 +1,361 @@
+package org.alphadelta.chain;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.TimerScheduler;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.chain.Consensus.Answered;
+import org.alphadelta.chain.Consensus.Blocks;
+import org.alphadelta.chain.Consensus.Bodies;
+import org.alphadelta.chain.Consensus.Command;
+import org.alphadelta.chain.Consensus.Elapsed;
+import org.alphadelta.chain.Consensus.EvidenceFound;
+import org.alphadelta.chain.Consensus.Gathered;
+import org.alphadelta.chain.Consensus.Marked;
+import org.alphadelta.chain.Consensus.Matched;
+import org.alphadelta.chain.Consensus.Membership;
+import org.alphadelta.chain.Consensus.Notification;
+import org.alphadelta.chain.Consensus.OwnSeen;
+import org.alphadelta.chain.Consensus.Progress;
+import org.alphadelta.chain.Consensus.SafetyStop;
+import org.alphadelta.chain.Consensus.Settled;
+import org.alphadelta.chain.Consensus.Setup;
+import org.alphadelta.chain.Consensus.SignerDue;
+import org.alphadelta.chain.Consensus.Start;
+import org.alphadelta.chain.Consensus.StopAfter;
+import org.alphadelta.consensus.engine.Effect;
+import org.alphadelta.consensus.engine.Engine;
+import org.alphadelta.consensus.engine.EngineInput;
+import org.alphadelta.consensus.engine.PeerIdentity;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.round.Timeout;
+import org.alphadelta.consensus.round.TimeoutKind;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockExecutor;
+import org.alphadelta.ledger.pool.CompactBlock;
+import org.alphadelta.ledger.pool.PartialBlock;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.metrics.ChainMetrics;
+import org.alphadelta.metrics.RoundTimer;
+import org.alphadelta.metrics.SignatureTally;
+import org.alphadelta.p2p.PeerConnection;
+import org.alphadelta.signer.ChainChannel;
+import org.alphadelta.wire.CompactMessage;
+import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.PeerMessage;
+
+/**
+ * One term's {@link Engine} for a chain, with all that must not outlive the term. It feeds peer
+ * messages, timeouts and validation results to the engine, and performs its effects. It runs inside
+ * {@link Consensus}.
+ */
+final class TermEngine {
+  private final ChainKind kind;
+  private final Engine engine;
+  private final Optional<ChainChannel> signer;
+  private final Blocks blocks;
+  private final Bodies bodies;
+  private final BlockRebuilder rebuilder = new BlockRebuilder(new Rebuilding());
+  private final SignatureTally signatures;
+  private final RoundTimer rounds;
+  private final ActorRef<Notification> pair;
+  private final TimerScheduler<Command> timers;
+  private final ConsensusPeers peers;
+  private final ActorRef<Mempool.Gathered> gathered;
+  private final ActorRef<ChainLedger.Answer> answers;
+  private final ActorRef<Mempool.Matched> matched;
+  private final Runnable closeFiles;
+  private long firstHeight;
+  private long working;
+
+  /** Whether this is Alpha on a cluster's holder, and no vote has been possible yet. */
+  private boolean takingOver;
+
+  /** The committee of the height {@link #working}. */
+  private Committee committee = Committee.EMPTY;
+
+  TermEngine(
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers,
+      Setup setup,
+      ConsensusPeers peers,
+      ActorRef<Notification> pair) {
+    this.closeFiles = setup.closeFiles();
+    this.engine = setup.engine();
+    this.signer = setup.signer();
+    this.kind = engine.chain().kind();
+    this.blocks = setup.blocks();
+    this.bodies = setup.bodies();
+    this.peers = peers;
+    this.signatures = setup.signatures();
+    this.rounds = setup.rounds();
+    this.takingOver = setup.holdsSeat() && kind == ChainKind.ALPHA;
+    this.pair = pair;
+    this.timers = timers;
+    this.gathered = context.messageAdapter(Mempool.Gathered.class, Gathered::new);
+    this.matched = context.messageAdapter(Mempool.Matched.class, Matched::new);
+    this.answers = context.messageAdapter(ChainLedger.Answer.class, Answered::new);
+    ActorRef<Command> self = context.getSelf();
+    signer.ifPresent(channel -> channel.onAnswer(() -> self.tell(new SignerDue())));
+  }
+
+  void handle(Consensus.Input input) {
+    switch (input) {
+      case Start start -> start(start);
+      case StopAfter stop -> run(new EngineInput.StopAfter(stop.height()));
+      case OwnSeen seen -> run(new EngineInput.SeeOwn(seen.vote()));
+      case Settled settled -> settled(settled.height());
+      case Gathered(Mempool.Gathered(long height, int round, var candidates, var recent)) -> {
+        bodies.sender().attach(recent);
+        blocks.ledger().tell(new ChainLedger.Build(height, round, candidates, answers));
+      }
+      case Matched(Mempool.Matched(PartialBlock block)) -> rebuilder.matched(block);
+      case Answered(ChainLedger.Answer answer) -> onAnswer(answer);
+      case Membership membership -> run(membership.keys());
+      case SignerDue due -> run(new EngineInput.AskSigner());
+      case Elapsed elapsed -> run(new EngineInput.Elapse(elapsed.timeout()));
+    }
+  }
+
+  void close() {
+    signer.ifPresent(channel -> channel.onAnswer(() -> {})); // the channel outlives the term
+    closeFiles.run();
+  }
+
+  Progress progress(Set<PublicKey> validators) {
+    signatures.tick();
+    int round = engine.view().map(v -> v.round().orElse(v.exchanging() ? -1 : 0)).orElse(0);
+    return new Progress(
+        round, validators, engine.awaitedVoters(), signatures.ownHeight(), signatures.takeVoters());
+  }
+
+  private void start(Start start) {
+    if (start.height() > working) {
+      firstHeight = working == 0 ? start.height() : firstHeight;
+      working = start.height();
+      committee = start.committee();
+      bodies.sender().heightEnded();
+      bodies.held().start(working);
+      rebuilder.start(working);
+      signatures.started(working, start.committee());
+      run(
+          new EngineInput.StartHeight(
+              start.height(), start.committee(), blocks.heights().nowMillis()));
+    }
+  }
+
+  private void onAnswer(ChainLedger.Answer answer) {
+    switch (answer) {
+      case ChainLedger.Built built -> {
+        bodies.held().keep(built.block(), built.body());
+        run(
+            new EngineInput.ValueBuilt(
+                built.height(), built.round(), built.block().hash(), built.body()));
+      }
+      case ChainLedger.Validated validated -> validated(validated);
+    }
+  }
+
+  private void validated(ChainLedger.Validated validated) {
+    validated
+        .refusal()
+        .ifPresent(
+            reason ->
+                LogCode.CHAIN_BLOCK_REJECTED.log(
+                    "{} at height {}: rejected the proposed block {}: {}",
+                    kind,
+                    validated.height(),
+                    validated.id().brief(),
+                    reason.sentence()));
+    run(new EngineInput.ValueValidated(validated.height(), validated.id(), validated.refusal()));
+  }
+
+  private void settled(long height) {
+    if (working > 0 && height >= working) {
+      signatures.settled(working);
+      run(new EngineInput.HeightSynced(height));
+    }
+  }
+
+  void onEvent(PeerConnection.Event event) {
+    PeerConnection connection = event.connection();
+    switch (event) {
+      case PeerConnection.Opened opened -> run(new EngineInput.MeetPeer(peer(connection)));
+      case PeerConnection.Closed closed -> run(new EngineInput.ForgetPeer(connection.name()));
+      case PeerConnection.Received received -> {
+        if (received.message() instanceof PeerMessage.ConsensusFrame frame) {
+          connection.memberKeys().forEach(sender -> signatures.sent(sender, frame.message()));
+          run(new EngineInput.Receive(peer(connection), frame.message()));
+        } else if (received.message() instanceof CompactMessage message) {
+          onCompact(connection, message);
+        }
+      }
+    }
+  }
+
+  private void onCompact(PeerConnection from, CompactMessage message) {
+    List<PublicKey> keys = from.memberKeys();
+    if (keys.isEmpty()) {
+      return;
+    }
+    switch (message) {
+      case CompactMessage.CompactBody body -> rebuilder.offered(keys, body.block());
+      case CompactMessage.MissingRequest request ->
+          from.send(request.answer(bodies.held().serve(request.value(), keys.getFirst())));
+      case CompactMessage.MissingResponse response ->
+          rebuilder.supplied(keys, response.value(), response.transactions());
+    }
+  }
+
+  private final class Rebuilding implements BlockRebuilder.Output {
+    private static final PeerIdentity NO_PEER = new PeerIdentity("mempool", Optional.empty());
+
+    @Override
+    public List<PublicKey> dueProposers(long height) {
+      return engine.dueProposers(height);
+    }
+
+    @Override
+    public boolean lacks(Hash value) {
+      return engine.lacks(value);
+    }
+
+    @Override
+    public void match(CompactBlock compact) {
+      blocks.mempool().tell(new Mempool.Match(compact, matched));
+    }
+
+    @Override
+    public void askMissing(PublicKey holder, PartialBlock block) {
+      PeerConnection.broadcast(
+          peers.awaitHolder(holder), CompactMessage.MissingRequest.of(kind, block));
+    }
+
+    @Override
+    public void askWhole(PublicKey holder, Hash value) {
+      peers.send(peers.awaitHolder(holder), new ConsensusMessage.ValueRequest(working, value));
+    }
+
+    @Override
+    public void rebuilt(Block block) {
+      if (!engine.lacks(block.hash())) {
+        return;
+      }
+      Bytes body = block.canonical();
+      bodies.held().keep(block, body);
+      run(
+          new EngineInput.Receive(
+              NO_PEER, new ConsensusMessage.ValueResponse(working, block.hash(), body)));
+    }
+
+    @Override
+    public void count(ChainMetrics.Rebuild result) {
+      bodies.metrics().rebuilt(kind, result);
+    }
+  }
+
+  /** Names a peer by the key that it has at the current height, if it has one there. */
+  private PeerIdentity peer(PeerConnection connection) {
+    return new PeerIdentity(
+        connection.name(),
+        connection.keyIn(committee).or(connection::member).or(connection.standing()::departedKey));
+  }
+
+  private void run(EngineInput input) {
+    engine.handle(input).forEach(this::perform);
+    engine.view().ifPresent(this::follow);
+    if (engine.awaitsSigner() && !timers.isTimerActive(new SignerDue())) {
+      timers.startSingleTimer(new SignerDue(), Consensus.SIGNER_POLL);
+    }
+  }
+
+  private void follow(Engine.View view) {
+    if (takingOver && engine.canVote()) {
+      takingOver = false;
+      LogCode.SEAT_CAN_VOTE
+          .with("height", view.height())
+          .log("this machine can vote on Alpha from height {}", view.height());
+    }
+    rounds.update(view);
+    peers.awaitProposer(view.height(), view.round().orElse(0), committee);
+  }
+
+  private void perform(Effect effect) {
+    switch (effect) {
+      case Effect.Broadcast broadcast -> {
+        peers.broadcast(broadcast.message(), committee, bodies);
+        signatures.broadcast(broadcast.message());
+        if (broadcast.message() instanceof ConsensusMessage.VoteMessage(SignedVote own)) {
+          blocks.heights().voted(engine.chain(), new OwnMessage.OfVote(own).position());
+        }
+      }
+      case Effect.Send send ->
+          peers.find(send.to()).ifPresent(to -> peers.send(List.of(to), send.message()));
+      case Effect.RequestBody request ->
+          rebuilder.request(request.message().value(), request.holder());
+      case Effect.Schedule schedule ->
+          timers.startSingleTimer(
+              schedule.timeout(),
+              new Elapsed(schedule.timeout()),
+              Duration.ofMillis(remainingMillis(schedule)));
+      case Effect.BuildBlock build ->
+          blocks
+              .mempool()
+              .tell(new Mempool.Gather(build.height(), build.round(), build.mayWait(), gathered));
+      case Effect.ValidateBlock judge -> validate(judge);
+      case Effect.Decided decided -> {
+        timers.cancelAll();
+        bodies.sender().heightEnded();
+        signer.ifPresent(channel -> channel.decided(decided.certificate()));
+        blocks.ledger().tell(new ChainLedger.Decided(decided.body(), decided.certificate()));
+        signatures.decided(decided.certificate());
+      }
+      case Effect.Marked marked -> pair.tell(new Marked(kind));
+      case Effect.EvidenceFound found -> pair.tell(new EvidenceFound(kind, found.evidence()));
+      case Effect.PeerRefused refused ->
+          peers
+              .find(refused.peer())
+              .ifPresent(peer -> peer.close(GoodbyeReason.MISBEHAVED, refused.reason().sentence()));
+      case Effect.SigningRefused refused ->
+          LogCode.CHAIN_SIGNING_REFUSED.log("refused to sign: {}", refused.reason().sentence());
+      case Effect.Withheld withheld ->
+          LogCode.CHAIN_MESSAGE_WITHHELD.log(
+              "withheld a message from the remote signer: {}", withheld.reason().sentence());
+      case Effect.SafetyStop stop -> pair.tell(new SafetyStop(kind, stop.reason()));
+    }
+  }
+
+  /**
+   * The pause before a height counts from the moment at which this process had the previous block.
+   * A machine that takes over signing has already waited for part of it as a standby.
+   */
+  private long remainingMillis(Effect.Schedule schedule) {
+    Timeout timeout = schedule.timeout();
+    long waited =
+        timeout.kind() == TimeoutKind.PAUSE && timeout.height() == firstHeight
+            ? blocks.heights().ageMillis(engine.chain(), timeout.height() - 1)
+            : 0;
+    return Math.max(0, schedule.millis() - waited);
+  }
+
+  private void validate(Effect.ValidateBlock block) {
+    rebuilder.arrived(block.value());
+    var candidate =
+        new BlockExecutor.Candidate(block.height(), block.value(), block.body(), block.fresh());
+    blocks
+        .ledger()
+        .tell(
+            new ChainLedger.Validate(
+                candidate, bodies.held().decode(block.value(), block.body()), answers));
+  }
+}

@@ -1,0 +1,314 @@
+package org.alphadelta.chain;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.TransactionRules;
+import org.alphadelta.ledger.pool.CostlyCheck;
+import org.alphadelta.ledger.pool.TransactionPool.Check;
+import org.alphadelta.metrics.MempoolMetrics;
+import org.alphadelta.p2p.PeerConnection;
+import org.alphadelta.runtime.CommandResult;
+import org.alphadelta.runtime.LocalMessage;
+import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.runtime.SignatureChecks;
+import org.alphadelta.wire.Limits;
+import org.alphadelta.wire.PeerMessage.TransactionGossip;
+
+/**
+ * Passes transactions from peers and from the public HTTP port to the {@link Mempool}. {@link
+ * GossipSender} gossips those that the mempool has accepted.
+ *
+ * <p>Each batch goes through three steps. First the mempool screens it, which means running the
+ * cheap checks. Then {@link SignatureChecks} runs the {@link CostlyCheck}s of the transactions that
+ * passed: first the signature, then a proposal's terms and keys. A peer whose transaction fails
+ * them is disconnected. Finally the mempool adds the valid transactions. The mempool gets only one
+ * small screening request at a time, so untrusted peers cannot keep it too busy to supply
+ * transactions for the next block.
+ *
+ * <p>Senders are served round-robin. Batches from the same sender are handled in order, because a
+ * transaction may depend on an earlier transaction.
+ */
+public final class TransactionRelay extends AbstractOnMessageBehavior<TransactionRelay.Command> {
+
+  public sealed interface Command extends LocalMessage {}
+
+  /**
+   * Submits a signed transaction from the public port. The reply says whether it was accepted.
+   *
+   * @param isLocal whether the client is a program on this machine that does not relay for others
+   */
+  public record Submit(
+      SignedTransaction transaction, boolean isLocal, ActorRef<CommandResult> replyTo)
+      implements Command {}
+
+  /**
+   * Submits a local client's transactions. The reply has their results in order. It ends after the
+   * first one that fails a costly check, because the later ones were screened as if that one were
+   * valid.
+   */
+  public record SubmitLocal(
+      List<SignedTransaction> transactions, ActorRef<List<CommandResult>> replyTo)
+      implements Command {}
+
+  record Event(PeerConnection.Event event) implements Command {}
+
+  private record Screened(Mempool.Screened result) implements Command {}
+
+  /** The mempool has received the valid transactions of this batch. */
+  private record Handled(TransactionBatch batch) implements Command {}
+
+  private record News(Mempool.News news) implements Command {}
+
+  /** The last repeated offer to a peer has been written to its socket. */
+  record Offered(PeerConnection peer) implements Command {}
+
+  record GossipDue() implements Command {}
+
+  /** Runs a task after a delay. */
+  interface Timer {
+    /**
+     * The JDK's timer. Akka's would take 10 to 20 ms for a delay of 4 ms, because it ticks every 10
+     * ms, and faster ticks would keep an idle node busy.
+     */
+    Timer PRECISE =
+        (delay, task) ->
+            CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
+                .execute(task);
+
+    void after(Duration delay, Runnable task);
+  }
+
+  private final ChainId chain;
+  private final ActorRef<Mempool.Command> mempool;
+  private final SignatureChecks checks;
+  private final MempoolMetrics metrics;
+  private final GossipSender sender;
+  private final ActorRef<Mempool.Screened> screened;
+  private final Map<String, Deque<TransactionBatch>> queues = new LinkedHashMap<>();
+
+  /**
+   * The batches that are waiting for the mempool's preliminary check, which comes before signature
+   * verification.
+   */
+  private final Deque<TransactionBatch> due = new ArrayDeque<>();
+
+  /** The batches that were sent to the mempool for its preliminary check and have no result yet. */
+  private final List<TransactionBatch> asked = new ArrayList<>();
+
+  static Behavior<Command> create(
+      ChainId chain, ActorRef<Mempool.Command> mempool, NodeEnvironment node, Timer timer) {
+    return Behaviors.setup(context -> new TransactionRelay(context, timer, chain, mempool, node));
+  }
+
+  private TransactionRelay(
+      ActorContext<Command> context,
+      Timer timer,
+      ChainId chain,
+      ActorRef<Mempool.Command> mempool,
+      NodeEnvironment node) {
+    super(context);
+    this.chain = chain;
+    this.mempool = mempool;
+    this.checks = node.checks();
+    this.metrics = node.metrics().mempool();
+    this.sender = new GossipSender(context.getSelf(), timer);
+    this.screened = context.messageAdapter(Mempool.Screened.class, Screened::new);
+    mempool.tell(new Mempool.Listen(context.messageAdapter(Mempool.News.class, News::new)));
+  }
+
+  @Override
+  public Behavior<Command> onMessage(Command command) {
+    switch (command) {
+      case Submit(SignedTransaction transaction, boolean isLocal, var replyTo) ->
+          take(
+              new TransactionBatch.Submitted(
+                  List.of(transaction), isLocal, results -> replyTo.tell(results.getFirst())));
+      case SubmitLocal(List<SignedTransaction> transactions, var replyTo) ->
+          take(new TransactionBatch.Submitted(transactions, true, replyTo::tell));
+      case Event event -> onEvent(event.event());
+      case Screened(Mempool.Screened result) -> screened(result.checks());
+      case Handled(TransactionBatch batch) -> done(batch);
+      case News(Mempool.News news) -> sender.onNews(news);
+      case Offered(PeerConnection peer) -> sender.offerWritten(peer);
+      case GossipDue gossipDue -> sender.intervalEnded();
+    }
+    return this;
+  }
+
+  private void onEvent(PeerConnection.Event event) {
+    PeerConnection connection = event.connection();
+    switch (event) {
+      case PeerConnection.Opened opened -> {
+        sender.opened(connection);
+        if (GossipRoutes.receivesGossip(connection)) {
+          mempool.tell(new Mempool.AskBacklog(TransactionBatch.sourceOf(connection)));
+        }
+      }
+      case PeerConnection.Closed closed -> {
+        sender.closed(connection);
+        Optional.ofNullable(queues.get(connection.name())).ifPresent(TransactionRelay::keepFirst);
+      }
+      case PeerConnection.Received received -> {
+        if (received.message() instanceof TransactionGossip gossip) {
+          gossiped(
+              new TransactionBatch.Gossiped(
+                  List.of(received),
+                  gossip.transactions().stream()
+                      .filter(t -> t.transaction().chain().kind() == chain.kind())
+                      .toList()));
+        }
+      }
+    }
+  }
+
+  /** Queues a peer's transactions, unless one of them could never be valid on this chain. */
+  private void gossiped(TransactionBatch batch) {
+    Optional<Rejection> misdirected =
+        batch.transactions().stream()
+            .flatMap(signed -> TransactionRules.checkChain(signed.transaction(), chain).stream())
+            .findFirst();
+    if (misdirected.isPresent()) {
+      invalid(batch, misdirected.get());
+      batch.done();
+    } else {
+      take(batch);
+    }
+  }
+
+  /** Reports a gossiped transaction that can never be valid. It may be called on any thread. */
+  private void invalid(TransactionBatch batch, Rejection reason) {
+    if (batch instanceof TransactionBatch.Gossiped gossiped) {
+      metrics.rejected(chain.kind(), MempoolMetrics.Origin.PEER, reason.code());
+      gossiped.invalid(reason);
+    }
+  }
+
+  /** Drops the queued batches of a disconnected peer, except the batch that is in progress. */
+  private static void keepFirst(Deque<TransactionBatch> queue) {
+    while (queue.size() > 1) {
+      queue.removeLast().done();
+    }
+  }
+
+  /**
+   * Queues a batch. Gossip that waits behind the batch in progress is joined, so a busy node takes
+   * fewer and larger batches through the three steps.
+   */
+  private void take(TransactionBatch batch) {
+    Deque<TransactionBatch> queue =
+        queues.computeIfAbsent(batch.queue(), key -> new ArrayDeque<>());
+    if (queue.isEmpty()) {
+      queue.add(batch);
+      screen(batch);
+    } else if (queue.size() > 1
+        && queue.getLast() instanceof TransactionBatch.Gossiped waiting
+        && batch instanceof TransactionBatch.Gossiped next) {
+      Optional<TransactionBatch.Gossiped> joined = waiting.joinedWith(next);
+      joined.ifPresent(both -> queue.removeLast());
+      queue.add(joined.orElse(next));
+    } else {
+      queue.add(batch);
+    }
+  }
+
+  private void screen(TransactionBatch batch) {
+    due.add(batch);
+    ask();
+  }
+
+  /**
+   * Sends the next waiting batches to the mempool for a preliminary check without signatures. One
+   * request holds about as many transactions as one gossip message. Does nothing while an earlier
+   * request is unanswered.
+   */
+  private void ask() {
+    if (!asked.isEmpty() || due.isEmpty()) {
+      return;
+    }
+    List<Mempool.Batch> batches = new ArrayList<>();
+    int room = Limits.MAX_GOSSIPED_TRANSACTIONS;
+    do {
+      TransactionBatch next = due.remove();
+      asked.add(next);
+      batches.add(new Mempool.Batch(next.transactions(), next.source()));
+      room -= Math.max(1, next.transactions().size());
+    } while (!due.isEmpty() && due.getFirst().transactions().size() < room);
+    mempool.tell(new Mempool.Screen(batches, screened));
+  }
+
+  private void screened(List<List<Check>> results) {
+    for (int i = 0; i < asked.size(); i++) {
+      screened(asked.get(i), results.get(i));
+    }
+    asked.clear();
+    ask();
+  }
+
+  private void screened(TransactionBatch batch, List<Check> results) {
+    BatchVerification verification = new BatchVerification(batch, results);
+    if (verification.steps().isEmpty()) {
+      batch.answer(() -> verification.results(0, List.of()));
+      done(batch);
+      return;
+    }
+    ActorRef<Command> self = getContext().getSelf();
+    Consumer<SignatureChecks.Checked<CostlyCheck>> then =
+        result -> add(batch, verification, result.valid().size(), self);
+    if (batch.mayUseAllCores()) {
+      checks.checkOnAllCores(batch.owner(), verification.steps(), verification::passes, then);
+    } else {
+      checks.check(batch.from(), batch.owner(), verification.steps(), verification::passes, then);
+    }
+  }
+
+  /**
+   * Passes the valid transactions to the mempool. This runs on a signature verification thread
+   * instead of in the actor, which saves a thread switch.
+   */
+  private void add(
+      TransactionBatch batch, BatchVerification verification, int passed, ActorRef<Command> self) {
+    verification.failure(passed).ifPresent(reason -> invalid(batch, reason));
+    Consumer<List<Check>> finish =
+        added -> {
+          self.tell(new Handled(batch));
+          batch.answer(() -> verification.results(passed, added));
+        };
+    List<SignedTransaction> valid = verification.valid(passed);
+    if (valid.isEmpty()) {
+      finish.accept(List.of());
+    } else {
+      mempool.tell(new Mempool.Add(new Mempool.Batch(valid, batch.source()), finish));
+    }
+  }
+
+  /** Finishes a batch of transactions and starts the next queued batch from the same sender. */
+  private void done(TransactionBatch batch) {
+    batch.done();
+    Deque<TransactionBatch> queue = queues.get(batch.queue());
+    if (queue != null) {
+      queue.remove();
+      if (queue.isEmpty()) {
+        queues.remove(batch.queue());
+      } else {
+        screen(queue.getFirst());
+      }
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package org.alphadelta.cluster.machine;
+
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.metrics.RecentVotes;
+
+/**
+ * This process's contact with the other machines of its validator. It outlives takeovers, and
+ * signing never waits for it.
+ */
+public final class Machines implements AutoCloseable {
+  private static final Duration STATUS_INTERVAL = Duration.ofMillis(250);
+
+  private final MachineLink link;
+  private final StatusExchange statuses;
+  private final HolderRoute route;
+  private final HolderInbox inbox;
+  private final Thread thread;
+
+  /** Opens the link. The holder sends its {@code votes}, and a standby adds them to its own. */
+  public Machines(MachineLink link, MachinePort machine, RecentVotes votes, MonotonicClock clock) {
+    this.link = link;
+    this.statuses = new StatusExchange(link, machine, votes, clock);
+    this.inbox = new HolderInbox(link, machine, clock);
+    this.route = new HolderRoute(link, machine, statuses, inbox, clock);
+    link.open(this::receive);
+    this.thread = Thread.ofPlatform().daemon().name("machine-status").start(this::run);
+  }
+
+  public HolderPort holder() {
+    return route;
+  }
+
+  /**
+   * Executes the requests of all machines, including this one, for one epoch. Run the returned
+   * action before the term ends.
+   *
+   * @param isHeld asks the database whether this machine still holds the seat; may block
+   * @param handler may block
+   */
+  public Runnable serve(
+      long epoch,
+      BooleanSupplier isHeld,
+      Function<AdminRequest, HolderPort.AdminResponse> handler) {
+    return inbox.serve(new HolderInbox.Binding(epoch, isHeld, handler));
+  }
+
+  private void receive(MachineMessage message) {
+    switch (message.content()) {
+      case MachineView view -> statuses.receive(message.from(), view);
+      case MachineMessage.SeenVotes votes -> statuses.record(votes);
+      case MachineMessage.RequestPart part -> inbox.append(message.from(), part);
+      case MachineMessage.ExecuteRequest execute -> inbox.execute(message.from(), execute);
+      case MachineMessage.Reply reply -> route.receive(reply);
+    }
+  }
+
+  private void run() {
+    try {
+      while (true) {
+        statuses.send();
+        inbox.expire();
+        Thread.sleep(STATUS_INTERVAL);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+    link.close();
+  }
+}

@@ -1,0 +1,372 @@
+package org.alphadelta.health;
+
+import static com.google.common.base.Strings.lenientFormat;
+import static org.alphadelta.core.condition.ConditionCode.CHAIN_STALLED;
+import static org.alphadelta.core.condition.ConditionCode.EVIDENCE_FOUND;
+import static org.alphadelta.core.condition.ConditionCode.NODE_BEHIND;
+import static org.alphadelta.core.condition.ConditionCode.NOT_SIGNING;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.chain.Freshness;
+import org.alphadelta.chain.Liveness;
+import org.alphadelta.consensus.signing.Bar;
+import org.alphadelta.core.Durations;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Quorum;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.condition.Condition;
+import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.health.Facts.Chain;
+import org.alphadelta.ledger.BlockAge;
+import org.alphadelta.ledger.pool.FullPool;
+
+/** The conditions of consensus: stalls, a node that lags or does not sign, and evidence. */
+final class ChainRules {
+  /** A block needs only a quorum, so some are final before a working validator has voted. */
+  static final int UNSIGNED_BLOCKS = 20;
+
+  private ChainRules() {}
+
+  static Stream<Condition> evaluate(Facts facts) {
+    return Stream.concat(
+        facts.chains().stream()
+            .flatMap(
+                c ->
+                    Stream.of(
+                        stalled(facts, c),
+                        behind(facts, c),
+                        barred(facts, c).or(() -> notSigning(facts, c)),
+                        mempoolStuck(facts, c),
+                        snapshotFailed(facts, c)))
+            .flatMap(Optional::stream),
+        Stream.concat(marginLost(facts).stream(), evidence(facts).stream()));
+  }
+
+  /**
+   * Both chains have the same validators, so they share one condition. Old blocks say nothing about
+   * the present.
+   */
+  private static Optional<Condition> marginLost(Facts facts) {
+    return facts.chains().stream()
+        .filter(chain -> !chain.liveness().stalled() && behind(facts, chain).isEmpty())
+        .flatMap(chain -> marginLost(facts, chain).stream())
+        .findFirst();
+  }
+
+  private static Optional<Condition> marginLost(Facts facts, Chain chain) {
+    List<PublicKey> absent = chain.liveness().notSigning();
+    int size = chain.committee().size();
+    int signing = size - absent.size();
+    if (chain.committee().tolerates() == 0 || Quorum.margin(signing, size) > 0) {
+      return Optional.empty();
+    }
+    String sentence =
+        lenientFormat(
+            "one more failure stalls %s: %s of %s validators sign, and a block needs %s; not signing: %s",
+            chain.name(),
+            signing,
+            size,
+            Quorum.agreementNeeded(size),
+            ConditionRules.addresses(facts, absent) + slowLinks(facts, chain));
+    return Optional.of(
+        Condition.of(ConditionCode.MARGIN_LOST, Condition.NODE, facts.nowMillis(), sentence)
+            .with("signing", signing)
+            .with("needed", Quorum.agreementNeeded(size))
+            .with("committee", size)
+            .naming(absent));
+  }
+
+  private static Optional<Condition> snapshotFailed(Facts facts, Chain chain) {
+    return chain
+        .snapshotFailure()
+        .map(
+            why ->
+                Condition.of(
+                    ConditionCode.SNAPSHOT_FAILED,
+                    Condition.NODE,
+                    facts.nowMillis(),
+                    "the last snapshot was not written: " + why));
+  }
+
+  private static Optional<Condition> stalled(Facts facts, Chain chain) {
+    Liveness now = chain.liveness();
+    if (!now.stalled()) {
+      return Optional.empty();
+    }
+    if (chain.gap().isConfirmed()) {
+      return Optional.of(pruned(facts, chain));
+    }
+    if (waitsForPrunedChain(facts, chain)) {
+      return Optional.empty();
+    }
+    // A node that does not read its messages cannot tell who has sent none.
+    Optional<String> own = facts.machine().hang().map(hang -> "on this node, " + hang.sentence());
+    String sentence =
+        lenientFormat(
+            "%s is stalled at height %s: no block for %s; %s",
+            chain.name(),
+            chain.height(),
+            Durations.text(now.idleMillis()),
+            own.orElseGet(
+                () ->
+                    cause(facts, chain)
+                        + slowLinks(facts, chain)
+                        + (chain.gap().pruned() > 0 ? "; " + gap(chain) : "")));
+    Stream<PublicKey> missing = now.missing().stream().map(Liveness.Missing::validator);
+    return Optional.of(
+        Condition.of(CHAIN_STALLED, chain.name(), facts.nowMillis() - now.idleMillis(), sentence)
+            .with("height", chain.height())
+            .with("idle_seconds", now.idleMillis() / 1000)
+            .with("online", now.online())
+            .with("not_voting", now.notVoting().size())
+            .with("needed", Quorum.agreementNeeded(now.committee()))
+            .with("committee", now.committee())
+            .naming(
+                own.isPresent()
+                    ? List.of()
+                    : Stream.concat(missing, now.notVoting().stream()).toList()));
+  }
+
+  private static Condition pruned(Facts facts, Chain chain) {
+    String sentence =
+        lenientFormat(
+            "this node is stuck at height %s of %s: %s", chain.height(), chain.name(), gap(chain));
+    return Condition.of(ConditionCode.BLOCKS_PRUNED, chain.name(), facts.nowMillis(), sentence)
+        .with("height", chain.height())
+        .with("pruned_peers", chain.gap().pruned());
+  }
+
+  private static String gap(Chain chain) {
+    return lenientFormat(
+        "%s of %s peers say that they are ahead but no longer have block %s",
+        chain.gap().pruned(), chain.gap().peers(), chain.height() + 1);
+  }
+
+  /** Delta cannot advance without Alpha's blocks, even if the peers have all of its own. */
+  private static boolean waitsForPrunedChain(Facts facts, Chain chain) {
+    return chain.catchUp().blocks() > 0
+        && facts.chains().stream().anyMatch(other -> other.gap().isConfirmed());
+  }
+
+  private static String cause(Facts facts, Chain chain) {
+    Liveness now = chain.liveness();
+    if (now.online() == 0 && now.missing().stream().allMatch(m -> m.silentMillis().isEmpty())) {
+      return "this node has not heard from any validator directly, so it may be cut off";
+    }
+    StringBuilder text =
+        new StringBuilder(
+            lenientFormat(
+                "%s of %s validators online, %s needed",
+                now.online(), now.committee(), Quorum.agreementNeeded(now.committee())));
+    if (!now.missing().isEmpty()) {
+      text.append("; missing: ")
+          .append(ConditionRules.few(now.missing(), ", ", one -> lastSeen(facts, one)));
+    }
+    if (!now.notVoting().isEmpty()) {
+      text.append("; online but not voting: ")
+          .append(ConditionRules.addresses(facts, now.notVoting()));
+    } else if (chain.round() > 0 && Quorum.agreement(now.online(), now.committee())) {
+      text.append("; they have not agreed on a block in ").append(chain.round() + 1);
+      text.append(" rounds");
+    }
+    return text.toString();
+  }
+
+  private static String slowLinks(Facts facts, Chain chain) {
+    List<PublicKey> slow =
+        chain.committee().keys().stream()
+            .filter(
+                key -> facts.peers().slow().stream().anyMatch(link -> link.members().contains(key)))
+            .toList();
+    return slow.isEmpty()
+        ? ""
+        : "; the network may be at fault, because this node has only slow links to "
+            + ConditionRules.addresses(facts, slow);
+  }
+
+  private static String lastSeen(Facts facts, Liveness.Missing one) {
+    return new Address(facts.network(), one.validator())
+        + one.silentMillis()
+            .map(silent -> " (last seen " + Durations.text(silent) + " ago)")
+            .orElse(" (not seen since this node started)");
+  }
+
+  private static Optional<Condition> behind(Facts facts, Chain chain) {
+    if (chain.liveness().stalled() && !chain.freshness().isUnproven()) {
+      return Optional.empty();
+    }
+    Freshness freshness = chain.freshness();
+    Optional<Long> ageSeconds =
+        BlockAge.of(freshness.ageMillis() - chain.clockAheadMillis()).map(age -> age / 1000);
+    String progress = distance(chain.catchUp(), ageSeconds) + pace(chain.catchUp());
+    String sentence;
+    if (freshness.isUnproven()) {
+      sentence = freshness.sentence() + (chain.height() > 0 ? "; " + progress : "");
+    } else if (freshness.isBehind(chain.clockAheadMillis())) {
+      sentence = progress;
+    } else if (freshness.state() == Freshness.State.ENDED) {
+      sentence = freshness.sentence();
+    } else {
+      return Optional.empty();
+    }
+    Facts.CatchUp now = chain.catchUp();
+    return Optional.of(
+        Condition.of(
+                NODE_BEHIND,
+                chain.name(),
+                facts.nowMillis(),
+                chain.name() + " is at height " + chain.height() + ": " + sentence)
+            .with("height", chain.height())
+            .with("behind_seconds", ageSeconds)
+            .with("behind_blocks", Optional.of(now.blocks()).filter(blocks -> blocks > 0))
+            .with("blocks_per_minute", now.blocksPerMinute())
+            .with("seconds_left", now.secondsLeft()));
+  }
+
+  private static String distance(Facts.CatchUp now, Optional<Long> ageSeconds) {
+    String age =
+        "newest block is "
+            + ageSeconds
+                .map(seconds -> Durations.text(1000 * seconds) + " old")
+                .orElse("from the future");
+    return now.blocks() > 0
+        ? "this node is " + now.blocks() + " blocks behind its peers, and its " + age
+        : "this node's " + age;
+  }
+
+  private static String pace(Facts.CatchUp now) {
+    String outlook =
+        now.secondsLeft()
+            .map(left -> ", and should catch up in about " + Durations.text(1000 * left))
+            .orElse(now.blocks() > 0 ? ", and does not gain on them" : "");
+    return now.blocksPerMinute()
+        .map(pace -> "; it executes " + pace + " blocks a minute" + outlook)
+        .orElse("");
+  }
+
+  private static Optional<Condition> barred(Facts facts, Chain chain) {
+    return chain
+        .signing()
+        .flatMap(Facts.Signing::bar)
+        .map(
+            bar ->
+                Condition.of(
+                        ConditionCode.CHAIN_BARRED,
+                        chain.name(),
+                        facts.nowMillis(),
+                        lenientFormat(
+                            "this validator never signs on %s again, because %s; %s",
+                            chain.name(), bar.reason(), wayOut(bar)))
+                    .with("height", chain.height()));
+  }
+
+  private static String wayOut(Bar bar) {
+    return switch (bar) {
+      case RECOVERED_LATER ->
+          "if the node does not move to them, run 'adn upgrade follow --node URL' with one of their nodes, and add --skip-closing for mainnet";
+      case STOPPED -> "go on with the restart in docs/runbooks/lost-quorum.md";
+    };
+  }
+
+  private static Optional<Condition> notSigning(Facts facts, Chain chain) {
+    return chain
+        .signing()
+        .flatMap(
+            own ->
+                whyNotSigning(facts, chain, own)
+                    .map(why -> Condition.of(NOT_SIGNING, chain.name(), facts.nowMillis(), why))
+                    .map(found -> found.with("height", chain.height()))
+                    .map(found -> found.with("signed_height", own.signedHeight())));
+  }
+
+  private static Optional<String> whyNotSigning(Facts facts, Chain chain, Facts.Signing own) {
+    // A node that is catching up passes heights of keys that have left since.
+    if (own.missingKey().isPresent() && behind(facts, chain).isEmpty()) {
+      return Optional.of(
+          lenientFormat(
+              "%s needs this validator's key %s, whose file is missing; restore it into keys/ and restart the node",
+              chain.name(), own.missingKey().get().brief()));
+    }
+    if (chain.height() < own.withheldHeight()) {
+      return Optional.of(
+          lenientFormat(
+              "this validator signs nothing on %s until the other validators have made block %s,"
+                  + " because its watermark was raised",
+              chain.name(), own.withheldHeight()));
+    }
+    if (chain.liveness().stalled() && own.votedHeight() > chain.height() + 1) {
+      return Optional.of(
+          lenientFormat(
+              "this validator has already signed at height %s of %s, but this node has only %s blocks; connect a peer that has the rest, or see docs/runbooks/restore.md",
+              own.votedHeight(), chain.name(), chain.height()));
+    }
+    long voted = Math.max(own.signedHeight(), own.votedHeight());
+    long unsigned = chain.height() - Math.max(voted, own.withheldHeight());
+    boolean following =
+        !chain.liveness().stalled() && !chain.freshness().isBehind(chain.clockAheadMillis());
+    return following && unsigned >= UNSIGNED_BLOCKS
+        ? Optional.of(
+            lenientFormat(
+                "this validator has voted on none of the last %s blocks of %s; %s",
+                unsigned, chain.name(), whyNoVote(facts, chain)))
+        : Optional.empty();
+  }
+
+  private static String whyNoVote(Facts facts, Chain chain) {
+    long connected =
+        chain.committee().keys().stream().filter(facts.peers().validators()::contains).count();
+    return Quorum.agreement((int) connected + 1, chain.committee().size())
+        ? "it is connected to enough validators"
+        : "it is connected to too few validators, and only downloads the final blocks";
+  }
+
+  /** Missing or old blocks say nothing about the transactions that the proposers have. */
+  private static Optional<Condition> mempoolStuck(Facts facts, Chain chain) {
+    return chain
+        .passedOver()
+        .filter(pool -> !chain.liveness().stalled() && behind(facts, chain).isEmpty())
+        .map(pool -> mempoolStuck(facts, chain.name(), pool));
+  }
+
+  private static Condition mempoolStuck(Facts facts, String chain, FullPool pool) {
+    List<PublicKey> named = pool.largest().validator().stream().toList();
+    String holder =
+        switch (pool.largest().kind()) {
+          case VALIDATOR -> ConditionRules.addresses(facts, named);
+          case CONFIGURED -> "a configured peer";
+          case UNTRUSTED -> "untrusted peers";
+          case CLIENTS -> "this node's clients";
+        };
+    String sentence =
+        lenientFormat(
+            "%s transactions wait in the mempool of %s, but its blocks are nearly empty; %s came from %s; %s",
+            pool.pending(),
+            chain,
+            pool.ofLargest(),
+            holder,
+            pool.clientRoom() > 0 ? "clients still have room" : "clients are refused");
+    return Condition.of(ConditionCode.MEMPOOL_STUCK, chain, facts.nowMillis(), sentence)
+        .with("pending", pool.pending())
+        .with("largest_share", pool.ofLargest())
+        .with("client_room", pool.clientRoom())
+        .naming(named);
+  }
+
+  private static Optional<Condition> evidence(Facts facts) {
+    List<PublicKey> offenders = facts.offenders();
+    if (offenders.isEmpty()) {
+      return Optional.empty();
+    }
+    boolean own = facts.self().filter(offenders::contains).isPresent();
+    String sentence =
+        "found conflicting signatures of "
+            + ConditionRules.addresses(facts, offenders)
+            + (own ? "; this validator's key is among them" : "");
+    return Optional.of(
+        Condition.of(EVIDENCE_FOUND, Condition.NODE, facts.nowMillis(), sentence)
+            .with("offenders", offenders.size())
+            .naming(offenders));
+  }
+}

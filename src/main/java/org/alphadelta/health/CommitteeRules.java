@@ -1,0 +1,171 @@
+package org.alphadelta.health;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.RulesVersion;
+import org.alphadelta.core.condition.Condition;
+import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ChangeOutlook;
+import org.alphadelta.governance.ChangeProposal;
+import org.alphadelta.governance.ChangeSchedule;
+import org.alphadelta.governance.ChangeStatus;
+import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.governance.ValidatorChanges;
+
+/** The conditions of validator changes. */
+final class CommitteeRules {
+  private final Facts facts;
+  private final Facts.Changes now;
+  private final ValidatorChanges changes;
+
+  private CommitteeRules(Facts facts, Facts.Changes now) {
+    this.facts = facts;
+    this.now = now;
+    this.changes = now.state().changes();
+  }
+
+  static Stream<Condition> evaluate(Facts facts) {
+    return facts.changes().stream().flatMap(now -> new CommitteeRules(facts, now).all());
+  }
+
+  private Stream<Condition> all() {
+    List<Condition> found = new ArrayList<>();
+    changes.open().forEach(open -> found.add(pending(open)));
+    changes.scheduled().ifPresent(scheduled -> found.addAll(scheduled(scheduled)));
+    Stream.concat(changes.open().stream(), changes.scheduled().stream())
+        .flatMap(proposal -> unknownRules(proposal).stream())
+        .forEach(
+            unknown -> {
+              found.removeIf(
+                  one ->
+                      one.code() == ConditionCode.CHANGE_PENDING
+                          && one.subject().equals(unknown.subject()));
+              found.add(unknown);
+            });
+    if (!isMember()) {
+      now.held().stream()
+          .flatMap(key -> changes.ended(key).stream())
+          .max(Comparator.comparingLong(ChangeProposal::closedAtHeight))
+          .map(this::ended)
+          .ifPresent(found::add);
+    }
+    return found.stream();
+  }
+
+  /** Only a member receives the messages that show which validators are running. */
+  private List<Condition> scheduled(ChangeProposal scheduled) {
+    Condition usual = pending(scheduled);
+    return withoutQuorum(scheduled)
+        .filter(alarm -> isMember())
+        .map(
+            alarm ->
+                usual.code() == ConditionCode.CHANGE_PENDING
+                    ? List.of(alarm)
+                    : List.of(alarm, usual))
+        .orElse(List.of(usual));
+  }
+
+  private Condition pending(ChangeProposal proposal) {
+    ValidatorChange change = proposal.change();
+    boolean own = change.member().filter(now.held()::contains).isPresent();
+    if (own && change instanceof ValidatorChange.Rotate rotate) {
+      return now.held().contains(rotate.application().key())
+          ? about(ConditionCode.CHANGE_PENDING, proposal, progress(proposal))
+          : about(
+              ConditionCode.KEY_STOLEN,
+              proposal,
+              progress(proposal) + ", and this node does not hold the new key");
+    }
+    if (own) {
+      return about(ConditionCode.CHANGE_CONCERNS_VALIDATOR, proposal, progress(proposal));
+    }
+    return now.held().stream().anyMatch(key -> proposal.awaitsVoteOf(key, now.committee()))
+        ? about(
+            ConditionCode.CHANGE_VOTE_NEEDED,
+            proposal,
+            progress(proposal) + ", and this governor has not voted")
+        : about(ConditionCode.CHANGE_PENDING, proposal, progress(proposal));
+  }
+
+  private Optional<Condition> unknownRules(ChangeProposal proposal) {
+    String text =
+        "needs a newer build, because this one has the rules only up to version "
+            + RulesVersion.newest();
+    return proposal
+        .change()
+        .newVersion()
+        .flatMap(RulesVersion::check)
+        .map(unknown -> about(ConditionCode.RULES_UNKNOWN, proposal, text));
+  }
+
+  private Condition ended(ChangeProposal end) {
+    String when = "took effect at height " + end.effectiveHeight().orElseThrow();
+    return end.change() instanceof ValidatorChange.Rotate
+        ? about(ConditionCode.KEY_STOLEN, end, when + ", and this node does not hold the new key")
+        : about(
+            ConditionCode.VALIDATOR_REMOVED, end, when + ", so this node no longer signs on Alpha");
+  }
+
+  private Optional<Condition> withoutQuorum(ChangeProposal scheduled) {
+    Set<PublicKey> seen = new TreeSet<>(facts.peers().validators());
+    seen.addAll(now.committee().keys());
+    now.missing().forEach(seen::remove);
+    seen.addAll(now.held());
+    ChangeOutlook outlook =
+        ChangeOutlook.of(scheduled, now.state(), now.committee(), now.height(), seen);
+    if (outlook.hasQuorum()) {
+      return Optional.empty();
+    }
+    String why =
+        lenientFormat(
+            "leaves a committee that needs %s validators, but this node sees only %s; not seen: %s",
+            outlook.needed(), outlook.seen(), ConditionRules.addresses(facts, outlook.unseen()));
+    return Optional.of(
+        about(ConditionCode.NEW_QUORUM_MISSING, scheduled, why).naming(outlook.unseen()));
+  }
+
+  private String progress(ChangeProposal proposal) {
+    if (proposal.status() == ChangeStatus.SCHEDULED) {
+      return "takes effect at height " + proposal.effectiveHeight().orElseThrow();
+    }
+    if (proposal.change().isRequest()) {
+      return "waits for its turn";
+    }
+    if (proposal.hasWon()) {
+      return now.height() <= proposal.noticeEndsHeight()
+          ? "has its votes; its notice ends at height " + proposal.noticeEndsHeight()
+          : "has served its notice, and expires unless it is approved by height "
+              + proposal.expiryHeight();
+    }
+    return lenientFormat(
+        "has %s of %s Yes votes%s; voting ends at height %s",
+        proposal.count(Ballot.YES),
+        ChangeSchedule.votesNeeded(now.committee()),
+        proposal.awaitsConfirmation() ? " and awaits the new key's confirmation" : "",
+        proposal.votingEndsHeight());
+  }
+
+  private Condition about(ConditionCode code, ChangeProposal proposal, String text) {
+    String summary = proposal.change().summary(key -> new Address(facts.network(), key).toString());
+    return Condition.of(
+            code,
+            proposal.id().hex(),
+            facts.nowMillis(),
+            lenientFormat("change %s (%s) %s", proposal.id().brief(), summary, text))
+        .with("effective_height", proposal.effectiveHeight());
+  }
+
+  private boolean isMember() {
+    return now.held().stream().anyMatch(now.committee()::contains);
+  }
+}

@@ -1,0 +1,63 @@
+package org.alphadelta.health;
+
+import static java.util.stream.Collectors.joining;
+import static org.alphadelta.core.condition.Condition.MAX_NAMED;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.condition.Condition;
+import org.alphadelta.core.condition.ConditionCode;
+
+/**
+ * Finds the conditions whose cause is present. This is a pure function. Sentences reach the public
+ * port and the journal, so they contain no peer's host and no text that a peer has sent.
+ */
+public final class ConditionRules {
+  /** The most urgent condition comes first, and a cause before its effects. */
+  static final Comparator<Condition> ORDER =
+      Comparator.comparing(Condition::code).thenComparing(Condition::subject);
+
+  private ConditionRules() {}
+
+  /**
+   * Evaluates all rules.
+   *
+   * @param active tests by code and subject whether a condition has started. Such a condition is
+   *     measured against a stricter limit, so that a value near the limit does not switch it.
+   */
+  public static List<Condition> evaluate(Facts facts, BiPredicate<ConditionCode, String> active) {
+    List<Condition> found =
+        Stream.of(
+                ChainRules.evaluate(facts),
+                PeerRules.evaluate(facts),
+                UpgradeRules.evaluate(facts),
+                CommitteeRules.evaluate(facts),
+                LimitRules.evaluate(facts),
+                MachineRules.evaluate(facts, active))
+            .flatMap(Function.identity())
+            .sorted(ORDER)
+            .toList();
+    return Consequences.fold(
+        facts,
+        found,
+        one -> one.code().startsAfter().isZero() || active.test(one.code(), one.subject()));
+  }
+
+  static String addresses(Facts facts, Collection<PublicKey> validators) {
+    return few(validators, ", ", key -> new Address(facts.network(), key).toString());
+  }
+
+  /** Lists the first items, and counts the rest. */
+  static <T> String few(Collection<T> items, String separator, Function<T, String> text) {
+    String first = items.stream().limit(MAX_NAMED).map(text).collect(joining(separator));
+    return items.size() > MAX_NAMED
+        ? first + " and " + (items.size() - MAX_NAMED) + " more"
+        : first;
+  }
+}

@@ -1,0 +1,360 @@
+package org.alphadelta.health;
+
+import static com.google.common.base.Strings.lenientFormat;
+import static org.alphadelta.core.condition.ConditionCode.GENESIS_MISSING;
+import static org.alphadelta.core.condition.ConditionCode.NO_COMMITTEE_PEERS;
+import static org.alphadelta.core.condition.ConditionCode.OTHER_GOVERNORS;
+import static org.alphadelta.core.condition.ConditionCode.OTHER_NETWORK;
+import static org.alphadelta.core.condition.ConditionCode.TOO_FEW_PEERS;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Quorum;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.condition.Condition;
+import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.genesis.Pins;
+import org.alphadelta.governance.Progression;
+import org.alphadelta.health.Facts.Chain;
+
+/** The conditions of a node's connections, and of its search for a genesis. */
+final class PeerRules {
+  private PeerRules() {}
+
+  static Stream<Condition> evaluate(Facts facts) {
+    Optional<Condition> search =
+        facts
+            .search()
+            .filter(s -> facts.peers().connected() > 0 && s.have() < s.pins().needed())
+            .filter(s -> joining(facts).isEmpty())
+            .map(s -> search(facts, s));
+    return Stream.of(
+            alone(facts),
+            search,
+            joining(facts),
+            unattested(facts),
+            contested(facts),
+            // A standby does not connect as a member. Its readiness says whether it has enough
+            // peers.
+            withoutQuorum(facts)
+                .or(() -> unlinked(facts))
+                .filter(any -> facts.seat().map(Facts.Seat::heldHere).orElse(true)),
+            sentries(facts),
+            slow(facts),
+            exhausted(facts))
+        .flatMap(Optional::stream);
+  }
+
+  private static Optional<Condition> joining(Facts facts) {
+    return facts
+        .joining()
+        .dispute()
+        .map(
+            dispute ->
+                ofNode(
+                    facts,
+                    ConditionCode.HISTORIES_DIFFER,
+                    dispute.message() + "; this node trusts neither"))
+        .or(
+            () ->
+                facts
+                    .joining()
+                    .missing()
+                    .filter(what -> !awaitsSigner(facts))
+                    .map(
+                        what ->
+                            ofNode(
+                                    facts,
+                                    ConditionCode.JOIN_INCOMPLETE,
+                                    "this node cannot join yet: it waits for "
+                                        + what
+                                        + absent(facts))
+                                .naming(facts.joining().unattested())));
+  }
+
+  private static String absent(Facts facts) {
+    List<PublicKey> governors = facts.joining().unattested();
+    return governors.isEmpty()
+        ? ""
+        : "; not attested by " + ConditionRules.addresses(facts, governors);
+  }
+
+  /**
+   * A governor accepts a genesis only with its signer's attestation, which has its own conditions.
+   */
+  private static boolean awaitsSigner(Facts facts) {
+    return facts
+        .machine()
+        .signer()
+        .filter(signer -> !signer.connected() || !signer.awaitingApproval().isEmpty())
+        .isPresent();
+  }
+
+  /** Until the first block, the founders are still starting, and other conditions name them. */
+  private static Optional<Condition> unattested(Facts facts) {
+    return facts
+        .upgrades()
+        .unattested()
+        .filter(few -> facts.upgrades().height() > 0)
+        .map(
+            few ->
+                ofNode(
+                        facts,
+                        ConditionCode.ATTESTATIONS_MISSING,
+                        lenientFormat(
+                            "no new node can join: the genesis needs the attestations of %s more of these %s founding governors: %s",
+                            few.needed(),
+                            few.founders().size(),
+                            ConditionRules.addresses(facts, few.founders())))
+                    .with("needed", few.needed())
+                    .with("missing", few.founders().size())
+                    .naming(few.founders()));
+  }
+
+  private static Optional<Condition> contested(Facts facts) {
+    return facts
+        .joining()
+        .contested()
+        .map(
+            why ->
+                ofNode(
+                    facts,
+                    ConditionCode.HISTORY_CONTESTED,
+                    "a validly signed upgrade certificate contradicts the one that this node followed: "
+                        + why.message()));
+  }
+
+  private static Condition ofNode(Facts facts, ConditionCode code, String sentence) {
+    return Condition.of(code, Condition.NODE, facts.nowMillis(), sentence);
+  }
+
+  /** Returns the committees from which this node expects the next blocks of its current chains. */
+  private static Stream<Committee> awaited(Facts facts) {
+    return facts.chains().stream().filter(PeerRules::isAwaited).map(Chain::committee);
+  }
+
+  private static boolean isAwaited(Chain chain) {
+    return chain.liveness().committee() > 0;
+  }
+
+  /** After a rotation, Delta names the validator by its previous key for a while. */
+  private static boolean isSoleMember(Facts facts, Chain chain) {
+    return chain.committee().size() == 1
+        && (chain.signing().isPresent()
+            || facts.self().filter(chain.committee()::contains).isPresent());
+  }
+
+  /**
+   * One peer is enough to follow a chain. A peer of another network counts only if there is no
+   * other, because validators that part in an upgrade keep each other's addresses.
+   */
+  private static Optional<Condition> alone(Facts facts) {
+    Facts.Peers peers = facts.peers();
+    boolean needsPeer =
+        facts.search().isPresent()
+            || facts.chains().stream()
+                .filter(PeerRules::isAwaited)
+                .anyMatch(chain -> !isSoleMember(facts, chain));
+    if (peers.connected() > 0 || !needsPeer) {
+      return Optional.empty();
+    }
+    Condition found =
+        peers.foreign().isEmpty()
+            ? Condition.of(TOO_FEW_PEERS, Condition.NODE, facts.nowMillis(), unreached(peers))
+            : Condition.of(OTHER_NETWORK, Condition.NODE, facts.nowMillis(), foreign(facts))
+                .with("foreign", peers.foreign().size());
+    return Optional.of(found.with("configured", peers.configured()));
+  }
+
+  private static String unreached(Facts.Peers peers) {
+    return peers.configured() == 0
+        ? "this node has no peer, and none is configured"
+        : "this node has no peer: it reaches none of the "
+            + peers.configured()
+            + " that are configured, and its log says why";
+  }
+
+  private static String foreign(Facts facts) {
+    List<String> foreign = facts.peers().foreign();
+    return lenientFormat(
+        "this %s node has no peer: %s of its %s configured peers refused it, and claim to run %s%s",
+        facts.network(),
+        foreign.size(),
+        facts.peers().configured(),
+        ConditionRules.few(foreign.stream().distinct().toList(), " or ", text -> text),
+        !facts.chains().isEmpty()
+                && Stream.of(NetworkId.values())
+                    .anyMatch(one -> Progression.isFinal(one) && foreign.contains(one.toString()))
+            ? "; if this home is from before the handover and mainnet already runs, run 'adn upgrade follow --node URL --skip-closing' with a node of mainnet"
+            : "");
+  }
+
+  private static Condition search(Facts facts, Facts.Search search) {
+    Pins pins = search.pins();
+    String pinned =
+        lenientFormat(
+            "no genesis of %s g%s yet: attestations by pinned governors: %s",
+            pins.network(), pins.generation(), search.progress());
+    String own =
+        facts.self().filter(pins.governors()::contains).isPresent()
+                && search.have() + 1 == pins.needed()
+            ? "; if this validator's own is missing, stop the node and run 'adn genesis import'"
+            : "";
+    Condition found =
+        search.unpinned().isEmpty()
+            ? Condition.of(
+                    GENESIS_MISSING,
+                    Condition.NODE,
+                    facts.nowMillis(),
+                    pinned + absent(facts) + own)
+                .naming(facts.joining().unattested())
+            : Condition.of(
+                    OTHER_GOVERNORS,
+                    Condition.NODE,
+                    facts.nowMillis(),
+                    pinned
+                        + "; peers offer a genesis from governors that are not in the pin file: "
+                        + ConditionRules.addresses(facts, search.unpinned()))
+                .with("unpinned", search.unpinned().size());
+    return found
+        .with("have", search.have())
+        .with("needed", pins.needed())
+        .with("pinned", pins.governors().size());
+  }
+
+  private static Optional<Condition> withoutQuorum(Facts facts) {
+    return facts
+        .self()
+        .flatMap(
+            self ->
+                awaited(facts)
+                    .filter(committee -> committee.contains(self))
+                    .flatMap(committee -> withoutQuorum(facts, self, committee).stream())
+                    .findFirst());
+  }
+
+  private static Optional<Condition> withoutQuorum(
+      Facts facts, PublicKey self, Committee committee) {
+    List<PublicKey> absent =
+        committee.keys().stream()
+            .filter(key -> !key.equals(self) && !facts.peers().validators().contains(key))
+            .toList();
+    int connected = committee.size() - 1 - absent.size();
+    long needed = Quorum.agreementNeeded(committee.size()) - 1;
+    if (connected >= needed) {
+      return Optional.empty();
+    }
+    String sentence =
+        lenientFormat(
+            "this validator is connected to %s of the %s others, and needs %s; not connected: %s",
+            connected, committee.size() - 1, needed, ConditionRules.addresses(facts, absent));
+    return Optional.of(
+        Condition.of(NO_COMMITTEE_PEERS, Condition.NODE, facts.nowMillis(), sentence)
+            .with("connected", connected)
+            .with("needed", needed)
+            .naming(absent));
+  }
+
+  /** Only a member needs a connection to every other member. */
+  private static Optional<Condition> unlinked(Facts facts) {
+    List<PublicKey> others =
+        facts
+            .self()
+            .flatMap(
+                self -> awaited(facts).filter(committee -> committee.contains(self)).findFirst())
+            .stream()
+            .flatMap(committee -> committee.keys().stream())
+            .filter(key -> !facts.self().equals(Optional.of(key)))
+            .toList();
+    List<PublicKey> unreached =
+        others.stream().filter(key -> !facts.peers().validators().contains(key)).toList();
+    List<PublicKey> indirect = others.stream().filter(facts.peers().detoured()::contains).toList();
+    List<String> parts = new ArrayList<>();
+    if (!unreached.isEmpty()) {
+      parts.add("does not reach " + ConditionRules.addresses(facts, unreached));
+    }
+    if (!indirect.isEmpty()) {
+      parts.add(
+          "reaches "
+              + ConditionRules.addresses(facts, indirect)
+              + " only through other validators");
+    }
+    return parts.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            ofNode(
+                    facts,
+                    ConditionCode.LINKS_MISSING,
+                    "this validator " + String.join(", and ", parts))
+                .with("unreached", unreached.size())
+                .with("indirect", indirect.size())
+                .naming(Stream.concat(unreached.stream(), indirect.stream()).toList()));
+  }
+
+  private static Optional<Condition> slow(Facts facts) {
+    return Optional.of(facts.peers().slow())
+        .filter(links -> !links.isEmpty())
+        .map(
+            links ->
+                ofNode(
+                        facts,
+                        ConditionCode.LINK_SLOW,
+                        "pings take more than a second to "
+                            + ConditionRules.few(links, "; ", link -> describe(facts, link)))
+                    .with("slow", links.size())
+                    .naming(
+                        links.stream()
+                            .flatMap(link -> link.members().stream().limit(1))
+                            .distinct()
+                            .toList()));
+  }
+
+  private static String describe(Facts facts, Facts.SlowLink link) {
+    return (link.members().isEmpty()
+            ? "node " + link.node().brief()
+            : ConditionRules.addresses(facts, link.members().subList(0, 1)))
+        + link.relay().map(relay -> ", in a tunnel via node " + relay.brief()).orElse("")
+        + (link.unclaimed()
+            ? ", over an address that is listed without a key and not claimed"
+            : "");
+  }
+
+  private static Optional<Condition> exhausted(Facts facts) {
+    return Optional.of(facts.peers().exhausted())
+        .filter(keys -> !keys.isEmpty())
+        .map(
+            keys ->
+                ofNode(
+                        facts,
+                        ConditionCode.SHARE_EXHAUSTED,
+                        "this node has closed connections of "
+                            + ConditionRules.addresses(facts, keys)
+                            + " for taking more than a validator's share of memory or connection slots")
+                    .naming(keys));
+  }
+
+  private static Optional<Condition> sentries(Facts facts) {
+    Facts.Sentries own = facts.peers().sentries();
+    String sentence =
+        Stream.concat(
+                own.absent().stream().map(key -> "sentry " + key.brief() + " is not connected"),
+                own.unaware().stream()
+                    .map(
+                        key ->
+                            "sentry "
+                                + key.brief()
+                                + " relays nothing: it lacks this node's key in adn.p2p.guarded-peers, or knows no validator"))
+            .collect(Collectors.joining("; "));
+    return sentence.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            ofNode(facts, ConditionCode.SENTRY_DOWN, sentence)
+                .with("absent", own.absent().size())
+                .with("not_relaying", own.unaware().size()));
+  }
+}

@@ -1,0 +1,198 @@
+package org.alphadelta.health;
+
+import static com.google.common.base.Strings.lenientFormat;
+import static org.alphadelta.core.condition.ConditionCode.GENESIS_DIFFERS;
+import static org.alphadelta.core.condition.ConditionCode.NODE_BEHIND;
+import static org.alphadelta.core.condition.ConditionCode.PREFLIGHT_FAILED;
+import static org.alphadelta.core.condition.ConditionCode.PROPOSAL_OPEN;
+import static org.alphadelta.core.condition.ConditionCode.SWAP_BLOCKED;
+import static org.alphadelta.core.condition.ConditionCode.UPGRADE_SCHEDULED;
+import static org.alphadelta.core.condition.ConditionCode.VOTE_NEEDED;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.chain.Liveness;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.condition.Condition;
+import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.health.Facts.Proposal;
+
+/** The conditions of open proposals and of upgrades. */
+final class UpgradeRules {
+  private UpgradeRules() {}
+
+  static Stream<Condition> evaluate(Facts facts) {
+    Facts.Upgrades now = facts.upgrades();
+    List<Condition> found = new ArrayList<>();
+    for (Proposal proposal : now.open()) {
+      found.add(open(facts, proposal));
+      if (!proposal.divergent().isEmpty()) {
+        found.add(divergent(facts, proposal));
+      }
+    }
+    now.activation()
+        .filter(height -> height > now.height())
+        .ifPresent(height -> found.addAll(scheduled(facts, height)));
+    List<String> obstacles = new ArrayList<>(now.obstacles());
+    now.unattested()
+        .filter(few -> !now.open().isEmpty())
+        .ifPresent(
+            few ->
+                obstacles.addFirst(
+                    "an approved upgrade would wait for " + attestations(facts, few)));
+    if (!obstacles.isEmpty()) {
+      String all = ConditionRules.few(obstacles, "; ", text -> text);
+      found.add(ofNode(facts, PREFLIGHT_FAILED, all).with("obstacles", obstacles.size()));
+    }
+    now.pending()
+        .filter(step -> now.blocked().isEmpty())
+        .flatMap(step -> stalled(facts, step))
+        .ifPresent(found::add);
+    now.blocked()
+        .ifPresent(
+            why ->
+                found.add(
+                    ofNode(facts, SWAP_BLOCKED, "the upgrade is blocked: " + why + remedy(why))));
+    now.missed().ifPresent(terms -> found.add(leftBehind(facts, terms)));
+    facts.awaited().ifPresent(chain -> found.add(awaited(facts, chain)));
+    return found.stream();
+  }
+
+  /** Peers that have dropped the old chains refuse this node, so a retry alone may never help. */
+  private static String remedy(String obstacle) {
+    return obstacle.startsWith("parameters-missing")
+        ? "; if the new chains already run, get the file with 'adn upgrade follow --node URL' and one of their nodes"
+        : "";
+  }
+
+  /** Each step is a subject of its own, so the condition's delay starts again after progress. */
+  private static Optional<Condition> stalled(Facts facts, Facts.Pending step) {
+    Optional<Facts.Unattested> few =
+        facts.upgrades().unattested().filter(any -> step == Facts.Pending.CERTIFICATE);
+    Optional<String> missing =
+        switch (step) {
+          case CERTIFICATE ->
+              Optional.of(
+                  few.map(some -> attestations(facts, some))
+                      .orElse(
+                          "its certificate, which needs a peer that has it or the blocks with the Yes votes"));
+          case GENESIS -> Optional.of("the genesis and the initial state of the new chains");
+          case ALPHA -> blocks(facts, ChainKind.ALPHA);
+          case DELTA -> blocks(facts, ChainKind.DELTA);
+          case HANDOVER ->
+              Optional.of(
+                  "the old Delta's closing block, which needs the votes of the old committee");
+        };
+    return missing.map(
+        what ->
+            Condition.of(
+                    ConditionCode.UPGRADE_STALLED,
+                    step.label(),
+                    facts.nowMillis(),
+                    "the approved upgrade waits for " + what)
+                .naming(few.map(Facts.Unattested::founders).orElse(List.of())));
+  }
+
+  /** Says what keeps a target chain from making blocks. Empty while it or its accounts advance. */
+  private static Optional<String> blocks(Facts facts, ChainKind kind) {
+    Optional<Facts.Chain> open =
+        facts.chains().stream().filter(chain -> chain.name().startsWith(kind.label())).findFirst();
+    if (open.isPresent()) {
+      return open.filter(chain -> chain.liveness().stalled())
+          .map(chain -> "blocks of " + chain.name() + absent(facts, chain.liveness()));
+    }
+    return facts.awaited().isEmpty()
+        ? Optional.of("the new " + kind + " chain to open")
+        : facts
+            .awaited()
+            .filter(chain -> chain.stage() != AwaitedAccounts.Stage.COPY)
+            .map(chain -> "inherited accounts: " + chain.sentence());
+  }
+
+  private static String absent(Facts facts, Liveness liveness) {
+    List<PublicKey> keys = new ArrayList<>(liveness.notVoting());
+    liveness.missing().forEach(one -> keys.add(one.validator()));
+    return keys.isEmpty()
+        ? ""
+        : ", which lacks the votes of " + ConditionRules.addresses(facts, keys);
+  }
+
+  private static String attestations(Facts facts, Facts.Unattested few) {
+    return lenientFormat(
+        "the genesis attestations of %s more of the founders %s, which its certificate needs",
+        few.needed(), ConditionRules.addresses(facts, few.founders()));
+  }
+
+  private static Condition leftBehind(Facts facts, ProposalTerms terms) {
+    String sentence =
+        lenientFormat(
+            "the network moved to %s g%s at height %s; this validator did not vote Yes and has stayed on the source chains, but the new committee of %s includes it and lacks its votes",
+            terms.targetNetwork(),
+            terms.targetGeneration(),
+            terms.activationHeight(),
+            terms.successor().size());
+    return ofNode(facts, ConditionCode.LEFT_BEHIND, sentence)
+        .with("activation_height", terms.activationHeight());
+  }
+
+  private static Condition awaited(Facts facts, AwaitedAccounts chain) {
+    return Condition.of(
+            ConditionCode.INHERITANCE_AWAITED, chain.name(), facts.nowMillis(), chain.sentence())
+        .with("activation_height", chain.activationHeight())
+        .with("source_height", chain.sourceHeight());
+  }
+
+  private static Condition open(Facts facts, Proposal proposal) {
+    long blocksLeft = Math.max(0, proposal.votingEndsHeight() - facts.upgrades().height());
+    boolean needed = proposal.awaitsVote() && proposal.canStillPass() && blocksLeft > 0;
+    String voting =
+        blocksLeft > 0
+            ? lenientFormat(
+                "voting ends at height %s, in %s blocks", proposal.votingEndsHeight(), blocksLeft)
+            : "voting has ended";
+    String sentence =
+        lenientFormat(
+            "proposal %s for an upgrade at height %s %s%s; %s",
+            proposal.id().brief(),
+            proposal.activationHeight(),
+            proposal.dropsBalances() ? "drops all balances and " : "",
+            needed ? "waits for this validator's vote" : "is open",
+            proposal.canStillPass() ? voting : "it cannot be approved any more");
+    return Condition.of(
+            needed ? VOTE_NEEDED : PROPOSAL_OPEN, proposal.id().hex(), facts.nowMillis(), sentence)
+        .with("voting_ends_height", proposal.votingEndsHeight())
+        .with("activation_height", proposal.activationHeight())
+        .with("blocks_left", blocksLeft)
+        .with("drops_balances", proposal.dropsBalances() ? 1 : 0);
+  }
+
+  private static Condition divergent(Facts facts, Proposal proposal) {
+    String sentence =
+        lenientFormat(
+            "%s computed a different genesis for proposal %s, which does not count as ready",
+            ConditionRules.addresses(facts, proposal.divergent()), proposal.id().brief());
+    return Condition.of(GENESIS_DIFFERS, proposal.id().hex(), facts.nowMillis(), sentence)
+        .naming(proposal.divergent());
+  }
+
+  private static List<Condition> scheduled(Facts facts, long activation) {
+    long blocksLeft = activation - facts.upgrades().height();
+    String when = lenientFormat("at height %s, in %s blocks", activation, blocksLeft);
+    Condition scheduled =
+        ofNode(facts, UPGRADE_SCHEDULED, "an upgrade takes effect " + when)
+            .with("activation_height", activation)
+            .with("blocks_left", blocksLeft);
+    String unknown = "other validators announce an upgrade that this node's chain does not show";
+    return facts.upgrades().stale()
+        ? List.of(scheduled, ofNode(facts, NODE_BEHIND, unknown))
+        : List.of(scheduled);
+  }
+
+  private static Condition ofNode(Facts facts, ConditionCode code, String sentence) {
+    return Condition.of(code, Condition.NODE, facts.nowMillis(), sentence);
+  }
+}

@@ -1,0 +1,65 @@
+package org.alphadelta.node;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.javadsl.ActorContext;
+import org.alphadelta.bootstrap.GenesisFetcher;
+import org.alphadelta.bootstrap.GenesisStore;
+import org.alphadelta.chain.OpenRelays;
+import org.alphadelta.p2p.mesh.Peers;
+import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.runtime.Watchdog;
+
+/** The child actors that live as long as the node, whichever chains and terms it runs. */
+record NodeChildren(
+    ActorRef<NodeJournal.Command> journal,
+    ActorRef<GenesisStore.Command> genesisStore,
+    ActorRef<GenesisFetcher.Command> fetcher,
+    ActorRef<Peers.Command> peers,
+    OpenRelays relays) {
+  /** Starts and watches all children. */
+  static NodeChildren spawn(ActorContext<Node.Command> node, NodeSetup setup) {
+    NodeEnvironment environment = setup.environment();
+    ActorRef<Peers.Command> peers =
+        node.spawn(
+            Watchdog.watched(
+                Peers.Command.class, "peers", Peers.create(setup.peers(), environment)),
+            "peers");
+    node.watch(peers);
+    ActorRef<GenesisStore.Command> genesisStore =
+        onDisk(
+            node,
+            GenesisStore.create(
+                environment,
+                peers,
+                node.messageAdapter(GenesisStore.Notification.class, Node.FromGenesisStore::new)),
+            "genesis-store");
+    Behavior<GenesisFetcher.Command> fetcher =
+        GenesisFetcher.create(
+            new GenesisFetcher.Joiner(
+                environment,
+                setup.follow(),
+                GenesisFetcher.Start.of(setup.chains().retention()),
+                setup.peers().peers().size()),
+            setup.firstTerm().journaling(),
+            new GenesisFetcher.Links(
+                node.messageAdapter(GenesisFetcher.Notification.class, Node.FromFetcher::new),
+                peers,
+                genesisStore));
+    return new NodeChildren(
+        onDisk(node, NodeJournal.create(setup, setup.firstTerm()), "node-journal"),
+        genesisStore,
+        onDisk(node, fetcher, "genesis"),
+        peers,
+        new OpenRelays());
+  }
+
+  /** Starts and watches an actor on the dispatcher for blocking disk access. */
+  static <T> ActorRef<T> onDisk(ActorContext<?> node, Behavior<T> behavior, String name) {
+    ActorRef<T> actor =
+        node.spawn(behavior, name, DispatcherSelector.fromConfig("adn-disk-dispatcher"));
+    node.watch(actor);
+    return actor;
+  }
+}

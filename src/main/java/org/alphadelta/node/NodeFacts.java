@@ -1,0 +1,262 @@
+package org.alphadelta.node;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.alphadelta.chain.Activity;
+import org.alphadelta.chain.ChainPair;
+import org.alphadelta.chain.Freshness;
+import org.alphadelta.chain.Liveness;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.RemoteSigner;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.crypto.MissingKey;
+import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.governance.Approval;
+import org.alphadelta.governance.ChangeProposal;
+import org.alphadelta.governance.GovernanceState;
+import org.alphadelta.governance.Proposal;
+import org.alphadelta.governance.Tally;
+import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.health.CatchUpMeter;
+import org.alphadelta.health.Facts;
+import org.alphadelta.health.MachineGauges;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.p2p.PeerConnection;
+import org.alphadelta.p2p.mesh.Peers;
+import org.alphadelta.p2p.tunnel.Neighbor;
+import org.alphadelta.signer.SignerChannels;
+
+/** Extracts the {@link Facts} for the conditions from the actors' notifications and the machine. */
+final class NodeFacts {
+  private final NodeSetup setup;
+  private final Map<ChainId, CatchUpMeter> meters = new HashMap<>();
+  private Optional<ValidatorKeys> keys = Optional.empty();
+  private Facts.Usage heap = Facts.Usage.UNKNOWN;
+  private Facts.Usage descriptors = Facts.Usage.UNKNOWN;
+
+  NodeFacts(NodeSetup setup) {
+    this.setup = setup;
+  }
+
+  void signWith(Optional<ValidatorKeys> ofTerm) {
+    keys = ofTerm;
+  }
+
+  /** Returns the validator's current key, if this node may sign now. */
+  Optional<Signer> signer() {
+    return keys.map(ValidatorKeys::current);
+  }
+
+  /** Takes the measurements that are too costly to repeat for each status request. */
+  void measure() {
+    heap = MachineGauges.heap();
+    descriptors = MachineGauges.descriptors();
+  }
+
+  long nowMillis() {
+    return setup.firstTerm().journaling().clock().millis();
+  }
+
+  Facts.Machine machine() {
+    Optional<Facts.Signer> signer =
+        signer().orElse(null) instanceof RemoteSigner remote
+            ? Optional.of(
+                new Facts.Signer(
+                    remote.isConnected(),
+                    remote.awaitingApproval(),
+                    SignerChannels.of(keys).flatMap(SignerChannels::refusal)))
+            : Optional.empty();
+    return new Facts.Machine(
+        setup.volumes().get(), heap, descriptors, signer, setup.watchdog().hang());
+  }
+
+  Optional<Facts.Seat> seat() {
+    return setup
+        .seat()
+        .get()
+        .map(
+            seat ->
+                new Facts.Seat(
+                    seat.holder().isPresent(),
+                    seat.trouble(),
+                    Optional.of(SeatStatus.ASYNCHRONOUS).filter(any -> seat.asynchronous()),
+                    seat.held(),
+                    seat.obstacle()));
+  }
+
+  Facts.Peers peers(Peers.Connections connections, Optional<GenesisPairId> current) {
+    List<PeerConnection> useful =
+        connections.all().stream()
+            .filter(peer -> current.isEmpty() || peer.pair().equals(current))
+            .toList();
+    return new Facts.Peers(
+        (int) useful.stream().map(PeerConnection::nodeKey).distinct().count(),
+        useful.stream().flatMap(peer -> peer.keys().stream()).collect(Collectors.toSet()),
+        setup.peers().peers().size(),
+        connections.foreign(),
+        useful.stream()
+            .filter(PeerConnection::isDetour)
+            .flatMap(peer -> peer.keys().stream())
+            .collect(Collectors.toSet()),
+        useful.stream()
+            .filter(peer -> peer.standing().roundTrip().isSlow())
+            .map(
+                peer ->
+                    new Facts.SlowLink(
+                        peer.nodeKey(),
+                        peer.memberKeys(),
+                        peer.relay().map(Neighbor::nodeKey),
+                        peer.isUnclaimed()))
+            .toList(),
+        isArchive() ? Facts.Sentries.FINE : sentries(connections.all()),
+        connections.exhausted());
+  }
+
+  private Facts.Sentries sentries(List<PeerConnection> connections) {
+    List<PublicKey> absent = new ArrayList<>();
+    List<PublicKey> unaware = new ArrayList<>();
+    for (PublicKey sentry : new TreeSet<>(setup.peers().sentries().sentries())) {
+      List<PeerConnection> links =
+          connections.stream().filter(peer -> peer.nodeKey().equals(sentry)).toList();
+      if (links.isEmpty() || links.stream().anyMatch(PeerConnection::isLost)) {
+        absent.add(sentry);
+      } else if (links.stream().allMatch(peer -> peer.routes().near().isEmpty())) {
+        unaware.add(sentry);
+      }
+    }
+    return new Facts.Sentries(absent, unaware);
+  }
+
+  Facts.Chain chain(ChainPair.Advanced chain) {
+    Committee next = chain.view().head().committee();
+    return new Facts.Chain(
+        chain.kind() + " g" + chain.pair().generation(),
+        chain.view().height(),
+        chain.round(),
+        next,
+        chain.liveness(),
+        freshness(chain),
+        keyIn(next)
+            .filter(self -> chain.liveness().committee() > 0 || chain.activity() == Activity.BARRED)
+            .map(self -> signing(chain, self)),
+        chain.clockAheadMillis(),
+        catchUp(chain.view().head(), chain.trouble().lag().blocks()),
+        chain.trouble().lag().gap(),
+        chain.trouble().passedOver(),
+        chain.trouble().snapshotFailure());
+  }
+
+  private long heightAtSigner(ChainPair.Advanced chain) {
+    return SignerChannels.of(keys).stream()
+        .flatMap(signer -> signer.states().stream())
+        .filter(state -> state.chain().equals(chain.view().head().chain()) && !state.isRaised())
+        .mapToLong(state -> state.watermark().height())
+        .max()
+        .orElse(0);
+  }
+
+  private Facts.Signing signing(ChainPair.Advanced chain, PublicKey self) {
+    long joined = chain.view().head().committees().joinedAfter(self);
+    return new Facts.Signing(
+        chain.view().signedHeight(),
+        Math.max(Math.max(chain.votedHeight(), joined), heightAtSigner(chain)),
+        chain.withheldHeight(),
+        keys.flatMap(own -> own.get(self))
+            .filter(MissingKey.class::isInstance)
+            .map(Signer::publicKey),
+        chain.bar());
+  }
+
+  /** Returns the key with which this process can sign in a committee, if any. */
+  Optional<PublicKey> keyIn(Committee committee) {
+    return keys.flatMap(own -> own.in(committee)).map(Signer::publicKey);
+  }
+
+  /** Returns the current key of this node's validator. A standby machine takes it from Alpha. */
+  Optional<PublicKey> self(Optional<ChainHead> alpha) {
+    return signer()
+        .map(Signer::publicKey)
+        .or(() -> ownKey(alpha.map(ChainHead::committee).orElse(Committee.EMPTY)));
+  }
+
+  /** A successor inherits the identity, but its key is not this validator's. */
+  Optional<PublicKey> ownKey(Committee committee) {
+    return setup
+        .currentNames()
+        .ownKey(setup.chains().heights().isReplaced() ? Committee.EMPTY : committee);
+  }
+
+  /**
+   * Notes whether a replacement has ended the home's newest key, or a key that it has rotated to.
+   */
+  void follow(ChainHead alpha) {
+    var changes = alpha.state().governance().changes();
+    Optional<ChangeProposal> end =
+        setup.currentNames().ownKey(Committee.EMPTY).flatMap(changes::ended);
+    while (end.isPresent() && end.get().change() instanceof ValidatorChange.Rotate rotation) {
+      end = changes.ended(rotation.application().key());
+    }
+    if (end.isPresent() && end.get().change() instanceof ValidatorChange.Replace) {
+      setup.chains().heights().setReplaced();
+    }
+  }
+
+  private Facts.CatchUp catchUp(ChainHead head, long lag) {
+    return meters
+        .computeIfAbsent(head.chain(), first -> new CatchUpMeter())
+        .take(setup.peers().ticks().millis(), head.height(), lag);
+  }
+
+  /**
+   * An archive has its validator's configuration, but a node key that no sentry knows. A sentry
+   * that stays on the old chains is no archive.
+   */
+  private boolean isArchive() {
+    return setup.follow().validator().isEmpty()
+        && !setup.follow().follows()
+        && setup.peers().sentries().privatePeers().isEmpty();
+  }
+
+  Freshness freshness(ChainPair.Advanced chain) {
+    return isArchive() ? chain.freshness().inArchive() : chain.freshness();
+  }
+
+  Facts.Changes changes(ChainPair.Advanced alpha) {
+    ChainHead head = alpha.view().head();
+    return new Facts.Changes(
+        head.height(),
+        head.state().governance(),
+        head.committee(),
+        keys.stream().flatMap(keys -> keys.all().stream()).map(Signer::publicKey).toList(),
+        alpha.liveness().missing().stream().map(Liveness.Missing::validator).toList(),
+        setup.environment().trust().get().followedUpgrades());
+  }
+
+  List<Facts.Proposal> open(ChainHead alpha) {
+    return alpha.state().governance().open().stream().map(one -> proposal(alpha, one)).toList();
+  }
+
+  private Facts.Proposal proposal(ChainHead alpha, Proposal proposal) {
+    GovernanceState state = alpha.state().governance();
+    return new Facts.Proposal(
+        proposal.id(),
+        proposal.votingEndsHeight(),
+        proposal.terms().activationHeight(),
+        Tally.canStillPass(
+            proposal, state, alpha.lastBeforeSplit(), alpha.parameters().freeze(), alpha.height()),
+        self(Optional.of(alpha))
+            .filter(alpha.committee()::contains)
+            .filter(self -> state.vote(proposal.id(), self).isEmpty())
+            .isPresent(),
+        List.copyOf(Approval.divergent(proposal, state)),
+        !proposal.terms().alphaHeader().inherits());
+  }
+}

@@ -1,0 +1,139 @@
+package org.alphadelta.node;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.store.signing.SigningFolder;
+
+/**
+ * The state that {@link NodeJournal} rebuilds from its events. It holds the newest event, and what
+ * the journal has recorded about each signing state (a file that prevents double signing on one
+ * chain).
+ *
+ * @param conditions the start of each condition whose end is not journaled, by its key
+ * @param inherited the root of the accounts that each chain has inherited
+ */
+record NodeHistory(
+    Optional<NodeEvent> last,
+    SortedMap<String, Known> signStates,
+    SortedMap<String, NodeEvent.ConditionStarted> conditions,
+    Map<ChainId, Hash> inherited) {
+  static final NodeHistory EMPTY =
+      new NodeHistory(Optional.empty(), new TreeMap<>(), new TreeMap<>(), Map.of());
+
+  /**
+   * What the journal has recorded about one signing state (the file that prevents double signing on
+   * a chain).
+   *
+   * @param raised the height up to which an operator has forbidden signing
+   * @param lastHeight the last height at which the validator may sign, if it has left the chain
+   */
+  record Known(long raised, Optional<Long> lastHeight) {
+    static final Known NEW = new Known(0, Optional.empty());
+  }
+
+  /**
+   * Describes how the node's previous run ended: with an exit code and a reason, or without a
+   * journaled stop. The journal of a validator that has left its cluster ends with its last
+   * holder's term.
+   */
+  String lastEnd(boolean isClustered) {
+    return switch (last.orElse(null)) {
+      case null -> "nothing is recorded";
+      case NodeEvent.NodeStopped stopped ->
+          "exit code " + stopped.exitCode() + ", " + stopped.reason();
+      case NodeEvent.SeatLost lost when !isClustered ->
+          "machine " + lost.machine() + " left the seat (" + lost.reason() + ")";
+      default -> "no end is recorded, so it was killed or the machine stopped";
+    };
+  }
+
+  NodeHistory after(NodeEvent event) {
+    SortedMap<String, Known> next = new TreeMap<>(signStates);
+    SortedMap<String, NodeEvent.ConditionStarted> open = new TreeMap<>(conditions);
+    Map<ChainId, Hash> roots = new HashMap<>(inherited);
+    switch (event) {
+      case NodeEvent.SignStateCreated e -> next.put(name(e.chain(), e.key()), Known.NEW);
+      case NodeEvent.SignStateRaised e ->
+          next.merge(
+              name(e.chain(), e.key()),
+              new Known(e.height(), Optional.empty()),
+              (known, raised) -> new Known(raised.raised(), known.lastHeight()));
+      case NodeEvent.SignStateEnded e ->
+          next.merge(
+              name(e.chain(), e.key()),
+              new Known(0, Optional.of(e.lastHeight())),
+              (known, ended) -> new Known(known.raised(), ended.lastHeight()));
+      case NodeEvent.ConditionStarted e -> open.put(e.key(), e);
+      case NodeEvent.ConditionEnded e -> open.remove(e.key());
+      case NodeEvent.AccountsInherited e -> roots.put(e.chain(), e.root());
+      case NodeEvent.ConditionChanged e -> {}
+      case NodeEvent.JournalBegan e -> {}
+      case NodeEvent.NodeStarted e -> {}
+      case NodeEvent.NodeStopped e -> {}
+      case NodeEvent.SeatTaken e -> {}
+      case NodeEvent.SeatLost e -> {}
+    }
+    return new NodeHistory(Optional.of(event), next, open, roots);
+  }
+
+  boolean records(NodeEvent.AccountsInherited event) {
+    return event.root().equals(inherited.get(event.chain()));
+  }
+
+  /** Returns an end for each condition that still lasted when the previous run ended. */
+  List<NodeEvent.ConditionEnded> interruptions() {
+    return conditions.values().stream()
+        .map(open -> new NodeEvent.ConditionEnded(open.code(), open.subject(), Optional.empty()))
+        .toList();
+  }
+
+  /**
+   * Compares the signing state files with the journal. Returns an event for each change that is not
+   * journaled yet: a new file, a raised minimum signing height, or a final height after which the
+   * key may not sign. Individual signatures are never journaled.
+   */
+  List<NodeEvent> changes(List<SigningFolder.Entry> entries) {
+    List<NodeEvent> changes = new ArrayList<>();
+    for (SigningFolder.Entry entry : entries) {
+      if (entry instanceof SigningFolder.State(var path, SignRecord record)) {
+        Optional<Known> known =
+            Optional.ofNullable(signStates.get(name(record.chain(), record.validator())));
+        if (known.isEmpty()) {
+          changes.add(new NodeEvent.SignStateCreated(record.chain(), record.validator()));
+        }
+        changes.addAll(changes(record, known.orElse(Known.NEW)));
+      }
+    }
+    return changes;
+  }
+
+  private static List<NodeEvent> changes(SignRecord record, Known known) {
+    List<NodeEvent> changes = new ArrayList<>();
+    long height = record.watermark().height();
+    if (record.isRaised() && height > known.raised()) {
+      changes.add(new NodeEvent.SignStateRaised(record.chain(), record.validator(), height));
+    }
+    record
+        .lastHeight()
+        .filter(mark -> !known.lastHeight().equals(Optional.of(mark)))
+        .ifPresent(
+            mark ->
+                changes.add(
+                    new NodeEvent.SignStateEnded(record.chain(), record.validator(), mark)));
+    return changes;
+  }
+
+  private static String name(ChainId chain, ValidatorId key) {
+    return chain.genesis() + " " + key;
+  }
+}

@@ -1,0 +1,162 @@
+package org.alphadelta.node;
+
+import akka.Done;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.TimerScheduler;
+import akka.persistence.typed.javadsl.Effect;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.alphadelta.chain.ChainPair;
+import org.alphadelta.journal.Linked;
+import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.journal.Streams;
+import org.alphadelta.runtime.Journaled;
+import org.alphadelta.runtime.JournaledBehavior;
+import org.alphadelta.runtime.LocalMessage;
+import org.alphadelta.runtime.Term;
+import org.alphadelta.runtime.WithTimers;
+import org.alphadelta.store.signing.SigningFolder;
+
+/**
+ * Journals each start and stop of the node, its conditions, inherited accounts, and changes to the
+ * files in {@code signing/}, which prevent double signing. It polls that directory, so it also sees
+ * changes that an operator made while the node was stopped.
+ *
+ * <p>The holder of a cluster's seat has a second one, for the validator's journal. That one records
+ * the start and the end of its term in place of the node's.
+ */
+final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent, NodeHistory> {
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
+
+  sealed interface Command extends LocalMessage {}
+
+  /**
+   * Checks the signing state files for changes that must be journaled. The first poll also journals
+   * that the node has started.
+   */
+  private record Poll() implements Command {}
+
+  /** Conditions have started, changed or ended, or the seat is lost. */
+  record Happened(List<NodeEvent> events) implements Command {}
+
+  /** Journals a chain's inherited accounts, unless that is done, and then lets the chain run. */
+  record Inherited(NodeEvent.AccountsInherited event, ActorRef<ChainPair.Command> replyTo)
+      implements Command {}
+
+  /** The process is about to exit. The reply is sent once the stop is journaled. */
+  record Ending(int exitCode, String reason, ActorRef<Done> replyTo) implements Command {}
+
+  /** The holder gives up the seat. The actor stops once that is journaled. */
+  record Leaving(NodeEvent.SeatLost event) implements Command {}
+
+  private record Left() implements Command {}
+
+  private final ActorContext<Command> context;
+  private final Term term;
+  private final NodeSetup setup;
+  private final SigningFolder signing;
+  private boolean started;
+  private boolean ended;
+
+  /** Returns this actor's initial state, to which the events of its journal stream are applied. */
+  static Journaled<NodeEvent, NodeHistory> start() {
+    return Journaled.start(Streams.NODE, NodeHistory.EMPTY, NodeHistory::after);
+  }
+
+  /** Creates the actor for the journal and the signing files of a term. */
+  static Behavior<Command> create(NodeSetup setup, Term term) {
+    return WithTimers.setup((context, timers) -> new NodeJournal(context, timers, setup, term));
+  }
+
+  private NodeJournal(
+      ActorContext<Command> context, TimerScheduler<Command> timers, NodeSetup setup, Term term) {
+    super(start(), term.journaling());
+    this.term = term;
+    this.context = context;
+    this.setup = setup;
+    this.signing = new SigningFolder(term.environment().home());
+    timers.startTimerWithFixedDelay(new Poll(), POLL_INTERVAL);
+  }
+
+  @Override
+  protected void recovered(NodeHistory state) {
+    context.getSelf().tell(new Poll());
+  }
+
+  @Override
+  protected Effect<Linked<NodeEvent>, Journaled<NodeEvent, NodeHistory>> onCommand(
+      Journaled<NodeEvent, NodeHistory> journal, Command command) {
+    // Other actors may still change files during shutdown. The next process journals those
+    // changes.
+    List<NodeEvent> events = ended ? new ArrayList<>() : newEvents(journal.state());
+    return switch (command) {
+      case Poll poll -> persist(journal, events, after -> {});
+      case Happened happened -> {
+        if (!ended) {
+          events.addAll(happened.events());
+        }
+        yield persist(journal, events, after -> {});
+      }
+      case Inherited(NodeEvent.AccountsInherited event, var replyTo) -> {
+        if (ended) {
+          yield Effect().none();
+        }
+        if (!journal.state().records(event)) {
+          events.add(event);
+        }
+        yield persist(journal, events, after -> replyTo.tell(new ChainPair.Run(event.kind())));
+      }
+      case Leaving leaving -> {
+        ended = true;
+        events.add(leaving.event());
+        yield persist(journal, events, after -> context.getSelf().tell(new Left()));
+      }
+      case Left left -> Effect().stop();
+      case Ending ending -> {
+        if (!ended) {
+          ended = true;
+          events.add(new NodeEvent.NodeStopped(ending.exitCode(), ending.reason()));
+        }
+        yield persist(journal, events, after -> ending.replyTo().tell(Done.getInstance()));
+      }
+    };
+  }
+
+  /**
+   * Returns the events that are not journaled yet: the node's start (on the first call) and changes
+   * to the signing state files. The start is therefore always journaled before the stop, even if
+   * the stop was requested during the journal's replay.
+   */
+  private List<NodeEvent> newEvents(NodeHistory history) {
+    List<NodeEvent> events = new ArrayList<>();
+    if (!started) {
+      started = true;
+      if (history.last().isEmpty()) {
+        events.add(new NodeEvent.JournalBegan(term.journaling().states().before()));
+      }
+      if (term.tenure().isEmpty()) {
+        events.add(
+            start(history, setup.start().recovered(), setup.start().changedSettings().get()));
+      } else if (history.last().map(NodeEvent.NodeStopped.class::isInstance).orElse(true)) {
+        events.add(start(history, List.of(), List.of())); // nothing else may follow a stop
+      }
+      term.tenure().ifPresent(tenure -> events.add(tenure.taken()));
+      events.addAll(history.interruptions());
+    }
+    events.addAll(history.changes(signing.entries()));
+    return events;
+  }
+
+  private NodeEvent start(NodeHistory history, List<String> recovered, List<String> changed) {
+    return new NodeEvent.NodeStarted(
+        setup.build(),
+        setup.version(),
+        setup.start().configuration(),
+        history.lastEnd(setup.follow().cluster().isPresent()),
+        recovered,
+        changed);
+  }
+}

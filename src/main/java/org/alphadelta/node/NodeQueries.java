@@ -1,0 +1,225 @@
+package org.alphadelta.node;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.ActorContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.bootstrap.GenesisStore;
+import org.alphadelta.bootstrap.ServedGenesis;
+import org.alphadelta.chain.ChainPair;
+import org.alphadelta.chain.LedgerView;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.condition.Condition;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.ledger.Draft;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.node.NodePort.Offence;
+import org.alphadelta.p2p.mesh.Peers;
+import org.alphadelta.runtime.CommandResult;
+import org.alphadelta.runtime.Replies;
+import org.alphadelta.runtime.UpgradeProtocol;
+import org.alphadelta.voting.CertificateAssembler;
+import org.alphadelta.voting.ChangeVoter;
+import org.alphadelta.voting.Governor;
+
+/**
+ * Handles the HTTP requests that reach the root actor. Each request is answered from the {@link
+ * StatusBoard}, or forwarded to the actor that runs the requested chains.
+ */
+record NodeQueries(
+    ActorContext<Node.Command> node,
+    NodeChildren children,
+    TermSwitch terms,
+    OpenPairs pairs,
+    StatusBoard board,
+    ConditionWatch conditions) {
+  /** A request that gets a single reply. */
+  sealed interface Query {}
+
+  record AskStatus(ActorRef<NodeStatus> replyTo) implements Query {}
+
+  record AskGenesis(ActorRef<Optional<ServedGenesis>> replyTo) implements Query {}
+
+  record AskPairs(ActorRef<List<GenesisPairId>> replyTo) implements Query {}
+
+  record AskEvidence(ActorRef<List<Offence>> replyTo) implements Query {}
+
+  record AskView(PairSelector pair, ChainKind kind, ActorRef<Optional<LedgerView>> replyTo)
+      implements Query {}
+
+  record Broadcast(SignedTransaction transaction, boolean isLocal, ActorRef<CommandResult> replyTo)
+      implements Query {}
+
+  /** A request that only the actors of a term can carry out. */
+  sealed interface OfTerm extends Query {
+    ActorRef<CommandResult> replyTo();
+  }
+
+  record Cast(Hash proposal, Ballot ballot, ActorRef<CommandResult> replyTo) implements OfTerm {}
+
+  record Submit(ChainKind kind, Draft draft, ActorRef<CommandResult> replyTo) implements OfTerm {}
+
+  record RetryUpgrade(ActorRef<CommandResult> replyTo) implements OfTerm {}
+
+  record FollowUpgrade(
+      UpgradeCertificate certificate, boolean skipsClosing, ActorRef<CommandResult> replyTo)
+      implements OfTerm {}
+
+  /** The root actor's own periodic request to evaluate the conditions. It gets no reply. */
+  record Evaluate() implements Query {}
+
+  /** {@code connections} is empty if the {@link Peers} actor has not answered in time. */
+  private record PeersAre(
+      Optional<Peers.Connections> connections, Optional<ActorRef<NodeStatus>> replyTo)
+      implements Query {}
+
+  private static final Duration ASK_TIMEOUT = Duration.ofSeconds(3);
+
+  void answer(Query query) {
+    switch (query) {
+      case AskStatus ask -> askPeers(Optional.of(ask.replyTo()));
+      case Evaluate due -> {
+        board.measure();
+        askPeers(Optional.empty());
+      }
+      case PeersAre are -> evaluate(are);
+      case AskEvidence ask -> ask.replyTo().tell(board.offences());
+      case AskPairs ask -> ask.replyTo().tell(pairs.line());
+      case AskGenesis ask -> askGenesis(ask);
+      case AskView request -> request(request);
+      case Broadcast broadcast -> broadcast(broadcast);
+      case OfTerm request ->
+          terms
+              .running()
+              .ifPresentOrElse(
+                  term -> answer(request, term.actors()),
+                  () ->
+                      request
+                          .replyTo()
+                          .tell(CommandResult.notReady("The seat is changing hands. Try again.")));
+    }
+  }
+
+  private void answer(OfTerm request, TermActors term) {
+    switch (request) {
+      case Cast(Hash proposal, Ballot ballot, var replyTo) ->
+          term.governor().tell(new Governor.Cast(proposal, ballot, replyTo));
+      case Submit(var kind, Draft draft, var replyTo)
+          when draft.payload() instanceof Payload.ProposeChange asked ->
+          term.changeVoter().tell(new ChangeVoter.Propose(asked.change(), replyTo));
+      case Submit(var kind, Draft draft, var replyTo)
+          when draft.payload() instanceof Payload.VoteOnChange vote ->
+          term.changeVoter().tell(new ChangeVoter.Vote(vote.change(), vote.ballot(), replyTo));
+      case Submit submit -> submit(submit);
+      case FollowUpgrade follow -> followUpgrade(follow, term);
+      case RetryUpgrade retry -> retry.replyTo().tell(retryUpgrade(term));
+    }
+  }
+
+  private void evaluate(PeersAre are) {
+    are.connections().ifPresent(board::connected);
+    List<Condition> active = conditions.update(board.facts(pairs.current()), board.names());
+    are.replyTo().ifPresent(to -> to.tell(board.status(pairs.current(), active)));
+  }
+
+  private void askPeers(Optional<ActorRef<NodeStatus>> replyTo) {
+    node.pipeToSelf(
+        Replies.<Peers.Command, Peers.Connections>ask(
+            children.peers(), Peers.Connected::new, ASK_TIMEOUT, node.getSystem().scheduler()),
+        (connections, late) ->
+            new Node.Asked(new PeersAre(Optional.ofNullable(connections), replyTo)));
+  }
+
+  private void askGenesis(AskGenesis ask) {
+    pairs
+        .current()
+        .ifPresentOrElse(
+            id -> children.genesisStore().tell(new GenesisStore.Served(id, ask.replyTo())),
+            () -> ask.replyTo().tell(Optional.empty()));
+  }
+
+  private void request(AskView request) {
+    pairs
+        .named(request.pair())
+        .ifPresentOrElse(
+            pair -> pair.tell(new ChainPair.AskView(request.kind(), request.replyTo())),
+            () -> request.replyTo().tell(Optional.empty()));
+  }
+
+  private void broadcast(Broadcast broadcast) {
+    ChainId chain = broadcast.transaction().transaction().chain();
+    if (pairs.current().isEmpty()) {
+      broadcast
+          .replyTo()
+          .tell(CommandResult.notReady("The node has not opened its chains yet. Try again later."));
+      return;
+    }
+    String ours = pairs.current().orElseThrow().chain(chain.kind()).toString();
+    pairs
+        .workingOn(chain)
+        .ifPresentOrElse(
+            pair ->
+                pair.tell(
+                    new ChainPair.Broadcast(
+                        broadcast.transaction(), broadcast.isLocal(), broadcast.replyTo())),
+            () ->
+                broadcast
+                    .replyTo()
+                    .tell(new CommandResult.Refused("wrong-chain", chain.toString(), ours)));
+  }
+
+  /** Upgrades are followed one at a time, so each must begin on the current chains. */
+  private void followUpgrade(FollowUpgrade follow, TermActors term) {
+    Hash source = follow.certificate().source().hash();
+    if (term.upgrade().isEmpty()) {
+      follow
+          .replyTo()
+          .tell(
+              new CommandResult.Refused(
+                  Rejection.of(
+                      "no-upgrade", "This node cannot carry out upgrades. It is a mainnet node.")));
+    } else if (pairs.current().filter(now -> now.alpha().equals(source)).isEmpty()) {
+      follow
+          .replyTo()
+          .tell(CommandResult.notReady("The node does not run the source chains of this upgrade."));
+    } else {
+      term.assembler()
+          .tell(new CertificateAssembler.Follow(follow.certificate(), follow.replyTo()));
+      if (follow.skipsClosing()
+          && board.upgrade().equals(Optional.of(follow.certificate().proposal()))) {
+        pairs.running().ifPresent(pair -> pair.tell(new ChainPair.ClosedElsewhere()));
+      }
+    }
+  }
+
+  private CommandResult retryUpgrade(TermActors term) {
+    Optional<Hash> proposal = board.upgrade();
+    return proposal.isPresent() && term.retryUpgrade(UpgradeProtocol.Occasion.OPERATOR)
+        ? new CommandResult.Accepted(proposal.get())
+        : new CommandResult.Refused(
+            Rejection.of("no-upgrade", "This node has no upgrade to retry."));
+  }
+
+  private void submit(Submit submit) {
+    pairs
+        .running()
+        .ifPresentOrElse(
+            pair ->
+                pair.tell(
+                    new ChainPair.Submit(
+                        submit.kind(), submit.draft(), Optional.of(submit.replyTo()))),
+            () ->
+                submit
+                    .replyTo()
+                    .tell(
+                        CommandResult.notReady(
+                            "The node has no verified genesis yet. Try again later.")));
+  }
+}

@@ -1,0 +1,50 @@
+package org.alphadelta.node;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.alphadelta.chain.ChainSettings;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.genesis.FollowRule;
+import org.alphadelta.health.Facts;
+import org.alphadelta.p2p.PeerSettings;
+import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.runtime.Stop;
+import org.alphadelta.runtime.Term;
+import org.alphadelta.runtime.Watchdog;
+
+/**
+ * The settings and dependencies with which a node starts.
+ *
+ * @param firstTerm also has the machine's own journal, which lasts through all terms
+ * @param seat is empty unless the node is a cluster's machine
+ * @param volumes returns the last measurement without waiting for a disk
+ * @param names the operator's names for validators; the node adds the keys that its chains name
+ * @param runs is called with the network of each chain pair that becomes current, because an
+ *     upgrade can change the network
+ * @param stop shuts the process down in an orderly way; it may be called more than once
+ */
+public record NodeSetup(
+    NodeEnvironment environment,
+    FollowRule follow,
+    PeerSettings peers,
+    ChainSettings chains,
+    Term firstTerm,
+    String build,
+    String version,
+    NodeStart start,
+    Supplier<Optional<SeatStatus>> seat,
+    Supplier<List<Facts.Volume>> volumes,
+    Watchdog watchdog,
+    AtomicReference<ValidatorNames> names,
+    Consumer<NetworkId> runs,
+    Consumer<Stop> stop) {
+
+  ValidatorNames currentNames() {
+    return Objects.requireNonNull(names.get());
+  }
+}

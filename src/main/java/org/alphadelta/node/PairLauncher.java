@@ -1,0 +1,276 @@
+package org.alphadelta.node;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.javadsl.ActorContext;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.alphadelta.bootstrap.GenesisFetcher;
+import org.alphadelta.bootstrap.GenesisStore;
+import org.alphadelta.chain.ChainEnvironment;
+import org.alphadelta.chain.ChainPair;
+import org.alphadelta.chain.PairLinks;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.genesis.Standing;
+import org.alphadelta.genesis.Standings;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.p2p.mesh.Peers;
+import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.runtime.Stop;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.chain.InheritedStores;
+import org.alphadelta.store.chain.Retention;
+import org.alphadelta.store.disk.FileTree;
+
+/**
+ * Opens the node's chain pairs (an Alpha and a Delta chain each) and decides which of them is the
+ * current one. After an upgrade, the old pair comes to rest beside the new pair. This class runs
+ * inside the root actor.
+ */
+final class PairLauncher {
+  private final ActorContext<Node.Command> node;
+  private final NodeSetup setup;
+  private final NodeEnvironment environment;
+  private final NodeChildren children;
+  private final OpenPairs pairs;
+
+  private final StateMigrators migrators;
+  private StartGate gate;
+  private boolean searched;
+
+  /** Starts the new Alpha of an upgrade that waits for the search for a snapshot. */
+  private Optional<Runnable> afterSearch = Optional.empty();
+
+  private Optional<GenesisPairId> searchedFor = Optional.empty();
+
+  PairLauncher(
+      ActorContext<Node.Command> node, NodeSetup setup, NodeChildren children, OpenPairs pairs) {
+    this.node = node;
+    this.setup = setup;
+    this.environment = setup.environment();
+    this.children = children;
+    this.pairs = pairs;
+
+    this.migrators =
+        new StateMigrators(
+            node, new ChainEnvironment(environment, setup.chains()), children.fetcher(), pairs);
+    this.gate = StartGate.closed(true);
+  }
+
+  StartGate gate() {
+    return gate;
+  }
+
+  StateMigrators migrators() {
+    return migrators;
+  }
+
+  /**
+   * Records the last pair that this validator has started in an upgrade. A former validator may
+   * have followed later upgrades as an observer, and dropped that pair.
+   */
+  void upgradeRecovered(Optional<GenesisPairId> last) {
+    update(gate -> gate.upgradeRecovered(last.filter(id -> !isDropped(id))));
+  }
+
+  private boolean isDropped(GenesisPairId id) {
+    return new ChainDirectory(environment.disk(), environment.home(), id).isDropped();
+  }
+
+  /** Records that the search for a snapshot of the upgraded chain has ended. */
+  void snapshotSearched() {
+    searched = true;
+    migrators.snapshotSearched();
+    update(UnaryOperator.identity());
+    afterSearch.ifPresent(Runnable::run);
+    afterSearch = Optional.empty();
+  }
+
+  /** Starts the new Alpha chain of an upgrade in which this validator takes part. */
+  void startAlpha(GenesisPair pair, List<SignedAttestation> attestations) {
+    if (!searchedFor.equals(Optional.of(pair.id())) && mayBePruned(pair)) {
+      afterSearch =
+          Optional.of(
+              () -> {
+                searchedFor = Optional.of(pair.id());
+                startAlpha(pair, attestations);
+              });
+      children.fetcher().tell(new GenesisFetcher.FindState(pair));
+      return;
+    }
+    if (standings().of(pair.id()) != Standing.LEFT) {
+      run(pair.id());
+    }
+    open(pair, attestations, false);
+    children.fetcher().tell(new GenesisFetcher.Reconsider());
+  }
+
+  /**
+   * Returns whether this node comes so late that its peers may have pruned the first blocks of new
+   * chains. That is assumed if it has only the certificate, and not the activation block. For
+   * chains that inherit their accounts, {@link StateMigrator} decides that.
+   */
+  private boolean mayBePruned(GenesisPair pair) {
+    Retention retention = setup.chains().retention();
+
+    return retention.blocks() > 0
+        && !pair.alpha().header().inherits()
+        && !pairs.holds(pair.id())
+        && !isDropped(pair.id())
+        && migrators
+            .activatedMillis(pair)
+            .map(at -> retention.isLate(setup.chains().clock().millis() - at, pair.alpha()))
+            .orElseGet(() -> environment.trust().get().line().until(pair.id()).isPresent());
+  }
+
+  /**
+   * Records that a condition for starting the chains has changed, and starts them once all
+   * conditions in {@link StartGate} hold.
+   */
+  void update(UnaryOperator<StartGate> change) {
+    gate = change.apply(gate);
+    if (gate.isOpen() && pairs.current().isEmpty()) {
+      StartGate.Start start =
+          withFollowedSwap().start(ChainDirectory.all(environment.disk(), environment.home()));
+      if (!lacksState(start)) {
+        start(start);
+      } else if (gate.verified().isPresent()) {
+        children.fetcher().tell(new GenesisFetcher.FindState(start.pair()));
+      }
+    }
+    if (pairs.current().isPresent()) {
+      gate.verified()
+          .filter(verified -> !pairs.holds(verified.pair().id()))
+          .ifPresent(this::follow);
+    }
+  }
+
+  /**
+   * A cluster's machine starts without its database, so only its files show the upgrades that it
+   * has followed.
+   */
+  private StartGate withFollowedSwap() {
+    GenesisPairId known =
+        gate.upgraded().orElseGet(() -> gate.verified().orElseThrow().pair().id());
+    Optional<GenesisPairId> later =
+        setup
+            .follow()
+            .cluster()
+            .flatMap(any -> new ChainPointer(environment.disk(), environment.home()).read())
+            .filter(pair -> pair.isLaterThan(known) && setup.follow().runs().test(pair.network()));
+    return later.isPresent() ? gate.upgradeRecovered(later) : gate;
+  }
+
+  /**
+   * Returns whether the node must look for a state snapshot before it starts the chains that an
+   * upgrade created. That is the case if the operator has deleted the new Alpha chain's directory
+   * in order to restart from a snapshot. A node that was merely killed during the upgrade still has
+   * the directory.
+   */
+  private boolean lacksState(StartGate.Start start) {
+    GenesisPairId id = start.pair().id();
+    return start.upgraded()
+        && !searched
+        && setup.chains().retention().blocks() > 0
+        && !new FileTree(environment.disk(), environment.home().chain(id, ChainKind.ALPHA)).isUsed()
+        && gate.verified().filter(verified -> !id.isLaterThan(verified.pair().id())).isEmpty();
+  }
+
+  private void start(StartGate.Start start) {
+    GenesisPairId id = start.pair().id();
+    ChainDirectory directory = new ChainDirectory(environment.disk(), environment.home(), id);
+    if (directory.isDropped()) {
+      setup
+          .stop()
+          .accept(
+              new Stop(
+                  ExitCode.USAGE,
+                  "This home has dropped the chains of "
+                      + id
+                      + ". Remove 'adn.genesis.follow = chain', or use the pin file of later chains."));
+      return;
+    }
+    directory.ensure(start.pair());
+    ChainPointer pointer = new ChainPointer(environment.disk(), environment.home());
+    // The members after a validator change are not known before the chain is open.
+    boolean mayVote =
+        environment.validatorIn(start.pair().committee()).isPresent()
+            || (environment.keys().isPresent()
+                && environment.trust().get().checkpoint(id.chain(ChainKind.ALPHA), 1).isPresent());
+    pointer.pointAtUnless(to -> start.keepsPointer(to, mayVote), id);
+    run(id);
+    for (GenesisPair pair : start.predecessors().reversed()) {
+      open(pair, gate.attestations(pair.id()), true);
+    }
+    InheritedStores stores = new InheritedStores(environment.disk(), environment.home());
+    open(
+        start.pair(),
+        gate.attestations(id),
+        !start.upgraded() || stores.deltaWasStarted(start.pair()));
+  }
+
+  /**
+   * Opens the chains of a newer genesis that this node learned of through upgrade certificates.
+   * They become the current chains, unless the node already runs these chains or the chains of a
+   * still later upgrade. The earlier chains stay open.
+   */
+  private void follow(GenesisFetcher.Verified later) {
+    GenesisPairId id = later.pair().id();
+    ChainDirectory directory = new ChainDirectory(environment.disk(), environment.home(), id);
+    if (pairs.current().filter(id::isLaterThan).isPresent()) {
+      LogCode.GENESIS_FOLLOWED.log(
+          "switching to {}, which upgrade certificates prove to be the successor", id);
+      directory.ensure(later.pair());
+      new ChainPointer(environment.disk(), environment.home()).pointAt(id);
+      run(id);
+    } else if (!directory.exists()) {
+      return;
+    }
+    open(later.pair(), later.attestations(), true);
+  }
+
+  private void open(GenesisPair pair, List<SignedAttestation> attestations, boolean withDelta) {
+    children.genesisStore().tell(new GenesisStore.Hold(pair, attestations));
+    GenesisPairId id = pair.id();
+    if (pairs.holds(id) || isDropped(id)) {
+      return;
+    }
+    environment.trust().awaitPoll(id);
+    children.genesisStore().tell(new GenesisStore.CatchUp(pair, setup.peers().peers().size()));
+    ActorRef<ChainPair.Command> ref =
+        node.spawn(
+            ChainPair.create(
+                pair,
+                standings(),
+                new ChainEnvironment(environment, setup.chains()),
+                new PairLinks(
+                    node.messageAdapter(ChainPair.Notification.class, Node.FromPair::new),
+                    children.peers(),
+                    children.relays())),
+            "pair-" + id.directory(),
+            DispatcherSelector.fromConfig("adn-agreement-dispatcher"));
+    node.watch(ref);
+    if (withDelta) {
+      pairs.startDelta(id);
+    }
+    pairs.hold(id, ref);
+    migrators.opened(pair);
+  }
+
+  private Standings standings() {
+    return environment.standings(setup.follow(), pairs.current());
+  }
+
+  private void run(GenesisPairId id) {
+    pairs.run(id);
+    pairs.all().forEach(pair -> pair.tell(new ChainPair.Moved(standings())));
+    setup.runs().accept(id.network());
+    children.peers().tell(new Peers.Run(id));
+  }
+}

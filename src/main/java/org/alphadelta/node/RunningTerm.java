@@ -1,0 +1,261 @@
+package org.alphadelta.node;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.ActorContext;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import org.alphadelta.bootstrap.GenesisStore;
+import org.alphadelta.bootstrap.HolderGenesis;
+import org.alphadelta.chain.ChainPair;
+import org.alphadelta.chain.EvidenceKeeper;
+import org.alphadelta.core.Cid;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.runtime.LocalMessage;
+import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.runtime.Term;
+import org.alphadelta.runtime.UpgradeProtocol;
+import org.alphadelta.store.signing.SigningOrigin;
+import org.alphadelta.voting.CertificateAssembler;
+import org.alphadelta.voting.ChangeVoter;
+import org.alphadelta.voting.Governor;
+import org.alphadelta.voting.Ratifier;
+
+/**
+ * Connects a term's actors with the node's chains. This class runs inside the root actor.
+ *
+ * <p>Being open gives a chain no right to sign. A machine may be ahead of its validator, for
+ * example after a restore of the database. A holder's term is therefore attached only to the pairs
+ * that its own journal has reached, and to an upgrade's Delta only after that step.
+ */
+final class RunningTerm {
+  /** The parts of the node that outlive its terms. */
+  record Machine(
+      ActorContext<Node.Command> node,
+      NodeSetup setup,
+      NodeChildren children,
+      OpenPairs pairs,
+      PairLauncher launcher,
+      StatusBoard board) {}
+
+  private final Machine machine;
+  private final Term term;
+  private final TermActors actors;
+  private final OpenPairs pairs;
+  private final PairLauncher launcher;
+  private final DeferredUpgradeCommands deferred = new DeferredUpgradeCommands();
+
+  /** Says for each attached pair whether that includes its Delta. */
+  private final Map<GenesisPairId, Boolean> attached = new HashMap<>();
+
+  /** The newest pair that the journal has reached on each chain. */
+  private final Map<ChainKind, GenesisPairId> reached = new EnumMap<>(ChainKind.class);
+
+  RunningTerm(Machine machine, Term term) {
+    this.machine = machine;
+    this.term = term;
+    this.pairs = machine.pairs();
+    this.launcher = machine.launcher();
+    this.actors =
+        TermActors.spawn(machine.node(), machine.setup(), term, machine.children().genesisStore());
+    launcher.update(gate -> gate.forNewTerm(actors.upgrade().isPresent()));
+    genesisChanged();
+  }
+
+  Term term() {
+    return term;
+  }
+
+  TermActors actors() {
+    return actors;
+  }
+
+  /** Call this when a genesis, its attestations, the certificates or the keys have changed. */
+  void genesisChanged() {
+    actors.governor().tell(new Governor.Served(machine.board().served()));
+    actors
+        .genesis()
+        .ifPresent(
+            to -> launcher.gate().verified().map(HolderGenesis.Offer::new).ifPresent(to::tell));
+  }
+
+  void on(LocalMessage notification) {
+    switch (notification) {
+      case Governor.Recovered recovered -> launcher.update(StartGate::governorRecovered);
+      case Governor.Warnings(List<String> sentences) -> machine.board().proposals(sentences);
+      case Ratifier.Recovered recovered -> launcher.update(StartGate::ratifierRecovered);
+      case EvidenceKeeper.Notification kept -> machine.board().kept(kept);
+      case UpgradeProtocol.Notification order -> onUpgrade(order);
+      case HolderGenesis.Accepted(GenesisPairId pair, var attested) -> {
+        attested.ifPresent(
+            genesis ->
+                machine
+                    .children()
+                    .genesisStore()
+                    .tell(new GenesisStore.Hold(genesis.pair(), genesis.attestations())));
+        reach(ChainKind.ALPHA, pair);
+        reach(ChainKind.DELTA, pair);
+      }
+      case GenesisStore.Stored file -> actors.retryUpgrade(UpgradeProtocol.Occasion.PARAMETERS);
+      case ChainPair.AlphaMarked marked -> deferred.marked(marked.pair());
+      default -> throw new IllegalArgumentException("no term handles " + notification);
+    }
+    proceed();
+  }
+
+  /** Carries out the instructions that need wait no longer, and attaches the pairs that are due. */
+  void proceed() {
+    deferred.take().forEach(this::onUpgrade);
+    if (launcher.gate().isOpen()) {
+      pairs.forEach(this::attach);
+    }
+  }
+
+  private void attach(GenesisPairId id, ActorRef<ChainPair.Command> pair) {
+    boolean withDelta = mayRun(ChainKind.DELTA, id);
+    if (Objects.equals(attached.get(id), withDelta)
+        || !mayRun(ChainKind.ALPHA, id)
+        || isOnlyFollowed(id)) {
+      return;
+    }
+    attached.put(id, withDelta);
+    if (withDelta && term.tenure().isPresent()) {
+      pairs.startDelta(id); // as a standby, this machine may have missed that step
+    }
+    actors.assembler().tell(new CertificateAssembler.Opened(id, pair));
+    pairs.inheritances(id).forEach(event -> inherited(id, event));
+    pair.tell(new ChainPair.Attach(term, actors.links(machine.children().peers()), withDelta));
+  }
+
+  private boolean mayRun(ChainKind kind, GenesisPairId id) {
+    return term.tenure().isEmpty()
+        || id.equals(reached.get(kind))
+        || reached.values().stream().anyMatch(last -> last.isLaterThan(id));
+  }
+
+  /** Returns whether this machine has an earlier pair that its validator has skipped. */
+  private boolean isOnlyFollowed(GenesisPairId id) {
+    return term.tenure().isPresent()
+        && !id.equals(reached.get(ChainKind.ALPHA))
+        && !hasSignStates(id);
+  }
+
+  private boolean hasSignStates(GenesisPairId id) {
+    NodeEnvironment own = term.environment();
+    return new SigningOrigin(own.disk(), own.home(), term.keys().orElseThrow().identity())
+        .hasStates(id);
+  }
+
+  private void reach(ChainKind kind, GenesisPairId pair) {
+    reached.merge(kind, pair, BinaryOperator.maxBy(GenesisPairId.BY_SUCCESSION));
+  }
+
+  /** Repeats in the validator's journal what the machine has recorded in its own. */
+  void inherited(GenesisPairId id, NodeEvent.AccountsInherited event) {
+    if (attached.containsKey(id) && mayRun(event.kind(), id)) {
+      actors
+          .journal()
+          .ifPresent(
+              to ->
+                  to.tell(
+                      new NodeJournal.Inherited(event, machine.node().getSystem().ignoreRef())));
+    }
+  }
+
+  void advanced(ChainPair.Advanced chain, boolean isCurrent) {
+    if (chain.kind() == ChainKind.ALPHA) {
+      actors
+          .assembler()
+          .tell(new CertificateAssembler.Reached(chain.pair(), chain.view().height()));
+    }
+    actors
+        .changeVoter()
+        .tell(
+            new ChangeVoter.Observe(
+                chain.pair().alpha(),
+                chain.view().head(),
+                chain.freshness().isBehind(chain.clockAheadMillis()),
+                pairs.of(chain.pair()).filter(pair -> isCurrent)));
+  }
+
+  /**
+   * Repeats an upgrade that a restored database has lost, where no open chain would lead to it. A
+   * Yes voter's machine may have dropped the source chains. For a stayer, a journaled step or a new
+   * signing state must show the operator's choice, because a machine that lacked its key may have
+   * followed by itself.
+   */
+  void recallUpgrade() {
+    NodeEnvironment own = term.environment();
+    for (UpgradeCertificate upgrade : own.trust().get().line().certificates()) {
+      GenesisPairId source = UpgradeCertificates.source(upgrade);
+      boolean hasStayed = own.validatorIn(upgrade.stayers()).isPresent();
+      if (source.equals(reached.get(ChainKind.ALPHA))
+          && pairs.hasLeft(source)
+          && own.validatorIn(upgrade.committee()).isPresent()
+          && (!hasStayed
+              || pairs.isRetired(source)
+              || hasSignStates(UpgradeCertificates.successor(upgrade.terms())))
+          && (pairs.holds(source) ? hasStayed : own.disk().exists(own.home().genesis(source)))) {
+        actors
+            .upgrade()
+            .ifPresent(to -> to.tell(new UpgradeProtocol.Activate(source, upgrade, hasStayed)));
+      }
+    }
+  }
+
+  private void onUpgrade(UpgradeProtocol.Notification notification) {
+    if (deferred.waits(notification, pairs.current().isPresent())) {
+      deferred.keep(notification);
+      return;
+    }
+    switch (notification) {
+      case UpgradeProtocol.Recovered(Optional<GenesisPairId> current) -> {
+        current.ifPresent(pair -> reach(ChainKind.ALPHA, pair));
+        launcher.upgradeRecovered(current);
+      }
+      case UpgradeProtocol.RetireSource(GenesisPairId source, long height) -> {
+        actors.assembler().tell(new CertificateAssembler.Left(source));
+        pairs.retire(source, height);
+        // Otherwise nothing signs there, and an engine would get the mark before any height.
+        if (attached.containsKey(source)) {
+          deferred.leaves(source);
+        }
+      }
+      case UpgradeProtocol.StartAlpha(GenesisPair pair, var attestation) -> {
+        reach(ChainKind.ALPHA, pair.id());
+        launcher.startAlpha(pair, attestation.stream().toList());
+        genesisChanged(); // the validator may now follow to a genesis that the machine already has
+      }
+      case UpgradeProtocol.StartDelta(GenesisPairId pair) -> {
+        reach(ChainKind.DELTA, pair);
+        pairs.startDelta(pair);
+      }
+      case UpgradeProtocol.FetchParameters(Cid cid) ->
+          machine
+              .children()
+              .genesisStore()
+              .tell(
+                  new GenesisStore.Fetch(
+                      cid,
+                      machine
+                          .node()
+                          .messageAdapter(GenesisStore.Stored.class, Node.FromTerm::new)));
+      case UpgradeProtocol.FindClosing find -> launcher.migrators().findClosing(find.target());
+      case UpgradeProtocol.Progress progress -> machine.board().upgrade(progress);
+      case UpgradeProtocol.Foreseen foreseen -> machine.board().foreseen(foreseen);
+      case UpgradeProtocol.NoUpgrade none -> machine.board().noUpgrade();
+      case UpgradeProtocol.HandOver over ->
+          HandoverExit.schedule(
+              machine.node(), machine.setup(), machine.children().peers(), over.proposal());
+    }
+  }
+}

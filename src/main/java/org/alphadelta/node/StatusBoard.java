@@ -1,0 +1,442 @@
+package org.alphadelta.node;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.bootstrap.GenesisFetcher;
+import org.alphadelta.bootstrap.GenesisStore;
+import org.alphadelta.bootstrap.ServedGenesis;
+import org.alphadelta.chain.ChainPair;
+import org.alphadelta.chain.EvidenceKeeper;
+import org.alphadelta.consensus.message.Evidence;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.core.condition.Condition;
+import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.genesis.DoubleAttestations;
+import org.alphadelta.genesis.Pins;
+import org.alphadelta.genesis.Standing;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.governance.Approval;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.health.AwaitedAccounts;
+import org.alphadelta.health.Facts;
+import org.alphadelta.journal.Streams;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.node.NodePort.Offence;
+import org.alphadelta.node.NodeStatus.ChainProgress;
+import org.alphadelta.node.NodeStatus.ConnectedPeer;
+import org.alphadelta.node.NodeStatus.GenesisProgress;
+import org.alphadelta.node.NodeStatus.ScheduledUpgrade;
+import org.alphadelta.node.NodeStatus.UpgradeProgress;
+import org.alphadelta.p2p.mesh.Peers;
+import org.alphadelta.p2p.mesh.UpgradeAnnouncements;
+import org.alphadelta.runtime.UpgradeProtocol;
+import org.alphadelta.runtime.UpgradeStep;
+
+/** Collects the actors' latest notifications. It builds the node's status and facts from them. */
+final class StatusBoard {
+  private final NodeSetup setup;
+  private NetworkId network;
+  private Pins sought;
+  private final Map<String, ChainPair.Advanced> chains = new LinkedHashMap<>();
+  private final Map<GenesisPairId, List<String>> foreseen = new LinkedHashMap<>();
+  private final Map<GenesisPairId, AwaitedAccounts> awaited = new LinkedHashMap<>();
+  private final NodeFacts facts;
+  private final RecentOffenders offenders;
+
+  private GenesisProgress genesis;
+  private Peers.Connections connections =
+      new Peers.Connections(List.of(), Map.of(), Optional.empty(), List.of(), List.of());
+  private Optional<GenesisFetcher.Verified> accepted = Optional.empty();
+  private Map<GenesisPairId, ServedGenesis> served = Map.of();
+  private boolean searching;
+  private Optional<String> missing = Optional.empty();
+  private Optional<Rejection> contested = Optional.empty();
+  private List<PublicKey> unpinned = List.of();
+  private List<PublicKey> unattested = List.of();
+  private List<String> aboutProposals = List.of();
+  private NodePhase phase = NodePhase.UNKNOWN;
+  private List<UpgradeProgress> upgrades = List.of();
+  private final Map<ChainKind, List<Evidence>> evidence = new EnumMap<>(ChainKind.class);
+  private DoubleAttestations contradictions = DoubleAttestations.NONE;
+
+  StatusBoard(NodeSetup setup) {
+    this.setup = setup;
+    this.sought = setup.environment().pins();
+    this.network = sought.network();
+
+    this.facts = new NodeFacts(setup);
+    this.offenders = new RecentOffenders(setup.peers().ticks());
+    long needed = setup.environment().pins().needed();
+    this.genesis =
+        new GenesisProgress(
+            0,
+            needed,
+            setup.environment().pins().governors().size(),
+            "0 of " + needed + " needed",
+            Optional.empty());
+  }
+
+  void seeks(Pins generation) {
+    sought = generation;
+  }
+
+  void genesis(GenesisFetcher.Progress progress) {
+    genesis =
+        new GenesisProgress(
+            progress.have(),
+            progress.needed(),
+            setup.environment().pins().governors().size(),
+            progress.sentence(),
+            Optional.empty());
+    unpinned = progress.unpinned();
+    unattested = progress.unattested();
+    searching = true;
+    phase = progress.agreed() ? NodePhase.FETCHING : NodePhase.UNKNOWN;
+  }
+
+  void verified(GenesisFetcher.Verified verified) {
+    genesis =
+        new GenesisProgress(
+            verified.attestations().size(),
+            setup.environment().pins().needed(),
+            setup.environment().pins().governors().size(),
+            "verified (" + verified.source() + ")",
+            Optional.of(verified.source()));
+    if (chains.isEmpty()) {
+      network = verified.pair().id().network();
+      setup.names().updateAndGet(names -> names.following(List.of(verified.pair().committee())));
+    }
+    accepted = Optional.of(verified);
+    searching = false;
+    phase = NodePhase.VERIFIED;
+  }
+
+  /** A search for a snapshot has ended. The genesis that was verified before it is still valid. */
+  void searched() {
+    accepted.ifPresent(this::verified);
+  }
+
+  void advanced(ChainPair.Advanced advanced) {
+    ChainPair.Advanced before = chains.put(advanced.pair() + " " + advanced.kind(), advanced);
+    ChainHead head = advanced.view().head();
+    if (advanced.kind() == ChainKind.ALPHA) {
+      facts.follow(head);
+    }
+    if (advanced.kind() == ChainKind.ALPHA
+        && (before == null || !before.view().head().committee().equals(head.committee()))) {
+      long known = before == null ? 0 : before.view().height();
+      ChainHead newest = newestAlpha();
+      network = newest.chain().network();
+      setup
+          .names()
+          .updateAndGet(
+              names ->
+                  names
+                      .following(head.committees().from(known))
+                      .following(List.of(newest.committee())));
+    }
+  }
+
+  /** An upgrade may rename a validator, and an archived chain may report after its successor. */
+  private ChainHead newestAlpha() {
+    return chains.values().stream()
+        .filter(one -> one.kind() == ChainKind.ALPHA)
+        .map(one -> one.view().head())
+        .max(
+            Comparator.comparingInt((ChainHead head) -> -head.chain().network().number())
+                .thenComparingInt(head -> head.chain().generation()))
+        .orElseThrow();
+  }
+
+  /** Returns the network of the newest chains. */
+  NetworkId network() {
+    return network;
+  }
+
+  /** Returns the validators' names, with all keys that Alpha has named. */
+  ValidatorNames names() {
+    return setup.currentNames();
+  }
+
+  void upgrade(UpgradeProtocol.Progress progress) {
+    upgrades =
+        Stream.concat(Stream.of(progress), progress.others().stream())
+            .map(
+                one ->
+                    new UpgradeProgress(
+                        one.proposal(), one.step(), one.target(), one.blocked(), one.sentence()))
+            .toList();
+  }
+
+  /** Forgets the reports of the last term's actors. Their successors report only changes. */
+  void newTerm(Optional<ValidatorKeys> keys) {
+    facts.signWith(keys);
+    aboutProposals = List.of();
+    foreseen.clear();
+    evidence.keySet().forEach(kind -> offenders.expectReplay(Streams.evidence(kind)));
+  }
+
+  void foreseen(UpgradeProtocol.Foreseen now) {
+    foreseen.put(now.source(), now.obstacles());
+  }
+
+  void awaited(GenesisPairId pair, Optional<AwaitedAccounts> chain) {
+    chain.ifPresentOrElse(one -> awaited.put(pair, one), () -> awaited.remove(pair));
+  }
+
+  void proposals(List<String> warnings) {
+    aboutProposals = warnings;
+  }
+
+  void serving(GenesisStore.Serving now) {
+    served = now.pairs();
+  }
+
+  Map<GenesisPairId, ServedGenesis> served() {
+    return served;
+  }
+
+  void noUpgrade() {
+    upgrades = List.of();
+  }
+
+  private Optional<UpgradeProgress> shown() {
+    return upgrades.stream().findFirst();
+  }
+
+  /** Returns the proposal id of the upgrade that the status shows first. */
+  Optional<Hash> upgrade() {
+    return shown().map(UpgradeProgress::proposal);
+  }
+
+  void kept(EvidenceKeeper.Notification notification) {
+    // The next term's journal may lack the evidence for an alarm that this machine still raises.
+    List<PublicKey> alarming = new ArrayList<>(offenders.now());
+    notification.evidence().forEach(one -> alarming.remove(one.offender()));
+    evidence.merge(
+        notification.kind(),
+        notification.evidence(),
+        (before, now) ->
+            Stream.concat(
+                    before.stream().filter(one -> alarming.contains(one.offender())), now.stream())
+                .toList());
+    offenders.kept(
+        Streams.evidence(notification.kind()),
+        notification.evidence().stream()
+            .map(one -> new Offence.OnChain(notification.kind(), one))
+            .toList());
+  }
+
+  void contradicted(DoubleAttestations found) {
+    contradictions = found;
+    offenders.kept(Streams.GENESIS, found.all().stream().map(Offence.OnGenesis::new).toList());
+  }
+
+  List<Offence> offences() {
+    List<Offence> offences = new ArrayList<>();
+    evidence.forEach(
+        (kind, kept) -> kept.forEach(found -> offences.add(new Offence.OnChain(kind, found))));
+    contradictions.all().forEach(found -> offences.add(new Offence.OnGenesis(found)));
+    return offences;
+  }
+
+  void connected(Peers.Connections now) {
+    connections = now;
+  }
+
+  void measure() {
+    facts.measure();
+  }
+
+  Facts facts(Optional<GenesisPairId> current) {
+    Pins pins = setup.environment().pins();
+    return new Facts(
+        facts.nowMillis(),
+        current.map(GenesisPairId::network).orElse(pins.network()),
+        facts.self(alpha(current)),
+        current.isEmpty() && searching
+            ? Optional.of(new Facts.Search(sought, genesis.have(), genesis.sentence(), unpinned))
+            : Optional.empty(),
+        joining(current),
+        chains.values().stream()
+            .filter(chain -> Standing.of(chain.pair(), current) == Standing.CURRENT)
+            .map(facts::chain)
+            .toList(),
+        facts.peers(connections, current),
+        upgrades(connections.upgrade(), current),
+        current.map(pair -> chains.get(pair + " " + ChainKind.ALPHA)).map(facts::changes),
+        current.map(awaited::get),
+        offenders.now(),
+        facts.machine(),
+        facts.seat());
+  }
+
+  void awaiting(Optional<String> what) {
+    missing = what;
+  }
+
+  void contested(Rejection difference) {
+    contested = Optional.of(difference);
+  }
+
+  private Facts.Joining joining(Optional<GenesisPairId> current) {
+    Optional<String> ofGenesis =
+        phase == NodePhase.FETCHING
+            ? Optional.of("a peer that serves the attested genesis")
+            : current.map(
+                pair -> "attestations of the genesis after the upgrade: " + genesis.sentence());
+    return new Facts.Joining(
+        missing.or(() -> ofGenesis.filter(any -> searching)),
+        setup.environment().trust().get().dispute(),
+        contested,
+        searching && missing.isEmpty() ? unattested : List.of());
+  }
+
+  private Facts.Upgrades upgrades(
+      Optional<UpgradeAnnouncements> announced, Optional<GenesisPairId> current) {
+    List<String> obstacles = new ArrayList<>(aboutProposals);
+    current.map(foreseen::get).ifPresent(obstacles::addAll);
+    return new Facts.Upgrades(
+        alpha(current).map(ChainHead::height).orElse(0L),
+        alpha(current).map(facts::open).orElse(List.of()),
+        announced.flatMap(UpgradeAnnouncements::activation),
+        announced.filter(UpgradeAnnouncements::isStale).isPresent(),
+        obstacles,
+        shown().flatMap(UpgradeProgress::blocked),
+        current.map(served::get).flatMap(UpgradeFacts::unattested),
+        shown().flatMap(UpgradeFacts::begun).or(() -> approved(current)),
+        missed(current));
+  }
+
+  /** An operator who follows no upgrade has chosen to stay. */
+  private Optional<ProposalTerms> missed(Optional<GenesisPairId> current) {
+    Optional<ChainHead> alpha = alpha(current);
+    List<UpgradeCertificate> proven =
+        current.map(served::get).map(ServedGenesis::certificates).orElse(List.of());
+    boolean hasBegun =
+        shown()
+            .filter(one -> one.step().isActivated())
+            .flatMap(UpgradeProgress::target)
+            .filter(target -> current.filter(target::isLaterThan).isPresent())
+            .isPresent();
+    return facts
+        .self(alpha)
+        .filter(self -> setup.follow().follows() && !hasBegun)
+        .flatMap(self -> alpha.flatMap(head -> UpgradeFacts.missed(head, proven, self)));
+  }
+
+  private Optional<Facts.Pending> approved(Optional<GenesisPairId> current) {
+    return alpha(current)
+        .filter(head -> head.split().isPresent())
+        .flatMap(head -> current.map(served::get))
+        .flatMap(source -> UpgradeFacts.approved(source, searching));
+  }
+
+  private Optional<ChainHead> alpha(Optional<GenesisPairId> current) {
+    return current
+        .map(pair -> chains.get(pair + " " + ChainKind.ALPHA))
+        .map(chain -> chain.view().head());
+  }
+
+  NodeStatus status(Optional<GenesisPairId> current, List<Condition> conditions) {
+    Optional<PublicKey> self = facts.signer().map(Signer::publicKey);
+    boolean hasSplit = alpha(current).filter(head -> head.split().isPresent()).isPresent();
+    return new NodeStatus(
+        current.map(GenesisPairId::network).orElse(setup.environment().pins().network()),
+        current.map(GenesisPairId::generation).orElse(setup.environment().pins().generation()),
+        setup.build(),
+        setup.version(),
+        setup.peers().nodeKey(),
+        self,
+        facts.self(alpha(current)).map(key -> identity(key, current)),
+        phase(current),
+        current,
+        genesis,
+        chains.values().stream().map(this::progress).toList(),
+        ConnectedPeer.of(connections),
+        connections
+            .upgrade()
+            .flatMap(
+                u ->
+                    u.activation()
+                        .map(height -> new ScheduledUpgrade(height, u.isStale(), hasSplit))),
+        upgrades,
+        alpha(current).map(NodeStatus.ChangeCounts::of).orElse(NodeStatus.ChangeCounts.NONE),
+        offences().size(),
+        offences().stream().map(Offence::offender).distinct().sorted().toList(),
+        divergent(current),
+        setup.volumes().get().stream().mapToLong(Facts.Volume::freeMib).min().orElse(0) << 20,
+        conditions,
+        setup.seat().get());
+  }
+
+  private ValidatorId identity(PublicKey key, Optional<GenesisPairId> current) {
+    return alpha(current)
+        .flatMap(head -> head.committee().member(key))
+        .map(Member::id)
+        .orElseGet(() -> names().id(key));
+  }
+
+  private NodePhase phase(Optional<GenesisPairId> current) {
+    if (current.isEmpty()) {
+      return phase;
+    }
+    return shown()
+        .filter(u -> u.step().isActivated() && u.step() != UpgradeStep.COMPLETED)
+        .map(u -> u.blocked().isPresent() ? NodePhase.BLOCKED : NodePhase.SWITCHING)
+        .orElse(NodePhase.RUNNING);
+  }
+
+  private ChainProgress progress(ChainPair.Advanced chain) {
+    Committee next = chain.view().head().committee();
+    return new ChainProgress(
+        chain.pair(),
+        chain.kind(),
+        chain.view().height(),
+        chain.view().headHash(),
+        chain.view().head().chain().genesis(),
+        facts
+            .keyIn(next)
+            .or(() -> facts.seat().flatMap(standby -> facts.ownKey(next)))
+            .flatMap(next::role),
+        chain
+            .activity()
+            .given(
+                chain.liveness().stalled(), chain.freshness().isBehind(chain.clockAheadMillis())),
+        chain.bar(),
+        chain.round(),
+        chain.view().signedHeight(),
+        next.size(),
+        next.tolerates(),
+        next.governorBound(),
+        chain.view().head().concluded(),
+        chain.liveness(),
+        facts.freshness(chain));
+  }
+
+  /** Returns the Yes voters that computed other genesis hashes than an open proposal expects. */
+  private List<ValidatorId> divergent(Optional<GenesisPairId> current) {
+    return alpha(current).map(head -> head.state().governance()).stream()
+        .flatMap(
+            state -> state.open().stream().flatMap(one -> Approval.divergent(one, state).stream()))
+        .map(key -> identity(key, current))
+        .distinct()
+        .toList();
+  }
+}

@@ -1,0 +1,137 @@
+package org.alphadelta.node;
+
+import static org.alphadelta.node.NodeChildren.onDisk;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.ActorContext;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Streams;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.bootstrap.GenesisStore;
+import org.alphadelta.bootstrap.HolderGenesis;
+import org.alphadelta.chain.EvidenceKeeper;
+import org.alphadelta.chain.TermLinks;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.governance.ScheduledActivation;
+import org.alphadelta.p2p.mesh.Peers;
+import org.alphadelta.runtime.LocalMessage;
+import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.runtime.Term;
+import org.alphadelta.runtime.UpgradeProtocol;
+import org.alphadelta.voting.CertificateAssembler;
+import org.alphadelta.voting.ChangeVoter;
+import org.alphadelta.voting.Governor;
+import org.alphadelta.voting.Ratifier;
+
+/**
+ * The actors that decide for the validator during one {@link Term}.
+ *
+ * @param journal is present only for a cluster's holder, like {@code genesis}
+ * @param upgrade is empty in a build without upgrade code
+ */
+record TermActors(
+    ActorRef<Governor.Command> governor,
+    ActorRef<Ratifier.Command> ratifier,
+    ActorRef<ChangeVoter.Command> changeVoter,
+    ActorRef<CertificateAssembler.Command> assembler,
+    Optional<ActorRef<UpgradeProtocol.Command>> upgrade,
+    Map<ChainKind, ActorRef<EvidenceKeeper.Command>> evidence,
+    Optional<ActorRef<HolderGenesis.Offer>> genesis,
+    Optional<ActorRef<NodeJournal.Command>> journal) {
+
+  /** Starts and watches the actors. Those whose replay the chains wait for come first. */
+  static TermActors spawn(
+      ActorContext<Node.Command> node,
+      NodeSetup setup,
+      Term term,
+      ActorRef<GenesisStore.Command> store) {
+    NodeEnvironment environment = term.environment();
+    Optional<ActorRef<HolderGenesis.Offer>> genesis =
+        term.tenure()
+            .map(
+                held ->
+                    onDisk(
+                        node,
+                        HolderGenesis.create(
+                            term, setup.follow(), listener(node, HolderGenesis.Accepted.class)),
+                        "holder-genesis"));
+    Optional<ActorRef<UpgradeProtocol.Command>> upgrade =
+        term.upgrades()
+            .behavior(listener(node, UpgradeProtocol.Notification.class), environment)
+            .map(behavior -> onDisk(node, behavior, "succession"));
+    ActorRef<CertificateAssembler.Command> assembler =
+        node.spawn(
+            CertificateAssembler.create(store, upgrade, term.keys()), "certificate-assembler");
+    node.watch(assembler);
+    var links =
+        new Governor.Links(
+            listener(node, Governor.Notification.class),
+            store,
+            upgrade,
+            setup.environment().keys());
+    return new TermActors(
+        onDisk(node, Governor.create(environment, term.journaling(), links), "governor"),
+        onDisk(
+            node,
+            Ratifier.create(
+                listener(node, Ratifier.Notification.class), term.journaling(), assembler),
+            "ratifier"),
+        onDisk(node, ChangeVoter.create(environment, term.journaling()), "change-voter"),
+        assembler,
+        upgrade,
+        Maps.toMap(List.of(ChainKind.values()), kind -> keeper(node, term, kind)),
+        genesis,
+        term.tenure().map(held -> onDisk(node, NodeJournal.create(setup, term), "holder-journal")));
+  }
+
+  private static ActorRef<EvidenceKeeper.Command> keeper(
+      ActorContext<Node.Command> node, Term term, ChainKind kind) {
+    ActorRef<EvidenceKeeper.Command> keeper =
+        node.spawn(
+            EvidenceKeeper.create(
+                kind,
+                listener(node, EvidenceKeeper.Notification.class),
+                term.environment().verifier(),
+                term.journaling()),
+            "evidence-" + kind.label());
+    node.watch(keeper);
+    return keeper;
+  }
+
+  private static <T extends LocalMessage> ActorRef<T> listener(
+      ActorContext<Node.Command> node, Class<T> type) {
+    return node.messageAdapter(type, Node.FromTerm::new);
+  }
+
+  List<ActorRef<?>> all() {
+    return Streams.<ActorRef<?>>concat(
+            Stream.of(governor, ratifier, changeVoter, assembler),
+            upgrade.stream(),
+            evidence.values().stream(),
+            genesis.stream(),
+            journal.stream())
+        .toList();
+  }
+
+  /** Returns the actors that a chain pair reports to. */
+  TermLinks links(ActorRef<Peers.Command> peers) {
+    return new TermLinks(
+        evidence,
+        (snapshot, submissions) -> {
+          governor.tell(new Governor.Observe(snapshot, submissions));
+          ratifier.tell(new Ratifier.Observe(snapshot));
+          ScheduledActivation.of(snapshot)
+              .ifPresent(height -> peers.tell(new Peers.Schedule(snapshot.pair(), height)));
+        },
+        upgrade);
+  }
+
+  /** Asks the upgrade actor to retry unfinished upgrades. Returns false if there is none. */
+  boolean retryUpgrade(UpgradeProtocol.Occasion occasion) {
+    upgrade.ifPresent(to -> to.tell(new UpgradeProtocol.Retry(occasion)));
+    return upgrade.isPresent();
+  }
+}

@@ -1,0 +1,129 @@
+package org.alphadelta.node;
+
+import static com.google.common.base.Preconditions.checkState;
+
+import akka.Done;
+import akka.actor.typed.ActorRef;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.chain.ChainPair;
+import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.p2p.mesh.Peers;
+import org.alphadelta.runtime.Stop;
+import org.alphadelta.runtime.Term;
+
+/**
+ * Begins and ends the node's terms, so that two never overlap. This class runs inside the root
+ * actor.
+ *
+ * <pre>
+ * Between -> Running  by begin()
+ * Running -> Ending   by end()
+ * Ending  -> Between  the term's actors have stopped, and every pair has closed its signing files
+ * </pre>
+ *
+ * <p>Whatever a term has sent arrives before its end, so no message needs to name its term.
+ */
+final class TermSwitch {
+  private final RunningTerm.Machine machine;
+  private final ConditionWatch conditions;
+  private final Set<ActorRef<?>> actors = new HashSet<>();
+
+  /** Failed actors of the node itself. A failed pair has closed its files, and cannot say so. */
+  private final Set<ActorRef<?>> failed = new HashSet<>();
+
+  private final List<Runnable> waiting = new ArrayList<>();
+  private Optional<RunningTerm> running = Optional.empty();
+  private int attachedPairs;
+  private boolean isFenced;
+
+  TermSwitch(RunningTerm.Machine machine, ConditionWatch conditions) {
+    this.machine = machine;
+    this.conditions = conditions;
+  }
+
+  Optional<RunningTerm> running() {
+    return running;
+  }
+
+  void begin(Term term) {
+    checkState(isBetween(), "the last term has not ended");
+    machine.children().peers().tell(new Peers.SignFor(Optional.of(term)));
+    machine.board().newTerm(term.keys());
+    RunningTerm next = new RunningTerm(machine, term);
+    running = Optional.of(next);
+    actors.addAll(next.actors().all());
+    conditions.shareWith(next.actors().journal());
+  }
+
+  void end(Node.EndTerm end) {
+    waiting.add(end.then());
+    isFenced = end.isFenced();
+    running.ifPresent(last -> stop(last, end));
+    running = Optional.empty();
+    answer();
+  }
+
+  private void stop(RunningTerm last, Node.EndTerm end) {
+
+    machine.board().newTerm(Optional.empty());
+    conditions.shareWith(Optional.empty());
+    ActorRef<Done> detached =
+        machine.node().messageAdapter(Done.class, done -> new Node.Detached());
+    for (ActorRef<ChainPair.Command> pair : machine.pairs().all()) {
+      if (!failed.contains(pair)) {
+        pair.tell(new ChainPair.Detach(detached));
+        attachedPairs++;
+      }
+    }
+    Optional<ActorRef<NodeJournal.Command>> shared =
+        last.actors().journal().filter(any -> !end.isFenced());
+    last.term()
+        .tenure()
+        .map(Term.Tenure::taken)
+        .map(taken -> new NodeEvent.SeatLost(taken.machine(), taken.epoch(), end.reason()))
+        .ifPresent(
+            lost -> {
+              machine.children().journal().tell(new NodeJournal.Happened(List.of(lost)));
+              shared.ifPresent(to -> to.tell(new NodeJournal.Leaving(lost)));
+            });
+    last.actors().all().stream()
+        .filter(actor -> shared.filter(actor::equals).isEmpty())
+        .forEach(machine.node()::stop);
+  }
+
+  void detached() {
+    attachedPairs--;
+    answer();
+  }
+
+  /** Notes the end of an actor. Returns false if that must stop the node. */
+  boolean stopped(ActorRef<?> actor, Stop why) {
+    if (!actors.remove(actor)) {
+      failed.add(actor);
+      return false;
+    }
+    answer();
+    Optional<Term> held = running.map(RunningTerm::term).filter(term -> term.tenure().isPresent());
+    held.ifPresent(term -> term.failed().accept(why));
+    return running.isEmpty() || held.isPresent();
+  }
+
+  private boolean isBetween() {
+    return running.isEmpty() && actors.isEmpty() && attachedPairs == 0;
+  }
+
+  private void answer() {
+    // The last votes go ahead of the goodbye, unless an engine that has lost the seat may hang.
+    if (running.isEmpty() && (attachedPairs == 0 || isFenced)) {
+      machine.children().peers().tell(new Peers.SignFor(Optional.empty()));
+    }
+    if (isBetween()) {
+      waiting.forEach(Runnable::run);
+      waiting.clear();
+    }
+  }
+}

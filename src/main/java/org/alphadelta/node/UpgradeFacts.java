@@ -1,0 +1,76 @@
+package org.alphadelta.node;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.bootstrap.ServedGenesis;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.governance.Progression;
+import org.alphadelta.governance.Proposal;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.health.Facts;
+import org.alphadelta.ledger.ChainHead;
+
+/** Finds out what an upgrade of the current chains lacks, for the node's conditions. */
+final class UpgradeFacts {
+  private UpgradeFacts() {}
+
+  static Optional<Facts.Unattested> unattested(ServedGenesis source) {
+    long needed = source.attestationsNeeded();
+    return needed > 0
+        ? Optional.of(new Facts.Unattested(needed, source.unattested()))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns what an upgrade waits for that the source Alpha has approved, and that this node has
+   * not begun.
+   *
+   * @param moves whether this node searches for the target genesis
+   */
+  static Optional<Facts.Pending> approved(ServedGenesis source, boolean moves) {
+    if (source.certificates().stream()
+        .noneMatch(one -> one.source().equals(source.pair().alpha().header()))) {
+      return Optional.of(Facts.Pending.CERTIFICATE);
+    }
+    return moves ? Optional.of(Facts.Pending.GENESIS) : Optional.empty();
+  }
+
+  /** Returns what an upgrade waits for that this validator is carrying out. */
+  static Optional<Facts.Pending> begun(NodeStatus.UpgradeProgress upgrade) {
+    boolean handover =
+        upgrade.target().filter(pair -> Progression.isFinal(pair.network())).isPresent();
+    return switch (upgrade.step()) {
+      case ANNOUNCED, PREFLIGHTED, COMPLETED, HANDED_OVER -> Optional.empty();
+      case ACTIVATED -> Optional.of(Facts.Pending.GENESIS);
+      case ALPHA_GENESIS_VERIFIED ->
+          Optional.of(handover ? Facts.Pending.HANDOVER : Facts.Pending.GENESIS);
+      case ALPHA_STARTED -> Optional.of(handover ? Facts.Pending.HANDOVER : Facts.Pending.ALPHA);
+      case ALPHA_STABLE, DELTA_GENESIS_VERIFIED, DELTA_STARTED -> Optional.of(Facts.Pending.DELTA);
+    };
+  }
+
+  /**
+   * Returns the activated upgrade that has a validator in both committees: the one that stays, and
+   * the new one. A node that cannot get the activation block knows it only from a certificate.
+   */
+  static Optional<ProposalTerms> missed(
+      ChainHead alpha, List<UpgradeCertificate> proven, PublicKey self) {
+    return alpha
+        .state()
+        .governance()
+        .approved()
+        .map(Proposal::terms)
+        .filter(terms -> alpha.committee().contains(self))
+        .or(
+            () ->
+                proven.stream()
+                    .filter(
+                        one ->
+                            one.source().chain().equals(alpha.chain())
+                                && one.stayers().contains(self))
+                    .map(UpgradeCertificate::terms)
+                    .findFirst())
+        .filter(terms -> terms.successor().contains(self));
+  }
+}

@@ -1,0 +1,11 @@
+/**
+ * The root actor of a node, {@link org.alphadelta.node.Node}, and the interface through which the
+ * HTTP ports use it, {@link org.alphadelta.node.NodePort}.
+ *
+ * <p>This package must not depend on HTTP, JSON, the command line or the upgrade code. Start
+ * reading at {@link org.alphadelta.node.Node}, then {@link org.alphadelta.node.NodeChildren}.
+ */
+@NullMarked
+package org.alphadelta.node;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,55 @@
+package org.alphadelta.p2p;
+
+import java.time.Duration;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.HandshakeRejection;
+import org.alphadelta.wire.PeerClass;
+import org.alphadelta.wire.PeerMessage;
+
+/**
+ * Writes the log lines of a connection. Events that any untrusted peer can trigger are logged at
+ * debug level only.
+ */
+record ConnectionLog(RemotePeer other) {
+
+  /**
+   * Logs a failed handshake at debug level, because it repeats on every dial and anyone can trigger
+   * it. {@code UnreachablePeers} reports the failures that concern the operator.
+   */
+  void refused(HandshakeRejection rejection) {
+    LogCode.PEER_DETAIL.log("handshake with {} failed: {}", other.address(), rejection.sentence());
+  }
+
+  void goodbye(PeerMessage.Goodbye heard) {
+    LogCode.PEER_DETAIL.log(
+        "{} is closing the connection: {} {}", other.address(), heard.reason(), heard.text());
+  }
+
+  void slow() {
+    (isUntrusted() ? LogCode.PEER_DETAIL : LogCode.PEER_SLOW)
+        .log("closing the connection to {}: it reads too slowly", other.address());
+  }
+
+  void closing(GoodbyeReason reason, String text) {
+    (reason == GoodbyeReason.DUPLICATE || reason == GoodbyeReason.STOPPING || isUntrusted()
+            ? LogCode.PEER_DETAIL
+            : LogCode.PEER_CLOSING)
+        .log("closing the connection to {}: {}, {}", other.address(), reason, text);
+  }
+
+  void gone(String reason) {
+    LogCode.PEER_DETAIL.log("{}: {}", other.address(), reason);
+  }
+
+  void unhandled(Duration after) {
+    LogCode.PEER_BACKLOG.log(
+        "messages from {} are still unhandled {} s after its connection closed",
+        other.address(),
+        after.toSeconds());
+  }
+
+  private boolean isUntrusted() {
+    return other.peerClass() == PeerClass.UNTRUSTED;
+  }
+}

@@ -1,0 +1,111 @@
+package org.alphadelta.p2p;
+
+import akka.actor.typed.ActorRef;
+import java.net.SocketAddress;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.runtime.BoundedMap;
+import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.wire.Wanted;
+
+/** Tracks the dial attempts in progress and the exponential backoff of failed attempts. */
+public final class Dialing {
+  /**
+   * An address to dial, and what this node will ask for there: specific chains, or help in finding
+   * a genesis.
+   */
+  public record Attempt(ListenAddress address, Wanted wanted) {}
+
+  private record Backoff(int failures, long notBeforeMillis) {}
+
+  static final long FIRST_BACKOFF_MILLIS = 250;
+  static final long LONGEST_BACKOFF_MILLIS = 5_000;
+
+  /**
+   * The maximum number of failed dial attempts whose backoff is remembered. If the backoff of an
+   * attempt is forgotten, its address is dialed again without delay.
+   */
+  static final int MAX_BACKOFFS = 4_096;
+
+  /**
+   * How long a socket address that led to this node is not dialed. It is tried again later, because
+   * a load balancer or a floating address may lead to another node by then.
+   */
+  static final long OWN_MILLIS = 30_000;
+
+  private final Map<SocketAddress, Long> ownSinceMillis = new LinkedHashMap<>();
+  private final Map<Attempt, ActorRef<Peer.Command>> dialing = new LinkedHashMap<>();
+  private final BoundedMap<Attempt, Backoff> backoffs = new BoundedMap<>(MAX_BACKOFFS);
+  private final BoundedMap<Attempt, Integer> tries = new BoundedMap<>(MAX_BACKOFFS);
+
+  public boolean isDue(Attempt attempt, long nowMillis) {
+    return !dialing.containsKey(attempt)
+        && backoffs.get(attempt).filter(b -> nowMillis < b.notBeforeMillis()).isEmpty();
+  }
+
+  public boolean isUnderWay(Attempt attempt) {
+    return dialing.containsKey(attempt);
+  }
+
+  /**
+   * Returns how many times this node has dialed the attempt's address for the same chains or
+   * genesis. Only a limited number of counts is remembered, and a forgotten count restarts at 0.
+   */
+  public int tries(Attempt attempt) {
+    return tries.get(attempt).orElse(0);
+  }
+
+  public void started(Attempt attempt, ActorRef<Peer.Command> peer) {
+    tries.put(attempt, tries(attempt) + 1);
+    dialing.put(attempt, peer);
+  }
+
+  /**
+   * Records that a peer's handshake has succeeded. If this node dialed the peer, clears the backoff
+   * of that dial attempt and returns the attempt. Returns empty for an inbound peer.
+   */
+  public Optional<Attempt> established(ActorRef<Peer.Command> peer) {
+    Optional<Attempt> attempt =
+        dialing.entrySet().stream()
+            .filter(e -> e.getValue().equals(peer))
+            .map(Map.Entry::getKey)
+            .findFirst();
+    attempt.ifPresent(backoffs::remove);
+    return attempt;
+  }
+
+  /**
+   * Allows the attempt that started this connection to be made again, because the connection has
+   * failed, has closed or is probably dead.
+   */
+  public void ended(ActorRef<Peer.Command> peer) {
+    dialing.values().remove(peer);
+  }
+
+  /** Records that this node has answered its own dial at a socket address. */
+  public void reachedItself(SocketAddress address, long nowMillis) {
+    ownSinceMillis.put(address, nowMillis);
+  }
+
+  /** Returns the socket addresses that have recently led to this node. */
+  public Set<SocketAddress> own(long nowMillis) {
+    ownSinceMillis.values().removeIf(since -> nowMillis - since >= OWN_MILLIS);
+    return Set.copyOf(ownSinceMillis.keySet());
+  }
+
+  public void forgetFailures() {
+    backoffs.clear();
+  }
+
+  public void failed(Attempt attempt, long nowMillis) {
+    int failures = backoffs.get(attempt).map(last -> last.failures() + 1).orElse(0);
+    backoffs.put(attempt, backoff(failures, nowMillis));
+  }
+
+  private static Backoff backoff(int failures, long nowMillis) {
+    long pause = Math.min(LONGEST_BACKOFF_MILLIS, FIRST_BACKOFF_MILLIS << Math.min(failures, 8));
+    return new Backoff(failures, nowMillis + pause);
+  }
+}

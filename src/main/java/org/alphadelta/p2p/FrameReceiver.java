@@ -1,0 +1,135 @@
+package org.alphadelta.p2p;
+
+import akka.util.ByteString;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.p2p.budget.PeerMemory;
+import org.alphadelta.wire.Destination;
+import org.alphadelta.wire.ExpectedFrames;
+import org.alphadelta.wire.FrameGate;
+import org.alphadelta.wire.FrameKind;
+import org.alphadelta.wire.FrameRead;
+import org.alphadelta.wire.FrameReader;
+import org.alphadelta.wire.PeerClass;
+import org.alphadelta.wire.Phase;
+
+/**
+ * Splits a connection's incoming bytes into frames. It accepts only the frames that the peer may
+ * send now, and reads a large frame only after memory has been reserved for it.
+ */
+final class FrameReceiver {
+  private final PeerMemory.Holder memory;
+  private final Supplier<PeerClass> sender;
+  private final Supplier<BooleanSupplier> awaited;
+  private final Runnable memoryGranted;
+  private FrameReader reader = new FrameReader();
+  private final ExpectedFrames expected = new ExpectedFrames();
+  private Optional<PeerMemory.Lease> reserved = Optional.empty();
+  private boolean asked;
+  private int chargedBytes;
+
+  /**
+   * Creates a receiver. {@code memoryGranted} is called on any thread when memory has become
+   * available for a waiting frame. {@code awaited} supplies a test for whether consensus is waiting
+   * for the sender's block.
+   */
+  FrameReceiver(
+      PeerMemory.Holder memory,
+      Supplier<PeerClass> sender,
+      Supplier<BooleanSupplier> awaited,
+      Runnable memoryGranted) {
+    this.memory = memory;
+    this.sender = sender;
+    this.awaited = awaited;
+    this.memoryGranted = memoryGranted;
+  }
+
+  /** Drops the bytes of an unfinished frame of a closed connection, and returns their number. */
+  int discard() {
+    int unfinished = reader.buffered();
+    reader = new FrameReader();
+    return unfinished;
+  }
+
+  void feed(ByteString bytes) {
+    reader.feed(Bytes.of(bytes.toArray()));
+  }
+
+  /**
+   * Records that this node has sent a frame of this kind. If the frame is a request, the peer is
+   * now allowed to send a large response.
+   */
+  void asked(FrameKind sent) {
+    expected.asked(sent);
+  }
+
+  FrameRead next(Phase phase) {
+    FrameRead read = reader.next(new Gate(phase));
+    if (read instanceof FrameRead.Whole whole) {
+      asked = expected.isAsked(whole.kind());
+      expected.arrived(whole.kind());
+    }
+    int unleased = reserved.isPresent() ? chargedBytes : reader.capacity();
+    if (unleased != chargedBytes) {
+      memory.addBuffered(unleased - chargedBytes);
+      chargedBytes = unleased;
+    }
+    return read;
+  }
+
+  /**
+   * Returns whether the most recently received frame was a response to a request from this node.
+   */
+  boolean wasAsked() {
+    return asked;
+  }
+
+  /**
+   * Returns whether a large incoming frame is waiting for memory. While this is true, the caller
+   * must not feed this receiver more bytes.
+   */
+  boolean waits() {
+    return reserved.filter(lease -> !lease.isHeld()).isPresent();
+  }
+
+  /**
+   * Hands over the memory reservation of the most recent incoming frame, if it has one. The caller
+   * must release the reservation.
+   */
+  Optional<PeerMemory.Lease> takeLease() {
+    Optional<PeerMemory.Lease> taken = reserved;
+    reserved = Optional.empty();
+    taken.ifPresent(PeerMemory.Lease::arrived);
+    return taken;
+  }
+
+  private final class Gate implements FrameGate {
+    private final Phase phase;
+
+    private Gate(Phase phase) {
+      this.phase = phase;
+    }
+
+    @Override
+    public Optional<Rejection> refuse(FrameKind kind, long length) {
+      // A frame with reserved memory stays accepted, even if its sender's class has changed.
+      return reserved.isPresent()
+          ? Optional.empty()
+          : expected.refuse(phase, sender.get(), kind, length);
+    }
+
+    @Override
+    public boolean hasRoom(FrameKind kind, int length) {
+      if (reserved.isEmpty()) {
+        // Below the default heap, the worst shape of a frame may exceed all the room there is.
+        long room = Math.max(2L * length, memory.roomForFrame(kind.isFor(Destination.CONSENSUS)));
+        long bytes = Math.min(kind.memoryBytes(length), room);
+        reserved = Optional.of(memory.forFrame(length, bytes, awaited.get(), memoryGranted));
+      }
+      return reserved.get().isHeld();
+    }
+  }
+}

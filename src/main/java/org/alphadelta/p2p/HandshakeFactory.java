@@ -1,0 +1,48 @@
+package org.alphadelta.p2p;
+
+import java.security.SecureRandom;
+import java.util.List;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signer;
+import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.wire.Admission;
+import org.alphadelta.wire.Handshake;
+import org.alphadelta.wire.Hello;
+import org.alphadelta.wire.Wanted;
+
+/**
+ * Creates this node's side of each handshake.
+ *
+ * @param keys the validator keys to prove
+ */
+public record HandshakeFactory(
+    PeerSettings settings, NodeEnvironment environment, Admission admission, List<Signer> keys) {
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  /** Starts a handshake. {@code proven} is the node key that the peer authenticated with in TLS. */
+  Handshake begin(ConnectionOrigin origin, PublicKey proven) {
+    Wanted wanted = origin.wanted(environment.pins());
+    return new Handshake(
+        origin.side(),
+        new Hello(
+            Hello.OLDEST_PROTOCOL,
+            Hello.NEWEST_PROTOCOL,
+            wanted,
+            nonce(),
+            settings.nodeKey(),
+            settings.advertised(),
+            admission.activation(wanted),
+            settings.software()),
+        settings.nodeKeys(),
+        proven,
+        environment.verifier(),
+        admission);
+  }
+
+  private static Bytes nonce() {
+    byte[] nonce = new byte[Hello.NONCE_BYTES];
+    RANDOM.nextBytes(nonce);
+    return Bytes.of(nonce);
+  }
+}

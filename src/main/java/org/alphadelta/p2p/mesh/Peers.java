@@ -1,0 +1,591 @@
+package org.alphadelta.p2p.mesh;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.Signal;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.TimerScheduler;
+import java.net.SocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.p2p.ConnectionOrigin;
+import org.alphadelta.p2p.Dialing;
+import org.alphadelta.p2p.KeySigning;
+import org.alphadelta.p2p.Peer;
+import org.alphadelta.p2p.PeerConnection;
+import org.alphadelta.p2p.PeerPort;
+import org.alphadelta.p2p.PeerReport;
+import org.alphadelta.p2p.PeerSettings;
+import org.alphadelta.p2p.Recipient;
+import org.alphadelta.p2p.budget.Handshakes;
+import org.alphadelta.p2p.tunnel.Neighbor;
+import org.alphadelta.p2p.tunnel.Neighbors;
+import org.alphadelta.p2p.tunnel.TunnelChannel;
+import org.alphadelta.p2p.tunnel.TunnelPlan;
+import org.alphadelta.p2p.tunnel.Tunnels;
+import org.alphadelta.runtime.ChildFailures;
+import org.alphadelta.runtime.LocalMessage;
+import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.runtime.Term;
+import org.alphadelta.runtime.WithTimers;
+import org.alphadelta.wire.Destination;
+import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.wire.Scope;
+import org.alphadelta.wire.SignedEndpoint;
+
+/**
+ * Introduces each peer connection to the actors that receive its messages, and gossips addresses.
+ * {@link PeerConnector} opens the connections, and {@link OpenConnections} decides which stay.
+ */
+public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
+
+  public sealed interface Command extends LocalMessage {}
+
+  /**
+   * Makes a chain pair (an Alpha and a Delta chain) available to peers. Send the command again to
+   * add recipients.
+   *
+   * @param dial whether this node dials the committee members of these chains
+   * @param members the committee, whose members get reserved connection slots. It counts only until
+   *     the first {@link Follow}.
+   * @param recipients the actors that receive peer messages about these chains
+   */
+  public record Serve(
+      GenesisPairId pair,
+      Scope scope,
+      boolean dial,
+      Committee members,
+      List<Recipient<?>> recipients)
+      implements Command {
+    public Serve {
+      recipients = List.copyOf(recipients);
+    }
+  }
+
+  /**
+   * Serves only the blocks of a pair that this node has left. Its validators lose their rights as
+   * members, and its connections are closed, so that only peers which need the blocks come back.
+   */
+  public record Rest(GenesisPairId pair, List<Recipient<?>> servers) implements Command {}
+
+  /** Sets the members of a chain pair that is served, and reclassifies the open connections. */
+  public record Follow(GenesisPairId pair, Members members) implements Command {}
+
+  /**
+   * Starts dialing peers to ask them for the genesis, which this node does not have yet. {@code to}
+   * is the actor that receives their responses. An empty {@code to} stops the search.
+   */
+  public record Bootstrap(Optional<Recipient<?>> to) implements Command {}
+
+  /**
+   * Registers the actor that answers peers' requests for genesis data, on all connections. {@code
+   * refusals} receives any upgrade certificates that a peer sends when it refuses this node's
+   * handshake.
+   */
+  public record ServeGenesis(Recipient<?> store, Consumer<List<UpgradeCertificate>> refusals)
+      implements Command {}
+
+  /**
+   * Sets the chains that this node currently runs. If a peer asks for chains that this node does
+   * not have, the handshake refusal names the current chains.
+   */
+  public record Run(GenesisPairId current) implements Command {}
+
+  /**
+   * Sets the upgrade certificates that this node knows. If a peer asks for chains that this node
+   * does not have, the handshake refusal includes the certificates that show which chains replaced
+   * them.
+   */
+  public record Explain(List<UpgradeCertificate> certificates) implements Command {
+    public Explain {
+      certificates = List.copyOf(certificates);
+    }
+  }
+
+  /**
+   * Announces to the peers of a chain pair that an upgrade of these chains will take effect at
+   * Alpha height {@code activation}.
+   */
+  public record Schedule(GenesisPairId pair, long activation) implements Command {}
+
+  /**
+   * Sets the term whose keys this node proves and advertises. It has none at first. A proof cannot
+   * be withdrawn, so all connections are made anew when a term with keys ends.
+   */
+  public record SignFor(Optional<Term> term) implements Command {}
+
+  /** Sets the actor that is told of peers that connect and disconnect. */
+  public record Report(ActorRef<PeerChange> to) implements Command {}
+
+  public record Connected(ActorRef<Connections> replyTo) implements Command {}
+
+  /**
+   * The established connections, in reply to {@link Connected}.
+   *
+   * @param sinceMillis the time at which each peer came, by node key, in milliseconds since 1970
+   * @param upgrade what the peers have announced about an upgrade of the chains that this node
+   *     runs; empty if the node runs no chains yet
+   * @param foreign for each configured peer that has refused this node's network or genesis, what
+   *     it claims to run
+   * @param exhausted the validators that have recently exhausted their share of memory or
+   *     connections
+   */
+  public record Connections(
+      List<PeerConnection> all,
+      Map<PublicKey, Long> sinceMillis,
+      Optional<UpgradeAnnouncements> upgrade,
+      List<String> foreign,
+      List<PublicKey> exhausted) {
+    public Connections {
+      all = List.copyOf(all);
+      sinceMillis = Map.copyOf(sinceMillis);
+    }
+  }
+
+  private record EndpointsSigned(Term term, KeySigning.Signed<SignedEndpoint> signed)
+      implements Command {}
+
+  /** A connection's actor has stopped. {@code dialed} is present for an outbound connection. */
+  record Ended(ActorRef<Peer.Command> peer, Optional<Dialing.Attempt> dialed) implements Command {}
+
+  /** A peer has gossiped addresses. */
+  private record AddressesReceived(PeerConnection.Event event) implements Command {}
+
+  private record AddressesChecked(AddressGossip.Checked checked) implements Command {}
+
+  record Reported(PeerReport report) implements Command {}
+
+  /** The peer port has accepted a connection. */
+  public record Incoming(PeerPort.Accepted connection) implements Command {}
+
+  record TunnelAccepted(Neighbor relay, TunnelChannel channel) implements Command {}
+
+  private record DialDue() implements Command {}
+
+  private record HandshakeDue() implements Command {}
+
+  private static final Duration DIAL_EVERY = Duration.ofMillis(200);
+
+  private final PeerSettings settings;
+  private final KeySigning signing;
+  private final ServedPairs served;
+  private final Dialing dialing = new Dialing();
+  private final AddressBook book;
+  private final SavedEndpoints saved;
+  private final KnownHosts hosts;
+  private final AddressGossip gossip;
+  private final DialPlan plan;
+  private final Tunnels tunnels;
+  private final TunnelPlan tunnelPlan;
+  private final PeerConnector connector;
+  private final OpenConnections open;
+  private final PeerRoster roster;
+  private final Recipient<?> addresses;
+  private final StaleNodes stale;
+  private final UnreachablePeers unreachable;
+
+  /**
+   * The connections from before the last change of keys. Each is redialed without a backoff,
+   * because this node has closed it, or a peer has asked the new member to reconnect.
+   */
+  private final Set<ActorRef<Peer.Command>> redialed = new HashSet<>();
+
+  /** The current term, if it has keys. */
+  private Optional<Term> term = Optional.empty();
+
+  private List<Signer> shown = List.of();
+  private Optional<ActorRef<PeerChange>> changes = Optional.empty();
+  private Consumer<List<UpgradeCertificate>> refusals = certificates -> {};
+
+  /** Creates the actor. {@link PeerPort#bind} supplies the inbound connections. */
+  public static Behavior<Command> create(PeerSettings settings, NodeEnvironment environment) {
+    return WithTimers.setup((context, timers) -> new Peers(context, timers, settings, environment));
+  }
+
+  private Peers(
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers,
+      PeerSettings settings,
+      NodeEnvironment environment) {
+    super(context);
+    this.settings = settings;
+    this.signing = KeySigning.of(context.getSystem());
+    this.served = new ServedPairs(environment.pins().network());
+    this.book = new AddressBook(settings, environment, served);
+    this.saved = new SavedEndpoints(book, environment, SavedEndpoints.writer(context), now());
+    this.hosts = new KnownHosts(book, now());
+    this.gossip = new AddressGossip(book, new OwnEndpoints(settings, served), environment.checks());
+    this.plan = new DialPlan(settings, environment, served, book, dialing);
+    this.connector = new PeerConnector(context, settings, environment, served, hosts);
+    this.tunnels = connector.tunnels();
+    this.tunnelPlan = new TunnelPlan(tunnels);
+    this.roster = new PeerRoster(settings.clock(), this::changed);
+    this.open =
+        new OpenConnections(
+            settings,
+            book,
+            hosts,
+            roster,
+            new OpenConnections.Listener(this::hungUp, connector.memory()::exhaustedBy));
+    this.stale = new StaleNodes(settings.nodeKey());
+    this.unreachable =
+        new UnreachablePeers(settings.peers().keySet(), open::isReached, LogCode::log);
+    this.addresses = Recipient.of(Destination.ADDRESSES, context.getSelf(), AddressesReceived::new);
+    timers.startTimerWithFixedDelay(new DialDue(), DIAL_EVERY);
+    timers.startTimerWithFixedDelay(new HandshakeDue(), Duration.ofMillis(Handshakes.PACE_MILLIS));
+  }
+
+  @Override
+  public Behavior<Command> onMessage(Command command) {
+    switch (command) {
+      case Serve serve -> serve(serve);
+      case Follow(GenesisPairId pair, Members members) -> follow(pair, members);
+      case Rest rest -> rest(rest);
+      case Bootstrap search -> search(search.to());
+      case ServeGenesis serve -> {
+        refusals = serve.refusals();
+        served.genesisStore(serve.store());
+        open.all().forEach(connection -> introduce(connection, List.of(serve.store())));
+      }
+      case Run run -> served.run(run.current());
+      case Explain explain -> served.explain(explain.certificates());
+      case Schedule(GenesisPairId pair, long activation) -> {
+        if (served.schedule(pair, activation)) {
+          open.all().forEach(served::announceUpgrade);
+        }
+      }
+      case SignFor sign -> signFor(sign.term().filter(next -> next.keys().isPresent()));
+      case Report report -> changes = Optional.of(report.to());
+      case Connected ask ->
+          ask.replyTo()
+              .tell(
+                  new Connections(
+                      open.all(),
+                      roster.sinceMillis(),
+                      served.announcements(open.all()),
+                      unreachable.foreign(),
+                      connector.memory().exhausted().stream().filter(served::isMember).toList()));
+      case EndpointsSigned(Term of, var signed) -> {
+        if (term.equals(Optional.of(of))) {
+          gossip.own().signed(signed, now());
+          AddressGossip.tell(open.all(), signed.results());
+        }
+      }
+      case Ended ended -> ended(ended);
+      case AddressesReceived(PeerConnection.Event event) -> {
+        if (event instanceof PeerConnection.Received received) {
+          ActorRef<Command> self = getContext().getSelf();
+          gossip.received(received, now(), checked -> self.tell(new AddressesChecked(checked)));
+        }
+      }
+      case AddressesChecked(AddressGossip.Checked checked) -> {
+        gossip.checked(checked, now());
+        releaseEndpoints();
+      }
+      case Reported(PeerReport report) -> reported(report);
+      case Incoming incoming -> connector.accept(incoming.connection());
+      case TunnelAccepted tunnel -> connector.acceptTunnel(tunnel.relay(), tunnel.channel());
+      case HandshakeDue due ->
+          connector.beginHandshakes(Math.max(settings.maxPeers(), open.slots().size()));
+      case DialDue due -> maintainConnections();
+    }
+    return this;
+  }
+
+  @Override
+  public Behavior<Command> onSignal(Signal signal) {
+    return ChildFailures.escalate(signal);
+  }
+
+  private void reported(PeerReport report) {
+    switch (report) {
+      case PeerReport.Established established -> established(established.connection());
+      case PeerReport.KeyProven(PeerConnection connection, PublicKey key) -> {
+        open.keyProven(connection, key);
+        if (connection.isPrivatePeer()) {
+          advanceTunnels();
+        }
+      }
+      case PeerReport.Recognized(PeerConnection connection) -> recognized(connection);
+      case PeerReport.HungUp left -> hungUp(left.peer());
+      case PeerReport.RefusedWith refused -> refusals.accept(refused.certificates());
+      case PeerReport.SentryElsewhere(ListenAddress address, Optional<GenesisPairId> held) ->
+          dial(plan.toSentry(address, held, open.slots(), now()));
+      case PeerReport.MovedToLaterNetwork(ListenAddress address) -> book.handedOver(address);
+      case PeerReport.DialFailed(
+              ListenAddress address,
+              String reason,
+              Optional<String> foreign) -> {
+        unreachable.failed(address, reason, now());
+        unreachable.runs(address, foreign);
+      }
+      case PeerReport.ReachedItself(ListenAddress address, SocketAddress remote) -> {
+        dialing.reachedItself(remote, now());
+        if (unreachable.isNewlyOwn(address)) {
+          LogCode.PEER_SELF.log("the configured peer {} is this node itself", address);
+        }
+      }
+      case PeerReport.AlreadyConnected(ListenAddress address, PublicKey node) ->
+          found(address, node);
+      case PeerReport.Misled(ListenAddress address, PublicKey node) ->
+          book.advertisers(address)
+              .forEach(
+                  validator ->
+                      LogCode.PEER_MISLEADING.log(
+                          "validator {} advertises {}, but node {} answers there and does not claim that address",
+                          validator,
+                          address,
+                          node.brief()));
+      case PeerReport.Ban(ConnectionOrigin origin) -> connector.ban(origin);
+    }
+  }
+
+  /** An address makes one node a configured peer, so the node that answered earlier loses that. */
+  private void found(ListenAddress address, PublicKey node) {
+    Optional<PublicKey> earlier = book.nodeAt(address);
+    book.found(address, node);
+    earlier.ifPresent(open::identified);
+    open.identified(node);
+  }
+
+  private void releaseEndpoints() {
+    if (gossip.release(open::all, now())) {
+      open.all().forEach(book::classifySentry);
+      dial(); // a member may have moved to a machine that cannot dial this one
+    }
+  }
+
+  private void maintainConnections() {
+    releaseEndpoints();
+    unreachable.update();
+    saved.update(now());
+    open.all().stream().filter(PeerConnection::isLost).forEach(c -> dialing.ended(c.peer()));
+    hosts.renew(now());
+    showKeys();
+    served
+        .announcements(open.all())
+        .ifPresent(u -> stale.newWarnings(u, now()).forEach(LogCode.PEER_OUTDATED::log));
+    plan.exhausted(open.slots(), now())
+        .forEach(
+            peer -> peer.close(GoodbyeReason.SLOT_NEEDED, "trying other peers for the genesis"));
+    plan.abandoned(open.all())
+        .forEach(
+            peer -> peer.close(GoodbyeReason.SLOT_NEEDED, "no known address leads to this node"));
+    dial();
+    open.moveSentries();
+    advanceTunnels();
+  }
+
+  private void advanceTunnels() {
+    tunnels.update(neighbors());
+    tunnelPlan
+        .advance(neighbors(), plan.tunnelTargets(!shown.isEmpty()), now())
+        .forEach(connector::dialTunnel);
+  }
+
+  private void dial() {
+    dial(plan.due(open.slots(), now()));
+  }
+
+  private void dial(List<Dialing.Attempt> attempts) {
+    attempts.forEach(attempt -> connector.dial(attempt, book.source(attempt.address()), dialing));
+  }
+
+  private Neighbors neighbors() {
+    return new Neighbors(
+        open.all(), shown.stream().map(Signer::publicKey).collect(Collectors.toSet()));
+  }
+
+  private void changed(PeerChange change) {
+    changes.ifPresent(to -> to.tell(change));
+  }
+
+  private long now() {
+    return settings.ticks().millis();
+  }
+
+  /** A search does not dial the peers to which it has a connection already. */
+  private void search(Optional<Recipient<?>> to) {
+    boolean begins = to.isPresent() && !served.isSearching();
+    served.search(to);
+    if (begins) {
+      open.all().stream()
+          .filter(served::isForSearch)
+          .forEach(peer -> introduce(peer, List.of(to.orElseThrow())));
+    }
+  }
+
+  private void serve(Serve serve) {
+    Set<PublicKey> joining = joining(serve.members().keys());
+    List<Recipient<?>> fresh = served.serve(serve);
+    membersChanged(joining);
+    if (fresh.isEmpty()) {
+      return; // a second Opened event would reset a recipient's state for the connection
+    }
+    open.all().stream()
+        .filter(connection -> connection.pair().equals(Optional.of(serve.pair())))
+        .forEach(connection -> introduce(connection, fresh));
+    // Dial immediately: the validator misses votes until it is connected.
+    dial();
+  }
+
+  private void rest(Rest rest) {
+    serve(new Serve(rest.pair(), Scope.READ_ONLY, false, Committee.EMPTY, rest.servers()));
+    open.all().stream()
+        .filter(connection -> connection.pair().equals(Optional.of(rest.pair())))
+        .forEach(
+            connection ->
+                connection.close(GoodbyeReason.CHAIN_CHANGED, "this node has left these chains"));
+    follow(rest.pair(), Members.of(Committee.EMPTY));
+  }
+
+  private void follow(GenesisPairId pair, Members members) {
+    Set<PublicKey> joining = joining(members.keys());
+    served.follow(pair, members);
+    membersChanged(joining);
+    dial();
+  }
+
+  private Set<PublicKey> joining(List<PublicKey> members) {
+    return members.stream().filter(key -> !served.isMember(key)).collect(Collectors.toSet());
+  }
+
+  private void membersChanged(Set<PublicKey> joining) {
+    book.forgetUnwanted();
+    showKeys();
+    open.membersChanged();
+    // These endpoints were not forwarded while their keys were unknown.
+    AddressGossip.tell(open.all(), book.endpoints(joining::contains, now()));
+  }
+
+  private void signFor(Optional<Term> next) {
+    if (next.equals(term)) {
+      return;
+    }
+    if (term.isPresent()) {
+      connector.closeAll();
+    }
+    term = next;
+    served.signWith(next.flatMap(Term::keys));
+    book.forgetUnwanted();
+    gossip.own().clear();
+    showKeys();
+    redialed.addAll(connector.alive());
+    dialing.forgetFailures();
+    dial();
+    if (next.isPresent()) {
+      tunnelPlan.takeOver(neighbors(), plan.tunnelTargets(!shown.isEmpty()), now());
+    }
+    advanceTunnels();
+  }
+
+  /**
+   * Until now, the peer may have dropped this node's consensus messages and refused its tunnels.
+   */
+  private void recognized(PeerConnection connection) {
+    if (term.isEmpty() || !open.all().contains(connection)) {
+      return;
+    }
+    served.recipients(connection).stream()
+        .filter(to -> to.destination() == Destination.CONSENSUS)
+        .forEach(to -> to.tell(new PeerConnection.Opened(connection)));
+    if (tunnelPlan.recognizedBy(connection)) {
+      advanceTunnels();
+    }
+  }
+
+  /** Proves and advertises this validator's keys, if they have changed or a renewal is due. */
+  private void showKeys() {
+    List<Signer> now = served.shown();
+    if (!now.equals(shown)) {
+      shown = now;
+      open.all().forEach(connection -> connection.peer().tell(new Peer.Show(now)));
+    }
+    List<Supplier<SignedEndpoint>> tasks = gossip.own().due(now, now());
+    if (!tasks.isEmpty()) {
+      ActorRef<Command> self = getContext().getSelf();
+      Term of = term.orElseThrow();
+      // A holder that wakes from a freeze must not supersede the address of its successor.
+      BooleanSupplier isHeld = of.tenure().map(Term.Tenure::isHeld).orElse(() -> true);
+      signing.sign(tasks, isHeld, signed -> self.tell(new EndpointsSigned(of, signed)));
+    }
+  }
+
+  /**
+   * Adds actors as recipients of a connection's messages. Each new recipient is told that the
+   * connection is open before it receives any message from it.
+   */
+  private void introduce(PeerConnection connection, List<Recipient<?>> fresh) {
+    fresh.stream()
+        .filter(to -> to.hears(connection.scope()))
+        .forEach(to -> to.tell(new PeerConnection.Opened(connection)));
+    List<Recipient<?>> all = new ArrayList<>(served.recipients(connection));
+    all.add(addresses);
+    connection.peer().tell(new Peer.Route(all));
+  }
+
+  private void established(PeerConnection connection) {
+    connector.handshakeEnded(connection.peer());
+    dialing
+        .established(connection.peer())
+        .ifPresent(attempt -> found(attempt.address(), connection.nodeKey()));
+    if (connector.isClosing(connection.peer()) || !open.admit(connection)) {
+      return;
+    }
+    tunnels.update(neighbors());
+    connector.update(open.all());
+    gossip.own().met(connection);
+    settings.interceptor().opened(connection);
+    introduce(connection, served.recipients(connection));
+    OpenConnections.recognize(connection);
+    if (term.isPresent()) {
+      connection.peer().tell(new Peer.Show(shown)); // they may have changed since the dial
+    }
+    gossip.greet(connection, now());
+    served.announceUpgrade(connection); // it may have been scheduled after the hello
+  }
+
+  private void hungUp(ActorRef<Peer.Command> peer) {
+    connector.handshakeEnded(peer);
+    open.remove(peer).ifPresent(this::closed);
+  }
+
+  private void closed(PeerConnection connection) {
+    tunnels.update(neighbors());
+    connector.update(open.all());
+    roster.closed(connection);
+    settings.interceptor().closed(connection, connection.standing().departure());
+    served.recipients(connection).forEach(to -> to.tell(new PeerConnection.Closed(connection)));
+  }
+
+  private void ended(Ended ended) {
+    hungUp(ended.peer());
+    connector.peerStopped(ended.peer());
+    dialing.ended(ended.peer());
+    if (redialed.remove(ended.peer())) {
+      dial();
+      return;
+    }
+    ended
+        .dialed()
+        .filter(attempt -> !plan.isConnected(attempt, open.slots()))
+        .ifPresent(attempt -> dialing.failed(attempt, now()));
+  }
+}

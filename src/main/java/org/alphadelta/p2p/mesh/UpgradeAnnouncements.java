@@ -1,0 +1,73 @@
+package org.alphadelta.p2p.mesh;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Quorum;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.p2p.PeerConnection;
+
+/**
+ * Compares what this node and its peers know about a scheduled upgrade. A node is called stale if
+ * an upgrade is certain to happen but the node does not know its activation height. A stale node is
+ * either behind or runs different software.
+ *
+ * @param own the activation height according to this node's chain state; empty if it shows no
+ *     upgrade
+ * @param members the chain's committee
+ * @param peers the connections for this chain
+ */
+public record UpgradeAnnouncements(
+    Optional<Long> own, Committee members, List<PeerConnection> peers) {
+  public UpgradeAnnouncements {
+    peers = List.copyOf(peers);
+  }
+
+  /**
+   * Returns the activation height of the scheduled upgrade, according to this node's chain state.
+   * If the chain state shows no upgrade, returns a height that more than a third of the committee
+   * announces, since at least one of those validators is honest.
+   */
+  public Optional<Long> activation() {
+    Map<Long, SortedSet<PublicKey>> said = new TreeMap<>();
+    for (PeerConnection peer : peers) {
+      peer.standing()
+          .activation()
+          .ifPresent(
+              height ->
+                  peer.keyIn(members)
+                      .ifPresent(
+                          member ->
+                              said.computeIfAbsent(height, key -> new TreeSet<>()).add(member)));
+    }
+    return own.or(
+        () ->
+            said.entrySet().stream()
+                .filter(entry -> Quorum.oneHonest(entry.getValue().size(), members.size()))
+                .max(Comparator.comparingInt(entry -> entry.getValue().size()))
+                .map(Map.Entry::getKey));
+  }
+
+  /**
+   * Returns whether more than a third of the committee announces an upgrade that this node's chain
+   * state does not show yet.
+   */
+  public boolean isStale() {
+    return own.isEmpty() && activation().isPresent();
+  }
+
+  /**
+   * Returns whether an upgrade is scheduled and the peer has not announced its correct activation
+   * height.
+   */
+  public boolean isStale(PeerConnection peer) {
+    return activation().isPresent()
+        && peers.contains(peer)
+        && !activation().equals(peer.standing().activation());
+  }
+}

@@ -1,0 +1,83 @@
+package org.alphadelta.p2p.tunnel;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.wire.TunnelMessage.Cause;
+import org.alphadelta.wire.TunnelMessage.TunnelData;
+
+/**
+ * One of the two halves of a tunnel on this node. A half faces either a neighbor or this node's own
+ * connection. It queues the data that comes from there, until the other half takes it. The lock of
+ * {@link Tunnels} guards all halves.
+ */
+abstract sealed class Half permits Carrier.Leg, TunnelChannel {
+
+  private final Deque<Bytes> queue = new ArrayDeque<>();
+  private int queuedWeight;
+  private Half other = this;
+  private Runnable onEnd = () -> {};
+  private boolean ended;
+
+  /** Makes a tunnel of two halves. {@code onEnd} runs once when it ends. */
+  static void join(Half one, Half two, Runnable onEnd) {
+    one.other = two;
+    two.other = one;
+    one.onEnd = onEnd;
+  }
+
+  /** The other half has data for this one. */
+  abstract void dataWaits();
+
+  /** The other half has taken data of this weight. */
+  abstract void dataTaken(int weight);
+
+  abstract void ended(Cause cause);
+
+  final void enqueue(Bytes content) {
+    queue.add(content);
+    queuedWeight += TunnelData.weight(content);
+    other.dataWaits();
+  }
+
+  final int queuedWeight() {
+    return queuedWeight;
+  }
+
+  /** Returns the next data of the other half, without taking it. */
+  final Optional<Bytes> peek() {
+    return Optional.ofNullable(other.queue.peek());
+  }
+
+  /** Takes the next data of the other half. */
+  final Bytes take() {
+    Bytes content = other.queue.remove();
+    other.queuedWeight -= TunnelData.weight(content);
+    if (!ended) {
+      other.dataTaken(TunnelData.weight(content));
+    }
+    return content;
+  }
+
+  final Half other() {
+    return other;
+  }
+
+  final boolean hasEnded() {
+    return ended;
+  }
+
+  /** Ends both halves. Data that waits for a neighbor is lost. */
+  final void end(Cause cause) {
+    if (!ended) {
+      ended = true;
+      onEnd.run();
+      if (cause != Cause.ENDED) {
+        queue.clear();
+      }
+      ended(cause);
+      other.end(cause);
+    }
+  }
+}

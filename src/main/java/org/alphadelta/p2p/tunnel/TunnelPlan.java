@@ -1,0 +1,366 @@
+package org.alphadelta.p2p.tunnel;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.p2p.tunnel.Neighbors.Distance;
+import org.alphadelta.p2p.tunnel.Neighbors.Route;
+import org.alphadelta.runtime.BoundedMap;
+import org.alphadelta.runtime.Pace;
+import org.alphadelta.wire.TunnelMessage.Routes;
+
+/**
+ * Opens a tunnel to each member that has no connection to this node, or only a slow or unclaimed
+ * one, and exchanges routes with the neighbors. Offers are unproven, so the relay with the fewest
+ * failures is tried next. An honest relay is thus reached after at most a few tries of each
+ * dishonest one. Not thread-safe.
+ */
+public final class TunnelPlan {
+
+  /** How long a direct dial or a sentry gets before a third party is asked to relay. */
+  static final long DETOUR_AFTER_MILLIS = 2_000;
+
+  /**
+   * The end with the larger key waits this much longer, so that usually only one end opens a
+   * tunnel.
+   */
+  static final long YIELD_MILLIS = 1_000;
+
+  /** The time for a round trip on a sentry's first try. */
+  private static final Duration SENTRY_PATIENCE = Duration.ofSeconds(3);
+
+  /** A third party gets less, because it may use all of that time to make proposals late. */
+  private static final Duration DETOUR_PATIENCE = Duration.ofSeconds(1);
+
+  /** The time for a handshake, besides two round trips. */
+  private static final long HANDSHAKE_MILLIS = 3_000;
+
+  /** All failures are forgotten once the member has been connected for this long. */
+  static final long FORGIVE_MILLIS = 60_000;
+
+  /** How long a sentry waits for a standby to prove the key of a validator that it has lost. */
+  static final long TAKEOVER_MILLIS = 10_000;
+
+  private static final int MAX_DOUBLINGS = 4;
+  private static final long FIRST_BACKOFF_MILLIS = 250;
+  private static final long LONGEST_BACKOFF_MILLIS = 5_000;
+
+  /** A route is preferred to the next longer kind until it has failed this much more often. */
+  private static final int FAILURES_PER_DISTANCE = 2;
+
+  /** A member with which this node wants a connection for these chains. */
+  public record Target(GenesisPairId pair, PublicKey member) {}
+
+  /**
+   * A new tunnel, on which the caller must start a connection.
+   *
+   * @param patience the longest round trip that the connection may tolerate
+   * @param known the node keys that already have a connection for these chains
+   */
+  public record Opened(
+      Target target,
+      Neighbor relay,
+      TunnelChannel channel,
+      Duration patience,
+      Set<PublicKey> known) {
+
+    /**
+     * Returns whether the relay has led the tunnel to another node. It could then take over that
+     * node's connection without ever being blamed for it.
+     *
+     * @param validatorKeys those proven so far; a remote signer's may follow the handshake
+     */
+    public boolean isDiverted(PublicKey nodeKey, List<PublicKey> validatorKeys) {
+      return known.contains(nodeKey)
+          || (!validatorKeys.isEmpty() && !validatorKeys.contains(target.member()));
+    }
+  }
+
+  private final Tunnels tunnels;
+  private final Map<Target, Search> searches = new HashMap<>();
+  private final Map<Neighbor, Routes> announced = new HashMap<>();
+  private final Map<PublicKey, Long> lastGuardedMillis = new HashMap<>();
+
+  /** A member that keeps coming and going, or changing its wishes, changes the routes as often. */
+  private final Pace<Neighbor> pace = new Pace<>(Duration.ofSeconds(1), 8);
+
+  /** The neighbors that still take this node for a standby, and would refuse to relay. */
+  private final Set<Neighbor> unaware = new HashSet<>();
+
+  public TunnelPlan(Tunnels tunnels) {
+    this.tunnels = tunnels;
+  }
+
+  /**
+   * Seeks the targets without delay, because this node has begun to sign. Its dials have had their
+   * time, and the other ends may not miss the former holder yet.
+   */
+  public void takeOver(Neighbors neighbors, Set<Target> targets, long nowMillis) {
+    neighbors.all().stream().filter(peer -> !peer.isOwnSentry()).forEach(unaware::add);
+    long sinceMillis = nowMillis - DETOUR_AFTER_MILLIS - YIELD_MILLIS;
+    targets.forEach(target -> searches.putIfAbsent(target, new Search(target, sinceMillis)));
+  }
+
+  /** Notes that a neighbor counts this node as a member. Returns whether that opens new routes. */
+  public boolean recognizedBy(Neighbor neighbor) {
+    return unaware.remove(neighbor);
+  }
+
+  /**
+   * Does what is due, and returns the tunnels that it has opened. Call it several times a second.
+   *
+   * @param targets the members that this node must reach itself
+   */
+  public List<Opened> advance(Neighbors neighbors, Set<Target> targets, long nowMillis) {
+    Map<Target, Neighbor> connected = new HashMap<>();
+    for (Neighbor peer : neighbors.all()) {
+      peer.pair()
+          .filter(pair -> !peer.isLost())
+          .ifPresent(
+              pair ->
+                  peer.memberKeys()
+                      .forEach(
+                          key ->
+                              connected.merge(
+                                  new Target(pair, key),
+                                  peer,
+                                  (one, other) -> isPoor(one) ? other : one)));
+    }
+    searches.keySet().retainAll(targets);
+    unaware.removeIf(peer -> !neighbors.all().contains(peer));
+    List<Opened> opened = new ArrayList<>();
+    for (Target target : targets) {
+      Search search = searches.computeIfAbsent(target, first -> new Search(first, nowMillis));
+      search.observe(Optional.ofNullable(connected.get(target)), nowMillis);
+      search.open(neighbors, nowMillis).ifPresent(opened::add);
+    }
+    announce(neighbors, wanted(neighbors, nowMillis), nowMillis);
+    return opened;
+  }
+
+  private static boolean isPoor(Neighbor link) {
+    return link.seeksOtherPath() || link.yieldsToVouched();
+  }
+
+  /** A sentry also asks around for the members that its validators lack. */
+  private Set<PublicKey> wanted(Neighbors neighbors, long nowMillis) {
+    Set<PublicKey> wanted = new HashSet<>();
+    neighbors.all().stream()
+        .filter(Neighbor::isPrivatePeer)
+        .forEach(peer -> wanted.addAll(peer.routes().wanted()));
+    searches.values().stream()
+        .filter(search -> search.isSoughtFor(DETOUR_AFTER_MILLIS, nowMillis))
+        .forEach(search -> wanted.add(search.target.member()));
+    return wanted;
+  }
+
+  /**
+   * Returns the members for which this node is a sentry. It stays one through a takeover, or its
+   * peers would cease to trust it, and cut the tunnels in which the standby will prove the key.
+   */
+  private Set<PublicKey> guarded(Neighbors neighbors, long nowMillis) {
+    Set<PublicKey> connected = new HashSet<>();
+    neighbors.privatePeers().forEach(peer -> connected.addAll(peer.memberKeys()));
+    connected.forEach(member -> lastGuardedMillis.put(member, nowMillis));
+    lastGuardedMillis.values().removeIf(last -> nowMillis - last > TAKEOVER_MILLIS);
+    boolean hasStandby = neighbors.privatePeers().anyMatch(peer -> peer.memberKeys().isEmpty());
+    return hasStandby ? lastGuardedMillis.keySet() : connected;
+  }
+
+  private void announce(Neighbors neighbors, Set<PublicKey> wanted, long nowMillis) {
+    pace.forgetIdle(nowMillis);
+    announced.keySet().removeIf(peer -> !neighbors.all().contains(peer));
+    if (wanted.isEmpty()
+        && announced.isEmpty()
+        && neighbors.all().stream()
+            .allMatch(
+                peer ->
+                    !peer.isPrivatePeer()
+                        && !peer.isUnclaimed()
+                        && peer.routes().wanted().isEmpty())) {
+      return;
+    }
+    Function<Neighbor, Routes> announcements =
+        neighbors.announcements(wanted, guarded(neighbors, nowMillis));
+    for (Neighbor peer : neighbors.all()) {
+      Routes routes = announcements.apply(peer);
+      if (!routes.equals(announced.getOrDefault(peer, Routes.NONE))
+          && pace.allows(peer, nowMillis)) {
+        pace.count(peer, nowMillis);
+        announced.put(peer, routes);
+        peer.send(routes, () -> {});
+      }
+    }
+    announced.values().removeIf(Routes.NONE::equals);
+  }
+
+  /** This node's connection to a target. */
+  private enum State {
+    MISSING,
+    SLOW,
+    /** This node has dialed the target at an unclaimed address, and that link works. */
+    UNCLAIMED,
+    CONNECTED;
+
+    static State of(Neighbor link) {
+      if (link.seeksOtherPath()) {
+        return SLOW;
+      }
+      return link.yieldsToVouched() && !link.inbound() ? UNCLAIMED : CONNECTED;
+    }
+
+    boolean works() {
+      return this == UNCLAIMED || this == CONNECTED;
+    }
+  }
+
+  /** The attempts to reach one target. */
+  private final class Search {
+    private final Target target;
+    private final BoundedMap<PublicKey, Integer> tries = new BoundedMap<>(Routes.MAX_KEYS);
+    private Optional<TunnelChannel> channel = Optional.empty();
+
+    /** The node key of the relay that carried the last connection, whichever end had opened it. */
+    private Optional<PublicKey> lastRelay = Optional.empty();
+
+    private State state = State.MISSING;
+    private long sinceMillis;
+    private long forgivenMillis;
+    private long deadlineMillis;
+    private long notBeforeMillis;
+    private int attempts;
+
+    Search(Target target, long nowMillis) {
+      this.target = target;
+      this.sinceMillis = nowMillis;
+      this.notBeforeMillis = nowMillis;
+    }
+
+    boolean isSoughtFor(long millis, long nowMillis) {
+      return state != State.CONNECTED && nowMillis - sinceMillis >= millis;
+    }
+
+    void observe(Optional<Neighbor> connection, long nowMillis) {
+      State next = connection.map(State::of).orElse(State.MISSING);
+      if (next.works()) {
+        lastRelay = connection.flatMap(Neighbor::relay).map(Neighbor::nodeKey);
+      }
+      if (next != state) {
+        if (next == State.SLOW) {
+          channel = Optional.empty(); // a slow tunnel stays until another one is quicker
+        }
+        state = next;
+        sinceMillis = nowMillis;
+        forgivenMillis = nowMillis;
+        attempts = 0;
+      }
+      if (state.works() && nowMillis - forgivenMillis >= FORGIVE_MILLIS) {
+        forgivenMillis = nowMillis;
+        tries.clear();
+      }
+      if (state != State.CONNECTED && nowMillis >= deadlineMillis) {
+        channel.ifPresent(TunnelChannel::close); // the relay stalls, or has led to another node
+      }
+      channel = channel.filter(TunnelChannel::isOpen);
+    }
+
+    private boolean isWorthTrying(Route route) {
+      return route.distance() == Distance.SENTRY
+          || switch (state) {
+            case MISSING -> true;
+            // Neither hop may be a link that is about to be given up too.
+            case SLOW ->
+                !route.relay().seeksOtherPath()
+                    && !route.relay().routes().wanted().contains(target.member());
+            // A third party may cut a working link only once until its failures are forgiven.
+            case UNCLAIMED -> route.distance() == Distance.NEAR && failures(route) == 0;
+            case CONNECTED -> false;
+          };
+    }
+
+    Optional<Opened> open(Neighbors neighbors, long nowMillis) {
+      if (state == State.CONNECTED || channel.isPresent() || nowMillis < notBeforeMillis) {
+        return Optional.empty();
+      }
+      long yielding =
+          neighbors.own().stream().anyMatch(own -> own.compareTo(target.member()) > 0)
+              ? YIELD_MILLIS
+              : 0;
+      List<Route> routes =
+          neighbors.routes(target.member()).stream()
+              .filter(route -> !unaware.contains(route.relay()) && isWorthTrying(route))
+              .filter(
+                  route ->
+                      isSoughtFor(
+                          yielding
+                              + (route.distance() == Distance.SENTRY ? 0 : DETOUR_AFTER_MILLIS),
+                          nowMillis))
+              .toList();
+      return routes.stream()
+          .map(this::penalty)
+          .min(Comparator.naturalOrder())
+          .map(
+              least ->
+                  Tunnels.any(routes.stream().filter(route -> penalty(route) == least).toList()))
+          .map(route -> open(route, neighbors, nowMillis));
+    }
+
+    private Opened open(Route route, Neighbors neighbors, long nowMillis) {
+      int failures = failures(route);
+      tries.put(blamed(route), failures + 1);
+      Duration patience =
+          (route.distance() == Distance.SENTRY ? SENTRY_PATIENCE : DETOUR_PATIENCE)
+              .multipliedBy(1L << Math.min(failures / FAILURES_PER_DISTANCE, MAX_DOUBLINGS));
+      deadlineMillis = nowMillis + HANDSHAKE_MILLIS + 2 * patience.toMillis();
+      notBeforeMillis =
+          nowMillis
+              + Math.min(
+                  LONGEST_BACKOFF_MILLIS, FIRST_BACKOFF_MILLIS << Math.min(attempts++, Byte.SIZE));
+      TunnelChannel next =
+          tunnels.open(route.relay(), target.member(), failures > FAILURES_PER_DISTANCE);
+      channel = Optional.of(next);
+      Set<PublicKey> known =
+          neighbors.all().stream()
+              .filter(peer -> !peer.isLost() && peer.pair().equals(Optional.of(target.pair())))
+              .filter(peer -> !isPoor(peer) || !peer.memberKeys().contains(target.member()))
+              .map(Neighbor::nodeKey)
+              .collect(Collectors.toSet());
+      return new Opened(target, route.relay(), next, patience, known);
+    }
+
+    private int penalty(Route route) {
+      int detours =
+          switch (route.distance()) {
+            case SENTRY -> 0;
+            case NEAR -> 1;
+            case FAR -> 2;
+          };
+      boolean hasLost = lastRelay.equals(Optional.of(route.relay().nodeKey()));
+      return failures(route) + FAILURES_PER_DISTANCE * (hasLost ? detours + 1 : detours);
+    }
+
+    /** A member that is not connected now was lost by every relay that has been tried. */
+    private int failures(Route route) {
+      return tries.get(blamed(route)).orElse(0);
+    }
+
+    /** A third party is known by its validator key, because it can make any number of node keys. */
+    private static PublicKey blamed(Route route) {
+      return route
+          .relay()
+          .account()
+          .filter(any -> route.distance() != Distance.SENTRY)
+          .orElse(route.relay().nodeKey());
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package org.alphadelta.runtime;
+
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.wire.PeerClass;
+
+/**
+ * Threads that take turns from one {@link FairQueue}, and charge it their CPU time. They start when
+ * there is work for them and end when they are idle. Thread-safe.
+ */
+final class CheckThreads {
+  /** How long an idle thread waits for more work before it exits. */
+  private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private final String name;
+  private final int most;
+  private final MonotonicClock clock;
+  private final LongSupplier cpuNanos;
+  private final FairQueue<BooleanSupplier> queue;
+  private int running;
+
+  /** Creates up to {@code most} threads with a common budget, in percent of one core. */
+  CheckThreads(String name, int most, int percent, MonotonicClock clock, LongSupplier cpuNanos) {
+    this.name = name;
+    this.most = most;
+    this.clock = clock;
+    this.cpuNanos = cpuNanos;
+    this.queue = new FairQueue<>(percent, clock.nanos());
+  }
+
+  /** Queues work. {@code step} runs once in each of the peer's turns, until it returns false. */
+  synchronized void add(PeerClass from, String peer, BooleanSupplier step) {
+    queue.add(from, peer, step);
+    notify(); // Any thread can do the work, so waking one is enough.
+    if (running < most) {
+      start();
+    }
+  }
+
+  private void start() {
+    running++;
+    Thread.ofPlatform().name(name).daemon().start(this::run);
+  }
+
+  private void run() {
+    try {
+      Optional<FairQueue.Turn<BooleanSupplier>> turn = next();
+      long chargedNanos = cpuNanos.getAsLong();
+      while (turn.isPresent()) {
+        boolean more = turn.get().work().getAsBoolean();
+        long usedNanos = cpuNanos.getAsLong() - chargedNanos;
+        chargedNanos += usedNanos;
+        done(turn.get(), more, usedNanos);
+        turn = next();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      ended();
+    }
+  }
+
+  /** Waits for the next piece of work. Returns empty after the idle timeout. */
+  private synchronized Optional<FairQueue.Turn<BooleanSupplier>> next()
+      throws InterruptedException {
+    long idleFrom = clock.nanos();
+    long now = idleFrom;
+    Optional<FairQueue.Turn<BooleanSupplier>> next = queue.next(now);
+    while (next.isEmpty() && now - idleFrom < IDLE_NANOS) {
+      long pause = queue.pauseNanos(now).orElse(IDLE_NANOS);
+      wait(pause / 1_000_000, (int) (pause % 1_000_000));
+      now = clock.nanos();
+      next = queue.next(now);
+    }
+    return next;
+  }
+
+  private synchronized void done(
+      FairQueue.Turn<BooleanSupplier> turn, boolean more, long usedNanos) {
+    queue.spent(turn.from(), usedNanos, clock.nanos());
+    if (more) {
+      queue.again(turn);
+    }
+  }
+
+  /**
+   * Called when a thread exits, normally or with an exception. Starts a new thread if work is still
+   * queued.
+   */
+  private synchronized void ended() {
+    running--;
+    if (queue.pauseNanos(clock.nanos()).isPresent()) {
+      start();
+    }
+  }
+}

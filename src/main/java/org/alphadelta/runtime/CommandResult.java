@@ -1,0 +1,26 @@
+package org.alphadelta.runtime;
+
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Rejection;
+
+/** The result of an operator's command: accepted or refused. */
+public sealed interface CommandResult {
+  /** Returns the refusal of a command that may succeed later. */
+  static CommandResult notReady(String message) {
+    return new Refused(Rejection.of("not-ready", message));
+  }
+
+  /**
+   * The command was accepted. {@code id} is the hash of the resulting transaction or stored file.
+   */
+  record Accepted(Hash id) implements CommandResult {}
+
+  /**
+   * The command was refused and changed nothing. The components are those of a {@link Rejection}.
+   */
+  record Refused(String code, String found, String expected) implements CommandResult {
+    public Refused(Rejection why) {
+      this(why.code(), why.found(), why.expected());
+    }
+  }
+}

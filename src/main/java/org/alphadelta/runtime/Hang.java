@@ -1,0 +1,29 @@
+package org.alphadelta.runtime;
+
+/**
+ * A disk or an actor of this node that does not respond.
+ *
+ * @param part names it in public, so without the home's path
+ */
+public record Hang(String part, int seconds, Level level) {
+  public enum Level {
+    /** Long enough to explain a stall, but no fault yet. */
+    SLOW,
+    /** The node reports a condition, and should not hold a cluster's seat. */
+    STUCK,
+    /** The process should be restarted. */
+    DEAD
+  }
+
+  public boolean isStuck() {
+    return level != Level.SLOW;
+  }
+
+  public boolean isDead() {
+    return level == Level.DEAD;
+  }
+
+  public String sentence() {
+    return part + " does not respond";
+  }
+}

@@ -1,0 +1,84 @@
+package org.alphadelta.runtime;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.UnsafeState;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.LinkChain;
+import org.alphadelta.journal.Linked;
+import org.alphadelta.journal.SkippedEvent;
+
+/**
+ * The state of an event-sourced actor. It consists of the sequence number and hash of the actor's
+ * newest journal record ({@code chain}), and the domain state that results from all its events
+ * ({@code state}).
+ */
+public record Journaled<E extends Canonical, B>(
+    LinkChain chain, B state, BiFunction<B, E, B> transition) {
+  /** Returns the state before the first event of a stream. */
+  public static <E extends Canonical, B> Journaled<E, B> start(
+      String stream, B empty, BiFunction<B, E, B> transition) {
+    return new Journaled<>(LinkChain.start(stream), empty, transition);
+  }
+
+  /**
+   * Wraps events in journal records that continue this actor's stream. Each record contains the
+   * hash of the record before it.
+   *
+   * @param causes looks up the earlier record that a new record cites as its cause
+   */
+  public List<Linked<E>> link(
+      List<? extends E> events, EventCodecs codecs, long timeMillis, Causes causes) {
+    List<Linked<E>> linked = new ArrayList<>();
+    LinkChain at = chain;
+    Map<Hash, EventId> before = new TreeMap<>();
+    for (E event : events) {
+      Linked<E> next =
+          at.next(
+              event,
+              codecs,
+              timeMillis,
+              subject -> Optional.ofNullable(before.get(subject)).or(() -> causes.of(subject)));
+      linked.add(next);
+      at = at.after(next);
+      next.record()
+          .correlation()
+          .ifPresent(subject -> before.put(subject.id(), next.record().id()));
+    }
+    return linked;
+  }
+
+  /**
+   * Applies an event that was read back from this stream, like {@link #after}.
+   *
+   * @throws UnsafeState if the record does not contain the hash of the previous record
+   */
+  @SuppressWarnings("unchecked") // a stream holds only its own actor's events
+  public Journaled<E, B> replay(JournalRecord record, Canonical event) {
+    return after(new Linked<>(record, (E) event));
+  }
+
+  public Journaled<E, B> after(Linked<E> linked) {
+    return new Journaled<>(
+        chain.after(linked),
+        linked.event() instanceof SkippedEvent ? state : transition.apply(state, linked.event()),
+        transition);
+  }
+
+  /** Returns the state of this type among the states of a journal's streams. */
+  public static <S> Optional<S> find(List<Journaled<?, ?>> streams, Class<S> type) {
+    return streams.stream()
+        .<Object>map(Journaled::state)
+        .filter(type::isInstance)
+        .map(type::cast)
+        .findFirst();
+  }
+}

@@ -1,0 +1,109 @@
+package org.alphadelta.runtime;
+
+import java.util.Optional;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.genesis.FollowRule;
+import org.alphadelta.genesis.Pins;
+import org.alphadelta.genesis.Standings;
+import org.alphadelta.ipfs.Gateways;
+import org.alphadelta.metrics.NodeMetrics;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.genesis.TrustStore;
+
+/**
+ * The resources that all actors of a node share.
+ *
+ * @param verifier verifies signatures and caches the valid signatures
+ * @param checks verifies the signatures of gossiped data on a background thread
+ * @param keys the validator's keys, or empty if this node is not a validator. Only those of a
+ *     {@link Term} may sign.
+ * @param trust the pin file, and all that this node has verified from it
+ * @param budget limits the resources that an upgrade proposal may use
+ * @param gateways supply the parameter files that peers do not
+ */
+public record NodeEnvironment(
+    Disk disk,
+    HomeLayout home,
+    SignatureVerifier verifier,
+    SignatureChecks checks,
+    Optional<ValidatorKeys> keys,
+    TrustStore trust,
+    ProposalBudget budget,
+    NodeMetrics metrics,
+    Gateways gateways,
+    OpenStores stores) {
+
+  public NodeEnvironment(
+      Disk disk,
+      HomeLayout home,
+      SignatureVerifier verifier,
+      Optional<Signer> validator,
+      Pins pins) {
+    this(
+        disk,
+        home,
+        verifier,
+        new SignatureChecks(verifier),
+        validator.map(ValidatorKeys::of),
+        new TrustStore(disk, home, pins, verifier),
+        ProposalBudget.STANDARD,
+        new NodeMetrics(),
+        Gateways.NONE,
+        new OpenStores());
+  }
+
+  public Pins pins() {
+    return trust.pins();
+  }
+
+  /** Returns the validator's current key. A rotation changes it, so do not keep the result. */
+  public Optional<Signer> validator() {
+    return keys.map(ValidatorKeys::current);
+  }
+
+  /** Returns the validator's key that is a member of this committee, whether current or not. */
+  public Optional<Signer> validatorIn(Committee committee) {
+    return keys.flatMap(held -> held.in(committee));
+  }
+
+  /** Returns which chains are this node's own once it has moved to {@code current}. */
+  public Standings standings(FollowRule rule, Optional<GenesisPairId> current) {
+    return new Standings(rule, keys, pins(), current);
+  }
+
+  /** Like {@link ValidatorKeys#onChange}, also for a node without keys. */
+  public Runnable onKeyChange(Runnable listener) {
+    return keys.map(held -> held.onChange(listener)).orElse(() -> {});
+  }
+
+  /** Returns a copy that keeps its signing files elsewhere. */
+  public NodeEnvironment at(Disk otherDisk, HomeLayout otherHome) {
+    return new NodeEnvironment(
+        otherDisk, otherHome, verifier, checks, keys, trust, budget, metrics, gateways, stores);
+  }
+
+  public NodeEnvironment withKeys(Optional<ValidatorKeys> other) {
+    return new NodeEnvironment(
+        disk, home, verifier, checks, other, trust, budget, metrics, gateways, stores);
+  }
+
+  public NodeEnvironment with(ProposalBudget other) {
+    return new NodeEnvironment(
+        disk, home, verifier, checks, keys, trust, other, metrics, gateways, stores);
+  }
+
+  public NodeEnvironment with(NodeMetrics other) {
+    return new NodeEnvironment(
+        disk, home, verifier, checks, keys, trust, budget, other, gateways, stores);
+  }
+
+  public NodeEnvironment with(Gateways other) {
+    return new NodeEnvironment(
+        disk, home, verifier, checks, keys, trust, budget, metrics, other, stores);
+  }
+}

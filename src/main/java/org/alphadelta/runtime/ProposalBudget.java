@@ -1,0 +1,68 @@
+package org.alphadelta.runtime;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import com.google.common.math.LongMath;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.alphadelta.config.ConfigKeys;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.governance.GovernanceRejections;
+
+/**
+ * The resources that this node spends on one open upgrade proposal. A member has at most one open
+ * proposal, so this is also the budget of a proposer. The budget is local: it never affects whether
+ * a block is valid.
+ *
+ * @param mib the disk space for the two parameter files and the accounts that they name, in MiB
+ * @param diskShortage supplies a warning while the disk is too full for downloads
+ */
+public record ProposalBudget(int mib, Supplier<Optional<String>> diskShortage) {
+  /** The default budget, on a disk that never fills up. */
+  public static final ProposalBudget STANDARD =
+      new ProposalBudget(ConfigKeys.STANDARD_PROPOSAL_MIB, Optional::empty);
+
+  /** An upper bound on the disk space of one valid account, in bytes, including file overhead. */
+  private static final long ACCOUNT_BYTES = 128;
+
+  private static final long MIB = 1L << 20;
+
+  /** Returns the most bytes that this many valid accounts take, or {@link Long#MAX_VALUE}. */
+  public static long bytesOf(long accounts) {
+    return LongMath.saturatedMultiply(accounts, ACCOUNT_BYTES);
+  }
+
+  /**
+   * Returns the reason not to download a proposal's accounts, or empty if they fit.
+   *
+   * @param fileBytes the total size of the proposal's parameter files
+   * @param accounts the number of accounts that the files declare and that must be downloaded
+   */
+  public Optional<Rejection> checkDownload(long fileBytes, long accounts) {
+    long needed = Math.ceilDiv(LongMath.saturatedAdd(fileBytes, bytesOf(accounts)), MIB);
+    return needed <= mib
+        ? Optional.empty()
+        : tooLarge(
+            lenientFormat(
+                "The proposal's %s accounts need up to %s MiB, and this node allows %s MiB for a"
+                    + " proposal. To vote Yes, set %s to at least %s and restart the node.",
+                accounts, needed, mib, ConfigKeys.PROPOSAL_MIB.key(), needed));
+  }
+
+  /** Returns the reason to pause the download of accounts, or empty if the disk has room. */
+  public Optional<Rejection> checkDisk() {
+    return diskShortage
+        .get()
+        .flatMap(
+            warning ->
+                tooLarge(
+                    lenientFormat(
+                        "The download of the proposal's accounts is paused because %s. Free some"
+                            + " space, or lower %s and restart the node.",
+                        warning, ConfigKeys.DISK_WARN.key())));
+  }
+
+  private static Optional<Rejection> tooLarge(String message) {
+    return Optional.of(Rejection.of(GovernanceRejections.OVER_BUDGET, message));
+  }
+}

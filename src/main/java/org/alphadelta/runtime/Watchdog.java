@@ -1,0 +1,174 @@
+package org.alphadelta.runtime;
+
+import akka.actor.typed.Behavior;
+import akka.actor.typed.BehaviorInterceptor;
+import akka.actor.typed.TypedActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.Underway;
+import org.alphadelta.store.disk.Underway.Kind;
+
+/**
+ * Notices when this process's own disks or actors hang. It samples the operations that are {@link
+ * Underway} once a second, and counts samples instead of time, so a frozen process that thaws has
+ * not hung. A chain without blocks has no operation underway, and so is no hang either.
+ */
+public final class Watchdog implements Vitals, AutoCloseable {
+  static final int SLOW_SECONDS = 2;
+  static final int DISK_SECONDS = 5;
+
+  /** The limit for actors, which others can give costly blocks, and for a disk during long work. */
+  static final int PATIENT_SECONDS = 20;
+
+  static final int DEAD_SECONDS = 60;
+
+  /**
+   * Long work may compute for a while between two calls of a disk, and a restart would repeat it.
+   */
+  static final int WORK_STUCK_SECONDS = 60;
+
+  static final int WORK_DEAD_SECONDS = 600;
+
+  /** After a hang, the node must read its peers' messages before it may judge them again. */
+  static final int RECOVERY_SECONDS = 3;
+
+  private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(1);
+
+  private final Path home;
+  private final Supplier<List<Underway>> operations;
+  private Optional<Thread> thread = Optional.empty();
+  private Map<Underway, Integer> ages = new LinkedHashMap<>();
+  private int recovering;
+  private long sinceSlowDisk = RECOVERY_SECONDS;
+  private volatile Optional<Hang> hang = Optional.empty();
+
+  /** Creates a watchdog that reports no hang until it is started. */
+  public Watchdog(HomeLayout home) {
+    this(home, Underway::all);
+  }
+
+  Watchdog(HomeLayout home, Supplier<List<Underway>> operations) {
+    this.home = home.root();
+    this.operations = operations;
+  }
+
+  /** Wraps an actor, so that each of its messages is an operation. */
+  public static <T> Behavior<T> watched(Class<T> type, String name, Behavior<T> actor) {
+    return Behaviors.intercept(
+        () ->
+            new BehaviorInterceptor<T, T>(type) {
+              @Override
+              public Behavior<T> aroundReceive(
+                  TypedActorContext<T> context, T message, ReceiveTarget<T> target) {
+                try (Underway handling = Underway.message(name)) {
+                  return target.apply(context, message);
+                }
+              }
+            },
+        actor);
+  }
+
+  public Watchdog start() {
+    thread = Optional.of(Thread.ofPlatform().daemon().name("watchdog").start(this::run));
+    return this;
+  }
+
+  @Override
+  public void close() {
+    thread.ifPresent(Thread::interrupt);
+  }
+
+  /** Returns the worst hang at the last sample. */
+  public Optional<Hang> hang() {
+    return hang;
+  }
+
+  @Override
+  public Optional<String> stuck() {
+    return hang.filter(Hang::isStuck).map(Hang::sentence);
+  }
+
+  @Override
+  public boolean busy() {
+    return operations.get().stream().anyMatch(one -> one.kind() == Kind.LONG_WORK);
+  }
+
+  private void run() {
+    try {
+      while (true) {
+        Thread.sleep(SAMPLE_INTERVAL);
+        Optional<String> before = stuck();
+        sample();
+        // The actor that logs conditions may be the one that hangs.
+        stuck().filter(now -> before.isEmpty()).ifPresent(LogCode.NODE_UNRESPONSIVE::log);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  void sample() {
+    List<Underway> open = operations.get();
+    List<Kind> lasting = open.stream().filter(ages::containsKey).map(Underway::kind).toList();
+    boolean isBusy = lasting.contains(Kind.LONG_WORK);
+    boolean excusesActors = isBusy || lasting.contains(Kind.REMOTE);
+    Map<Underway, Integer> next = new LinkedHashMap<>();
+    for (Underway one : open) {
+      int step = one.kind() == Kind.ACTOR && excusesActors ? 0 : 1;
+      next.put(one, one.pollProgress() ? 0 : ages.getOrDefault(one, -1) + step);
+    }
+    ages = next;
+    Optional<Hang> disk = oldest(Kind.DISK, isBusy ? PATIENT_SECONDS : DISK_SECONDS);
+    // An actor that waits for a disk is only the effect.
+    Optional<Hang> actor = oldest(Kind.ACTOR, PATIENT_SECONDS);
+    Optional<Hang> worst =
+        disk.filter(Hang::isStuck)
+            .or(() -> actor.filter(Hang::isStuck))
+            .or(() -> oldest(Kind.LONG_WORK, WORK_STUCK_SECONDS).filter(Hang::isStuck));
+    sinceSlowDisk = disk.isPresent() ? 0 : sinceSlowDisk + 1;
+    recovering = worst.isPresent() ? RECOVERY_SECONDS : Math.max(0, recovering - 1);
+    if (worst.isPresent() || recovering == 0) {
+      // A slow disk still explains a stall between two of its calls.
+      Optional<Hang> recent =
+          hang.filter(last -> !last.isStuck() && sinceSlowDisk < RECOVERY_SECONDS);
+      hang = worst.or(() -> disk).or(() -> recent).or(() -> actor);
+    }
+  }
+
+  private Optional<Hang> oldest(Kind kind, int stuckSeconds) {
+    return ages.entrySet().stream()
+        .filter(one -> one.getKey().kind() == kind && one.getValue() >= SLOW_SECONDS)
+        .max(Map.Entry.comparingByValue())
+        .map(
+            one ->
+                new Hang(
+                    part(one.getKey()), one.getValue(), level(kind, one.getValue(), stuckSeconds)));
+  }
+
+  private static Hang.Level level(Kind kind, int seconds, int stuckSeconds) {
+    if (seconds >= (kind == Kind.LONG_WORK ? WORK_DEAD_SECONDS : DEAD_SECONDS)) {
+      return Hang.Level.DEAD;
+    }
+    return seconds >= stuckSeconds ? Hang.Level.STUCK : Hang.Level.SLOW;
+  }
+
+  private String part(Underway operation) {
+    if (operation.kind() == Kind.ACTOR) {
+      return "the actor " + operation.subject();
+    } else if (operation.kind() == Kind.LONG_WORK) {
+      return operation.subject();
+    }
+    Path path = Path.of(operation.subject());
+    return path.startsWith(home) && !path.equals(home)
+        ? "the disk of " + home.relativize(path).getName(0) + "/"
+        : "the disk of the home";
+  }
+}

@@ -1,0 +1,203 @@
+package org.alphadelta.signer.client;
+
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.alphadelta.core.Cid;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.genesis.Succession;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.signer.ChainList;
+import org.alphadelta.signer.FileMessage;
+import org.alphadelta.signer.SignerMessage;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.ReadOnlyDisk;
+import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.genesis.CertificateStore;
+
+/**
+ * Sends the signer the upgrade certificates and genesis blocks that it lacks. It compares the
+ * signer's inventory with the home's files, so it needs no memory across a restart, a rebuild, a
+ * failover or a handover.
+ *
+ * <p>A certificate is sent only if this node has gone on to its target chains or later ones. The
+ * operator of a validator that stays on the source chains is therefore asked nothing.
+ */
+final class FileSender {
+  private static final Duration POLL = Duration.ofMillis(500);
+  private static final Duration SHOW_WAIT = Duration.ofSeconds(2);
+
+  /**
+   * A refused file is sent again, so the pause after a pass is at least this many times its
+   * duration.
+   */
+  private static final int PAUSE_FACTOR = 4;
+
+  private record Shown(GenesisPair genesis, CompletableFuture<Boolean> sent) {}
+
+  private final Disk disk = new ReadOnlyDisk();
+  private final HomeLayout home;
+  private final BlockingQueue<Shown> shown = new ArrayBlockingQueue<>(1);
+
+  /** The ids of the home's pairs, by directory name. */
+  private final Map<String, GenesisPairId> stored = new ConcurrentHashMap<>();
+
+  FileSender(HomeLayout home) {
+    this.home = home;
+  }
+
+  /** Offers a genesis that the home may not have yet, and waits a little for its delivery. */
+  void show(GenesisPair genesis) {
+    Shown next = new Shown(genesis, new CompletableFuture<>());
+    if (shown.offer(next)) {
+      var unused =
+          next.sent().completeOnTimeout(false, SHOW_WAIT.toMillis(), TimeUnit.MILLISECONDS).join();
+    }
+  }
+
+  /** Serves one connection on the calling thread, for as long as it is the current one. */
+  void serve(SignerSession session, BooleanSupplier isCurrent) {
+    long pauseNanos = 0;
+    try {
+      while (isCurrent.getAsBoolean()) {
+        Optional<Shown> next = Optional.ofNullable(shown.poll(pauseNanos, TimeUnit.NANOSECONDS));
+        long began = MonotonicClock.system().nanos();
+        boolean isComplete = tryToSend(session, next.map(Shown::genesis));
+        next.ifPresent(one -> one.sent().complete(isComplete));
+        pauseNanos =
+            Math.max(
+                POLL.toNanos(),
+                isComplete ? 0 : PAUSE_FACTOR * (MonotonicClock.system().nanos() - began));
+      }
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns false if a file was refused or could not be sent. */
+  private boolean tryToSend(SignerSession session, Optional<GenesisPair> extra) {
+    try {
+      FileMessage.Inventory inventory = inventory(session);
+      List<UpgradeCertificate> due = certificates(new ChainList(inventory.served()), extra);
+      boolean isComplete = true;
+      for (UpgradeCertificate certificate : due) {
+        isComplete &= send(session, FileMessage.Piece.of(certificate));
+      }
+      for (Genesis genesis : wanted(due.isEmpty() ? inventory : inventory(session), extra)) {
+        isComplete &= send(session, FileMessage.Piece.of(genesis));
+      }
+      return isComplete;
+    } catch (SignerUnavailable | CompletionException away) {
+      return false;
+    } catch (StoreDamage | UncheckedIOException unreadable) {
+      // A handover may be moving the file. The next pass tries again.
+      LogCode.SIGNER_AWAITED.log("cannot read a file for the signer: {}", unreadable.getMessage());
+      return false;
+    }
+  }
+
+  private static FileMessage.Inventory inventory(SignerSession session) {
+    if (session.ask(new FileMessage.Poll(), SignerSession.MAX_OPEN).join()
+        instanceof FileMessage.Inventory inventory) {
+      return inventory;
+    }
+    throw SignerSession.away();
+  }
+
+  private static boolean send(SignerSession session, List<FileMessage.Piece> pieces) {
+    for (FileMessage.Piece piece : pieces) {
+      if (session.ask(piece, SignerSession.MAX_OPEN).join()
+          instanceof SignerMessage.Refused refused) {
+        LogCode.SIGNER_AWAITED.log(
+            "the signer has refused {}: {}",
+            piece.isCertificate() ? "an upgrade certificate" : "a genesis",
+            refused.rejection().sentence());
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private List<UpgradeCertificate> certificates(ChainList served, Optional<GenesisPair> extra) {
+    Optional<GenesisPairId> goal =
+        Stream.concat(storedPairs(), extra.map(GenesisPair::id).stream())
+            .max(GenesisPairId.BY_SUCCESSION)
+            .filter(newest -> !served.hasReached(newest));
+    if (goal.isEmpty()) {
+      return List.of();
+    }
+    return Succession.oldestFirst(new CertificateStore(disk, home).all()).stream()
+        .filter(
+            certificate -> {
+              GenesisPairId target = UpgradeCertificates.successor(certificate.terms());
+              return target.equals(goal.get())
+                  || (goal.get().isLaterThan(target)
+                      && served.beginsBefore(target)
+                      && !served.hasReached(target));
+            })
+        .toList();
+  }
+
+  private List<Genesis> wanted(FileMessage.Inventory inventory, Optional<GenesisPair> extra) {
+    return Stream.concat(
+            inventory.lacking().stream().map(chain -> genesis(chain, extra)),
+            inventory.proposed().stream()
+                .map(header -> genesis(header.chain(), extra).or(() -> proposed(header))))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private Optional<Genesis> genesis(ChainId chain, Optional<GenesisPair> extra) {
+    Predicate<GenesisPairId> fits = pair -> pair.chain(chain.kind()).equals(chain);
+    return extra
+        .filter(pair -> fits.test(pair.id()))
+        .or(
+            () ->
+                storedPairs()
+                    .filter(fits)
+                    .findFirst()
+                    .flatMap(pair -> new ChainDirectory(disk, home, pair).genesis()))
+        .map(pair -> pair.of(chain.kind()));
+  }
+
+  private Optional<Genesis> proposed(GenesisHeader header) {
+    return disk.read(
+            home.parameters(new Cid(header.parameters())), GenesisParameters.MAX_FILE_BYTES)
+        .flatMap(bytes -> GenesisParameters.CODEC.decode(bytes).toOptional())
+        .map(parameters -> new Genesis(header, parameters));
+  }
+
+  private Stream<GenesisPairId> storedPairs() {
+    List<String> names =
+        home.pairNames(disk).stream()
+            .filter(name -> disk.exists(home.chains().resolve(name).resolve(home.genesisName())))
+            .toList();
+    if (!stored.keySet().containsAll(names)) {
+      ChainDirectory.all(disk, home).forEach(pair -> stored.put(pair.id().directory(), pair.id()));
+    }
+    stored.keySet().retainAll(names);
+    return stored.values().stream();
+  }
+}

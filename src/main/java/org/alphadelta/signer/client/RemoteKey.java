@@ -1,0 +1,116 @@
+package org.alphadelta.signer.client;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.RemoteSigner;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.SignerRefused;
+import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.RemoteAttester;
+import org.alphadelta.signer.SignerChannels;
+import org.alphadelta.signer.SignerMessage;
+
+/** One of the validator's keys at the remote signer. It verifies every signature that it gets. */
+record RemoteKey(PublicKey publicKey, SignerLink link)
+    implements RemoteSigner, RemoteAttester, SignerChannels.Key {
+  /** How long after a request {@link Request#poll} still waits. A near signer needs less. */
+  private static final Duration POLL_WAIT = Duration.ofMillis(25);
+
+  /** How long {@link #sign} waits. */
+  private static final Duration SIGN_WAIT = Duration.ofSeconds(2);
+
+  /** Handshakes use {@link #sign}, and outsiders start those. They must leave room for votes. */
+  private static final int MAX_BLOCKING = SignerSession.MAX_OPEN / 2;
+
+  @Override
+  public SignerChannels channels() {
+    return link.channels();
+  }
+
+  @Override
+  public void show(GenesisPair genesis) {
+    if (isConnected()) {
+      link.files().show(genesis);
+    }
+  }
+
+  @Override
+  public boolean isConnected() {
+    return link.session().isPresent();
+  }
+
+  @Override
+  public List<String> awaitingApproval() {
+    return link.awaitingApproval();
+  }
+
+  @Override
+  public Optional<Rejection> obstacle() {
+    return link.obstacle(publicKey);
+  }
+
+  @Override
+  public Signature sign(Bytes message) {
+    try {
+      return send(message, Optional.empty(), MAX_BLOCKING, SIGN_WAIT)
+          .poll()
+          .orElseThrow(
+              () -> new SignerUnavailable("The remote signer is too slow. Try again later."));
+    } catch (SignerRefused refused) {
+      throw refused.awaitsToken() ? new SignerUnavailable(refused.rejection().message()) : refused;
+    }
+  }
+
+  @Override
+  public Request request(Bytes message, Optional<Bytes> context) {
+    return send(message, context, SignerSession.MAX_OPEN, POLL_WAIT);
+  }
+
+  private Request send(Bytes message, Optional<Bytes> context, int limit, Duration wait) {
+    SignerSession session = link.session().orElseThrow(SignerSession::away);
+    long deadline = MonotonicClock.system().nanos() + wait.toNanos();
+    CompletableFuture<SignerMessage> answer =
+        session.ask(new SignerMessage.Sign(publicKey, message, context), limit);
+    return () -> await(answer, deadline).map(found -> signature(session, message, found));
+  }
+
+  private static Optional<SignerMessage> await(
+      CompletableFuture<SignerMessage> answer, long deadline) {
+    try {
+      return Optional.of(
+          answer.get(deadline - MonotonicClock.system().nanos(), TimeUnit.NANOSECONDS));
+    } catch (TimeoutException notYet) {
+      return Optional.empty();
+    } catch (ExecutionException ended) {
+      throw SignerSession.away();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw SignerSession.away();
+    }
+  }
+
+  private Signature signature(SignerSession session, Bytes message, SignerMessage answer) {
+    if (answer instanceof SignerMessage.Refused refused) {
+      throw refused.code().equals(SignerMessage.Refused.BUSY)
+          ? new SignerUnavailable(refused.text())
+          : new SignerRefused(refused.rejection());
+    }
+    if (answer instanceof SignerMessage.Signed(Signature signature)
+        && Ed25519.verifier().verify(publicKey, message, signature)) {
+      return signature;
+    }
+    session.end("the signer's answer is not a valid signature of " + publicKey.hex());
+    throw SignerSession.away();
+  }
+}

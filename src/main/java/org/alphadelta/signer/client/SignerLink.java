@@ -1,0 +1,255 @@
+package org.alphadelta.signer.client;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ProtocolException;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLSocket;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.Printable;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.SignerRefused;
+import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.crypto.NodeTls;
+import org.alphadelta.crypto.PublicKeyFile;
+import org.alphadelta.crypto.ValidatorKeyFiles;
+import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.signer.SignerChannels;
+import org.alphadelta.signer.SignerConnection;
+import org.alphadelta.signer.SignerMessage;
+import org.alphadelta.store.disk.AtomicFile;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A validator's link to its remote signer, for the life of the process. It listens for the signer,
+ * and supplies the {@link ValidatorKeys} whether or not the signer is there. The newest connection
+ * replaces the one before, so a restarted signer need not wait for a timeout.
+ *
+ * <pre>
+ * away      -> connected  a signer's hello has this version and one of the validator's keys
+ * connected -> connected  another connection sends such a hello
+ * connected -> away       the connection fails, or a request stays unanswered
+ * any       -> closed     the process ends
+ * </pre>
+ */
+public final class SignerLink implements AutoCloseable {
+  private static final Duration PING_INTERVAL = Duration.ofSeconds(1);
+
+  /**
+   * How long a stopping node waits for the signer to verify the blocks that set its terminal marks.
+   */
+  private static final Duration LAST_MARKS = Duration.ofSeconds(1);
+
+  private final HomeLayout home;
+  private final ValidatorKeys keys;
+  private final SignerPort port;
+  private final FileSender files;
+  private final AtomicReference<@Nullable SignerSession> current = new AtomicReference<>();
+  private final SignerChannels channels =
+      new SignerChannels(this::session, MonotonicClock.system());
+  private volatile SignerMessage.Pong lastPong = new SignerMessage.Pong(List.of(), List.of());
+
+  /**
+   * Prepares the link without opening its port.
+   *
+   * @param known the validator's public keys, oldest first
+   * @param tls proves the node key to the signer
+   */
+  public SignerLink(HomeLayout home, List<PublicKey> known, NodeTls tls, PublicKey linkKey)
+      throws IOException {
+    this.home = home;
+    this.files = new FileSender(home);
+    this.keys = new ValidatorKeys(known.stream().map(key -> new RemoteKey(key, this)).toList());
+    this.port = new SignerPort(tls, linkKey, this::connected);
+    keys.rotateWith(this::nextKey);
+  }
+
+  /** Starts to listen for the signer, and returns the port. */
+  public int open(InetSocketAddress address) throws IOException {
+    port.open(address);
+    return port.port();
+  }
+
+  public ValidatorKeys keys() {
+    return keys;
+  }
+
+  SignerChannels channels() {
+    return channels;
+  }
+
+  FileSender files() {
+    return files;
+  }
+
+  Optional<SignerSession> session() {
+    return Optional.ofNullable(current.get());
+  }
+
+  List<String> awaitingApproval() {
+    return lastPong.awaiting();
+  }
+
+  /** Returns why the signer cannot sign with a key, as of its last answer to a ping. */
+  Optional<Rejection> obstacle(PublicKey key) {
+    if (session().isEmpty()) {
+      return Optional.of(
+          Rejection.of("signer-away", "This machine is not connected to the remote signer."));
+    }
+    return lastPong.unusable().stream()
+        .filter(one -> one.key().equals(key))
+        .findFirst()
+        .map(one -> Rejection.of(one.code(), Printable.line(one.text())));
+  }
+
+  private void connected(SSLSocket secure, Socket plain) throws IOException {
+    SignerSession session = new SignerSession(new SignerConnection(secure, plain));
+    String from = plain.getInetAddress().getHostAddress();
+    Thread.ofPlatform().daemon().name("signer-read").start(() -> serve(session, from));
+  }
+
+  private void serve(SignerSession session, String from) {
+    AtomicReference<@Nullable Thread> pinger = new AtomicReference<>();
+    String reason =
+        session.read(
+            hello -> {
+              learn(hello);
+              if (pinger.get() == null) {
+
+                Optional.ofNullable(current.getAndSet(session))
+                    .ifPresent(earlier -> earlier.end("the signer has connected again"));
+                LogCode.SIGNER_CONNECTED.log("the remote signer has connected from {}", from);
+                pinger.set(
+                    Thread.ofPlatform().daemon().name("signer-ping").start(() -> ping(session)));
+              }
+            });
+    if (pinger.get() == null) {
+      LogCode.SIGNER_REJECTED.log("cannot use the signer at {}: {}", from, reason);
+    } else if (current.compareAndSet(session, null)) {
+      LogCode.SIGNER_DISCONNECTED.log("the connection to the remote signer has ended: {}", reason);
+    }
+  }
+
+  /** Adds the keys that this node lacks. A rebuilt node may have been given any one of them. */
+  private synchronized void learn(SignerMessage.Hello hello) throws ProtocolException {
+    if (hello.version() != SignerMessage.VERSION) {
+      throw new ProtocolException(
+          "found protocol version " + hello.version() + ", expected " + SignerMessage.VERSION);
+    }
+    List<PublicKey> newer =
+        hello.keys().reversed().stream().takeWhile(key -> !keys.holds(key)).toList().reversed();
+    if (newer.size() == hello.keys().size()) {
+      throw new ProtocolException(
+          "it does not hold this validator's key " + keys.current().publicKey().hex());
+    }
+    if (keys.all().size() + newer.size() > PublicKeyFile.MAX_KEYS) {
+      throw new ProtocolException(
+          "a validator can have at most " + PublicKeyFile.MAX_KEYS + " keys");
+    }
+    if (!newer.isEmpty()) {
+      remember(
+          PublicKeyFile.of(home.validatorKey()),
+          Stream.concat(
+                  keys.all().stream()
+                      .map(Signer::publicKey)
+                      .dropWhile(key -> !key.equals(keys.identity().firstKey())),
+                  newer.stream())
+              .toList());
+      newer.forEach(key -> keys.add(new RemoteKey(key, this)));
+    }
+
+    hello.keys().stream()
+        .takeWhile(key -> !keys.holds(key))
+        .limit(PublicKeyFile.MAX_KEYS - keys.all().size())
+        .toList()
+        .reversed()
+        .forEach(key -> keys.addEarlier(new RemoteKey(key, this)));
+    keys.confirm();
+    ValidatorKeyFiles stored = home.validatorKeyFiles();
+    List<PublicKey> all = keys.all().stream().map(Signer::publicKey).toList();
+    if (all.size() > 1 && !stored.publicKeys().containsAll(all)) {
+      remember(stored.signerList(), all);
+    }
+  }
+
+  /** The keys may be mounted read-only. The signer then names them again after each start. */
+  private static void remember(Path file, List<PublicKey> all) {
+    try {
+      new AtomicFile(new FileDisk(), file).replace(Bytes.utf8(PublicKeyFile.text(all)));
+    } catch (DiskFailure failure) {
+      LogCode.SIGNER_KEY_NOT_SAVED.log(
+          "add the key {} to {}: {}", all.getLast().hex(), file, failure.getMessage());
+    }
+  }
+
+  private Signer nextKey() {
+    Signer newest = keys.all().getLast();
+    if (session().isEmpty()) {
+      throw SignerSession.away();
+    }
+    if (newest.publicKey().equals(keys.current().publicKey())) {
+      throw new SignerRefused(
+          Rejection.of(
+              "no-next-key",
+              "The remote signer has no unused key. Run 'adn signer add-key' on its host, and try again."));
+    }
+    return newest;
+  }
+
+  private void ping(SignerSession session) {
+    Thread.ofPlatform()
+        .daemon()
+        .name("signer-files")
+        .start(() -> files.serve(session, () -> session.equals(current.get())));
+    while (session.equals(current.get())) {
+      session.requireAnswers();
+      try {
+        var unused =
+            session
+                .ask(new SignerMessage.Ping(), SignerSession.MAX_OPEN)
+                .thenAccept(
+                    answer -> {
+                      if (answer instanceof SignerMessage.Pong pong) {
+                        lastPong = pong;
+                      }
+                    });
+        unused = channels.showDepartures();
+      } catch (SignerUnavailable notNow) {
+        // The next turn repeats both.
+      }
+      LockSupport.parkNanos(PING_INTERVAL.toNanos());
+    }
+  }
+
+  /**
+   * Shows the signer the last blocks of chains that were left, as before a handover, and closes the
+   * link.
+   */
+  @Override
+  public void close() {
+    port.close();
+    var unused =
+        channels
+            .showDepartures()
+            .handle((done, lost) -> true)
+            .completeOnTimeout(false, LAST_MARKS.toMillis(), TimeUnit.MILLISECONDS)
+            .join();
+    Optional.ofNullable(current.getAndSet(null))
+        .ifPresent(last -> last.end("the node is stopping"));
+  }
+}

@@ -1,0 +1,109 @@
+package org.alphadelta.signer.client;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.signer.SignerChannels;
+import org.alphadelta.signer.SignerConnection;
+import org.alphadelta.signer.SignerFrame;
+import org.alphadelta.signer.SignerMessage;
+import org.jspecify.annotations.Nullable;
+
+/** One connection to the signer, which matches answers to their requests. Thread-safe. */
+final class SignerSession implements SignerChannels.Session {
+  /** The most requests that await an answer. */
+  static final int MAX_OPEN = 256;
+
+  /** The connection ends if a request has no answer for this long. */
+  static final Duration ANSWER_TIMEOUT = SignerConnection.SILENCE;
+
+  private record Open(CompletableFuture<SignerMessage> answer, long sentNanos) {}
+
+  /** Receives each hello. An exception ends the connection. */
+  interface Hellos {
+    void accept(SignerMessage.Hello hello) throws IOException;
+  }
+
+  private final SignerConnection connection;
+  private final Map<Long, Open> open = new ConcurrentHashMap<>();
+  private final AtomicLong lastId = new AtomicLong();
+  private final AtomicReference<@Nullable String> ended = new AtomicReference<>();
+
+  SignerSession(SignerConnection connection) {
+    this.connection = connection;
+  }
+
+  /**
+   * Sends a request. The result fails with {@link SignerUnavailable} if the connection ends first.
+   *
+   * @param limit the request is not sent if this many are open already
+   * @throws SignerUnavailable if the request was not sent
+   */
+  CompletableFuture<SignerMessage> ask(SignerMessage request, int limit) {
+    if (open.size() >= limit) {
+      throw new SignerUnavailable("The remote signer is overloaded. Try again later.");
+    }
+    long id = lastId.incrementAndGet();
+    Open sent = new Open(new CompletableFuture<>(), MonotonicClock.system().nanos());
+    open.put(id, sent);
+    try {
+      connection.write(new SignerFrame(id, request));
+    } catch (IOException e) {
+      end(String.valueOf(e.getMessage()));
+    }
+    return sent.answer();
+  }
+
+  @Override
+  public CompletableFuture<SignerMessage> ask(SignerMessage request) {
+    return ask(request, MAX_OPEN);
+  }
+
+  /** Reads until the connection ends, and returns the reason. */
+  String read(Hellos hellos) {
+    try {
+      while (true) {
+        SignerFrame frame = connection.read();
+        if (frame.message() instanceof SignerMessage.Hello hello) {
+          hellos.accept(hello);
+        } else {
+          Optional.ofNullable(open.remove(frame.id()))
+              .ifPresent(request -> request.answer().complete(frame.message()));
+        }
+      }
+    } catch (EOFException e) {
+      end("the signer has closed it");
+    } catch (IOException e) {
+      end(String.valueOf(e.getMessage()));
+    }
+    return String.valueOf(ended.get());
+  }
+
+  /** Ends the connection if the signer has left a request unanswered for too long. */
+  void requireAnswers() {
+    long now = MonotonicClock.system().nanos();
+    if (open.values().stream().anyMatch(one -> now - one.sentNanos() > ANSWER_TIMEOUT.toNanos())) {
+      end("a request has had no answer for " + ANSWER_TIMEOUT.toSeconds() + " s");
+    }
+  }
+
+  /** Closes the connection and fails the open requests. The first reason is kept. */
+  void end(String reason) {
+    ended.compareAndSet(null, reason);
+    connection.close();
+    open.values().forEach(request -> request.answer().completeExceptionally(away()));
+  }
+
+  static SignerUnavailable away() {
+    return new SignerUnavailable(
+        "The remote signer is not connected. Check that 'adn signer serve' runs, and try again.");
+  }
+}

@@ -1,0 +1,276 @@
+package org.alphadelta.voting;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.TimerScheduler;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.bootstrap.GenesisStore;
+import org.alphadelta.bootstrap.ServedGenesis;
+import org.alphadelta.chain.ChainPair;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.runtime.BoundedMap;
+import org.alphadelta.runtime.CommandResult;
+import org.alphadelta.runtime.Replies;
+import org.alphadelta.runtime.UpgradeProtocol;
+import org.alphadelta.runtime.WithTimers;
+
+/**
+ * Assembles the certificate that proves an approved upgrade. The certificate is built from the
+ * genesis attestations, the votes and the block at the activation height.
+ *
+ * <p>The actor retries until the genesis store holds a valid certificate, because attestations may
+ * still be arriving. From time to time it also asks other validators for their certificate, because
+ * a node that started from a snapshot may lack the blocks with the votes.
+ *
+ * <p>If the certificate contains this validator's Yes vote, the actor sends {@code Activate} to the
+ * upgrade actor until the validator has left the old chains. Without a Yes, it does so only for
+ * {@link Follow}.
+ */
+public final class CertificateAssembler
+    extends AbstractOnMessageBehavior<CertificateAssembler.Command> {
+
+  public sealed interface Command
+      permits Opened, Reached, Left, Follow, Ratifier.Approved, Private {}
+
+  /** The node has opened this chain pair, so its blocks can be read. */
+  public record Opened(GenesisPairId pair, ActorRef<ChainPair.Command> chains) implements Command {}
+
+  /** The height of an open Alpha chain. Sent after each block, and once a second. */
+  public record Reached(GenesisPairId pair, long height) implements Command {}
+
+  /**
+   * This validator has begun to carry out an approved upgrade, and is leaving the chain pair {@code
+   * source}.
+   */
+  public record Left(GenesisPairId source) implements Command {}
+
+  /**
+   * The operator has chosen to follow the upgrade of a certificate, which need not be verified. The
+   * choice is accepted once the genesis store trusts that upgrade. The operator's command repeats
+   * it until the upgrade actor has journaled it.
+   */
+  public record Follow(UpgradeCertificate certificate, ActorRef<CommandResult> replyTo)
+      implements Command {}
+
+  /** Messages that the actor sends to itself. */
+  sealed interface Private extends Command {}
+
+  private record Held(List<UpgradeCertificate> certificates) implements Private {}
+
+  private record AttestationsAre(Hash proposal, List<SignedAttestation> attestations)
+      implements Private {}
+
+  private record CertificateIs(Optional<UpgradeCertificate> certificate) implements Private {}
+
+  private record Again(Hash proposal) implements Private {}
+
+  /**
+   * The maximum number of chain pairs that are tracked. Each upgrade adds one pair, and each pair
+   * approves at most one upgrade.
+   */
+  private static final int MAX_PAIRS = 16;
+
+  private static final Duration AGAIN = Duration.ofMillis(500);
+
+  /**
+   * Other validators are asked for their upgrade certificate each time this node has failed this
+   * many times to assemble its own.
+   */
+  static final int ATTEMPTS = 20;
+
+  /** A chain is stuck once its height has been reported this many more times. */
+  static final int STUCK_REPORTS = 10;
+
+  private static final Duration ASK_TIMEOUT = Duration.ofSeconds(3);
+
+  private final ActorRef<GenesisStore.Command> genesisStore;
+  private final Optional<ActorRef<UpgradeProtocol.Command>> upgrade;
+  private final Optional<ValidatorKeys> keys;
+  private final TimerScheduler<Command> timers;
+  private final BoundedMap<GenesisPairId, ActorRef<ChainPair.Command>> pairs =
+      new BoundedMap<>(MAX_PAIRS);
+
+  /**
+   * The approved proposals that still lack a certificate, with the chain pair that approved each.
+   */
+  private final BoundedMap<Hash, GenesisPairId> assembling = new BoundedMap<>(MAX_PAIRS);
+
+  private ApprovedUpgrades approvals = ApprovedUpgrades.NONE;
+  private int attempts;
+  private Optional<Reached> lastReached = Optional.empty();
+  private int sameReports;
+
+  /**
+   * Creates the actor.
+   *
+   * @param upgrade the upgrade actor; empty in a build without upgrade code
+   * @param keys this validator's keys; empty on an observer
+   */
+  public static Behavior<Command> create(
+      ActorRef<GenesisStore.Command> genesisStore,
+      Optional<ActorRef<UpgradeProtocol.Command>> upgrade,
+      Optional<ValidatorKeys> keys) {
+    return WithTimers.setup(
+        (context, timers) ->
+            new CertificateAssembler(context, timers, genesisStore, upgrade, keys));
+  }
+
+  private CertificateAssembler(
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers,
+      ActorRef<GenesisStore.Command> genesisStore,
+      Optional<ActorRef<UpgradeProtocol.Command>> upgrade,
+      Optional<ValidatorKeys> keys) {
+    super(context);
+    this.genesisStore = genesisStore;
+    this.upgrade = upgrade;
+    this.keys = keys;
+    this.timers = timers;
+    genesisStore.tell(
+        new GenesisStore.FollowCertificates(
+            context.messageAdapter(
+                GenesisStore.CertificatesHeld.class, held -> new Held(held.certificates()))));
+  }
+
+  @Override
+  public Behavior<Command> onMessage(Command command) {
+    switch (command) {
+      case Opened opened -> pairs.put(opened.pair(), opened.chains());
+      case Reached reached -> reached(reached);
+      case Left left -> approvals = approvals.leave(left.source());
+      case Follow follow -> follow.replyTo().tell(follow(follow.certificate()));
+      case Ratifier.Approved approved -> approved(approved.pair(), approved.decision().proposal());
+      case Held held -> {
+        approvals = approvals.hold(held.certificates());
+        activate();
+      }
+      case Again again -> {
+        attempts++;
+        if (attempts % ATTEMPTS == 0) {
+          assembling
+              .get(again.proposal())
+              .ifPresent(source -> genesisStore.tell(new GenesisStore.FindSuccessor(source)));
+        }
+        askAttestations(again.proposal());
+      }
+      case AttestationsAre are -> askCertificate(are);
+      case CertificateIs is ->
+          is.certificate()
+              .ifPresent(c -> genesisStore.tell(new GenesisStore.Certified(List.of(c))));
+    }
+    return this;
+  }
+
+  /**
+   * Starts assembling the upgrade certificate of an approved proposal. Does nothing yet if the node
+   * has not opened the chain pair {@code source}. That is safe, because {@link Ratifier} repeats
+   * the approval after every block.
+   */
+  private void approved(GenesisPairId source, Hash proposal) {
+    approvals = approvals.approve(proposal);
+    if (approvals.isProven(proposal)) {
+      activate();
+    } else if (pairs.get(source).isPresent() && assembling.get(proposal).isEmpty()) {
+      assembling.put(proposal, source);
+      askAttestations(proposal);
+    }
+  }
+
+  /**
+   * Acts on a certificate alone if the source Alpha is stuck before the activation height, because
+   * all peers may have pruned the missing blocks. That needs new chains that inherit their
+   * accounts, whose proof later shows that the source Delta no longer needs this validator.
+   */
+  private void reached(Reached now) {
+    approvals
+        .unreached(now.pair(), now.height())
+        .ifPresent(
+            certificate -> {
+              sameReports = lastReached.equals(Optional.of(now)) ? sameReports + 1 : 0;
+              lastReached = Optional.of(now);
+              if (sameReports >= STUCK_REPORTS) {
+                approvals = approvals.approve(certificate.proposal());
+                activate();
+              }
+            });
+  }
+
+  /** Only the store knows whether this node's own history or its pin file rules an upgrade out. */
+  private CommandResult follow(UpgradeCertificate offered) {
+    Optional<UpgradeCertificate> trusted = approvals.activatedIn(offered.activation());
+    if (trusted.isEmpty()) {
+      genesisStore.tell(new GenesisStore.Certified(List.of(offered)));
+      return CommandResult.notReady(
+          "The node has not accepted the upgrade certificate. If this lasts, its log says why.");
+    }
+    GenesisPairId source = UpgradeCertificates.source(trusted.get());
+    upgrade.ifPresent(to -> to.tell(new UpgradeProtocol.Activate(source, trusted.get(), true)));
+    return new CommandResult.Accepted(trusted.get().proposal());
+  }
+
+  private void activate() {
+    for (UpgradeCertificate proven : approvals.proven()) {
+      assembling.remove(proven.proposal());
+      timers.cancel(proven.proposal());
+    }
+    for (UpgradeCertificate certificate :
+        approvals.due(key -> keys.filter(own -> own.holds(key)).isPresent())) {
+      GenesisPairId source = UpgradeCertificates.source(certificate);
+      upgrade.ifPresent(to -> to.tell(new UpgradeProtocol.Activate(source, certificate)));
+    }
+  }
+
+  private void askAttestations(Hash proposal) {
+    Optional<GenesisPairId> source = assembling.get(proposal);
+    if (source.isEmpty()) {
+      return;
+    }
+    timers.startSingleTimer(proposal, new Again(proposal), AGAIN);
+    getContext()
+        .pipeToSelf(
+            Replies.<GenesisStore.Command, Optional<ServedGenesis>>ask(
+                genesisStore,
+                to -> new GenesisStore.Served(source.get(), to),
+                ASK_TIMEOUT,
+                getContext().getSystem().scheduler()),
+            (served, late) -> answer(proposal, served == null ? Optional.empty() : served));
+  }
+
+  /**
+   * Converts the genesis store's reply into a message for this actor. If the reply already contains
+   * the proposal's upgrade certificate, the message carries the stored certificates. Otherwise it
+   * carries the genesis attestations, which are needed to assemble the certificate.
+   */
+  private static Private answer(Hash proposal, Optional<ServedGenesis> served) {
+    List<UpgradeCertificate> held = served.map(ServedGenesis::certificates).orElse(List.of());
+    return held.stream().anyMatch(certificate -> certificate.proposal().equals(proposal))
+        ? new Held(held)
+        : new AttestationsAre(proposal, served.map(ServedGenesis::attestations).orElse(List.of()));
+  }
+
+  private void askCertificate(AttestationsAre are) {
+    Optional<ActorRef<ChainPair.Command>> chains =
+        assembling.get(are.proposal()).flatMap(pairs::get);
+    if (chains.isEmpty()) {
+      return; // the certificate has arrived in the meantime
+    }
+    getContext()
+        .pipeToSelf(
+            Replies.<ChainPair.Command, Optional<UpgradeCertificate>>ask(
+                chains.get(),
+                to -> new ChainPair.Certify(are.proposal(), are.attestations(), to),
+                ASK_TIMEOUT,
+                getContext().getSystem().scheduler()),
+            (certificate, late) ->
+                new CertificateIs(certificate == null ? Optional.empty() : certificate));
+  }
+}

@@ -1,0 +1,374 @@
+package org.alphadelta.voting;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.persistence.typed.javadsl.Effect;
+import com.google.common.base.Ascii;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.alphadelta.chain.ChainPair;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Printable;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.RulesVersion;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ChangeEvent;
+import org.alphadelta.governance.ChangeEvent.BallotAbandoned;
+import org.alphadelta.governance.ChangeEvent.BallotCast;
+import org.alphadelta.governance.ChangeEvent.ChangeRequested;
+import org.alphadelta.governance.ChangeEvent.Own;
+import org.alphadelta.governance.ChangeEvent.RequestAbandoned;
+import org.alphadelta.governance.ChangeProposal;
+import org.alphadelta.governance.ChangeVoterState;
+import org.alphadelta.governance.GovernanceContext;
+import org.alphadelta.governance.GovernanceRejections;
+import org.alphadelta.governance.GovernanceState;
+import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.governance.ValidatorChanges;
+import org.alphadelta.journal.Linked;
+import org.alphadelta.journal.Streams;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.runtime.BoundedMap;
+import org.alphadelta.runtime.CommandResult;
+import org.alphadelta.runtime.Journaled;
+import org.alphadelta.runtime.JournaledBehavior;
+import org.alphadelta.runtime.Journaling;
+import org.alphadelta.runtime.LocalMessage;
+import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.runtime.Replies;
+import org.alphadelta.signer.SignerChannels;
+
+/**
+ * Takes part in validator changes for this node. It journals each step of every change once. It
+ * journals the operator's proposals, votes and requests before it sends them, and resends them
+ * until they are on chain or impossible. On a newcomer, it confirms that the node is in sync. On a
+ * validator, it confirms a proposed version of the rules if this build has it. Confirmations are
+ * not journaled, so an older build never resends one. {@link ChangeVoterState} has the rules.
+ */
+public final class ChangeVoter
+    extends JournaledBehavior<ChangeVoter.Command, ChangeEvent, ChangeVoterState> {
+  public sealed interface Command extends LocalMessage {}
+
+  /**
+   * Reports the head of a chain, after each block and once a second.
+   *
+   * @param behind whether this node lacks newer blocks of the chain
+   * @param pair the actor that runs the chain, if it belongs to the node's current pair
+   */
+  public record Observe(
+      Hash alphaGenesis, ChainHead head, boolean behind, Optional<ActorRef<ChainPair.Command>> pair)
+      implements Command {}
+
+  /** Asks to propose a change, or to request this validator's own. */
+  public record Propose(ValidatorChange change, ActorRef<CommandResult> replyTo)
+      implements Command {}
+
+  /** Asks to vote Yes or No on a change. */
+  public record Vote(Hash change, Ballot ballot, ActorRef<CommandResult> replyTo)
+      implements Command {}
+
+  /** The mempool or the signer has refused an operator's command, so it must not be resent. */
+  private record Refused(
+      Payload payload, Own abandoned, CommandResult result, ActorRef<CommandResult> replyTo)
+      implements Command {}
+
+  /**
+   * The remote signer has answered for the unsent Yes that bars the operator's vote.
+   *
+   * @param whyYesStands empty if the signer has dismissed the Yes
+   */
+  private record SignerAnswered(Vote vote, Hash chain, Optional<String> whyYesStands)
+      implements Command {}
+
+  /** The first attempt needs nothing further from this actor. */
+  private record Sent(Payload payload) implements Command {}
+
+  /** The current Alpha chain, and the actor that takes its transactions. */
+  private record Running(ChainHead head, ActorRef<ChainPair.Command> pair) {
+    Hash chain() {
+      return head.chain().genesis();
+    }
+
+    GovernanceState state() {
+      return head.state().governance();
+    }
+  }
+
+  /** The most Alpha chains that are tracked. Each upgrade adds one. */
+  private static final int MAX_CHAINS = 16;
+
+  /**
+   * Longer than the admin port waits, so that a refusal is never lost while the operator listens.
+   */
+  private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(30);
+
+  /** The most characters of a refusal in the journal. A remote signer may have written it. */
+  private static final int MAX_REASON = 400;
+
+  private final ActorContext<Command> context;
+  private final NodeEnvironment environment;
+
+  /** For each Alpha chain, the newest changes whose steps are all in the journal. */
+  private final BoundedMap<Hash, ValidatorChanges> handled = new BoundedMap<>(MAX_CHAINS);
+
+  private final SentTransactions sent = new SentTransactions();
+
+  /** The transactions whose first attempt may still be refused, so that a copy must not follow. */
+  private final Set<Payload> unanswered = new HashSet<>();
+
+  private Optional<Running> running = Optional.empty();
+
+  /** Returns the state to which the events of the stream are applied. */
+  public static Journaled<ChangeEvent, ChangeVoterState> start() {
+    return Journaled.start(Streams.VALIDATORS, ChangeVoterState.EMPTY, ChangeVoterState::after);
+  }
+
+  public static Behavior<Command> create(NodeEnvironment environment, Journaling journaling) {
+    return Behaviors.setup(context -> new ChangeVoter(context, environment, journaling));
+  }
+
+  private ChangeVoter(
+      ActorContext<Command> context, NodeEnvironment environment, Journaling journaling) {
+    super(start(), journaling);
+    this.context = context;
+    this.environment = environment;
+  }
+
+  @Override
+  protected void recovered(ChangeVoterState state) {
+    // The chains repeat their reports, and the next one makes this actor resend.
+  }
+
+  @Override
+  protected Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> onCommand(
+      Journaled<ChangeEvent, ChangeVoterState> journal, Command command) {
+    return switch (command) {
+      case Observe observe when observe.head().kind() == ChainKind.DELTA ->
+          observeDelta(journal, observe);
+      case Observe observe -> observeAlpha(journal, observe);
+      case Propose propose -> propose(journal, propose);
+      case Vote vote -> vote(journal, vote);
+      case SignerAnswered answered -> signerAnswered(journal, answered);
+      case Refused refused -> {
+        unanswered.remove(refused.payload());
+        yield persist(
+            journal,
+            List.of(refused.abandoned()),
+            after -> refused.replyTo().tell(refused.result()));
+      }
+      case Sent(Payload payload) -> {
+        unanswered.remove(payload);
+        yield Effect().none();
+      }
+    };
+  }
+
+  private Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> observeAlpha(
+      Journaled<ChangeEvent, ChangeVoterState> journal, Observe observed) {
+    ChainHead head = observed.head();
+    Hash chain = head.chain().genesis();
+    GovernanceState state = head.state().governance();
+    Optional<Running> current = observed.pair().map(pair -> new Running(head, pair));
+    running = current.or(() -> running);
+    List<ChangeEvent> events =
+        new ArrayList<>(
+            journal.state().newSteps(chain, state.changes(), handled(chain), head.committees()));
+    if (events.size() == ChangeVoterState.MAX_STEPS) {
+      return persist(journal, events, after -> {}); // the next report continues
+    }
+    ChangeVoterState informed = journal.state();
+    for (ChangeEvent step : events) {
+      informed = informed.after(step);
+    }
+    events.addAll(informed.abandoned(nextBlock(head), state));
+    return persist(
+        journal,
+        events,
+        after -> {
+          handled.put(chain, state.changes());
+          current.filter(alpha -> !observed.behind()).ifPresent(alpha -> resend(after, alpha));
+        });
+  }
+
+  private Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> observeDelta(
+      Journaled<ChangeEvent, ChangeVoterState> journal, Observe delta) {
+    Hash chain = delta.alphaGenesis();
+    return persist(
+        journal,
+        journal.state().newClosings(chain, handled(chain), delta.head().committees()),
+        after -> {});
+  }
+
+  private Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> propose(
+      Journaled<ChangeEvent, ChangeVoterState> journal, Propose propose) {
+    if (running.isEmpty() || self().isEmpty()) {
+      return reply(propose.replyTo(), notReady());
+    }
+    Running alpha = running.get();
+    ChangeRequested asked =
+        new ChangeRequested(
+            alpha.chain(), self().orElseThrow(), propose.change(), alpha.head().height());
+    Optional<Rejection> refused =
+        journal.state().check(asked, nextBlock(alpha.head()), alpha.state());
+    if (refused.isPresent()) {
+      return reply(propose.replyTo(), new CommandResult.Refused(refused.get()));
+    }
+    Payload payload = new Payload.ProposeChange(asked.change());
+    return journal.state().isSending(asked)
+        ? Effect().none().thenRun(() -> send(alpha, payload, Optional.of(propose.replyTo())))
+        : persist(
+            journal,
+            List.of(asked),
+            after ->
+                sendFirst(
+                    alpha,
+                    payload,
+                    why -> new RequestAbandoned(alpha.chain(), asked.change(), why),
+                    propose.replyTo()));
+  }
+
+  private Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> vote(
+      Journaled<ChangeEvent, ChangeVoterState> journal, Vote vote) {
+    if (running.isEmpty() || self().isEmpty()) {
+      return reply(vote.replyTo(), notReady());
+    }
+    Running alpha = running.get();
+    BallotCast cast =
+        new BallotCast(alpha.chain(), vote.change(), self().orElseThrow(), vote.ballot());
+    Optional<Rejection> refused =
+        journal.state().check(cast, nextBlock(alpha.head()), alpha.state());
+    Optional<SignerChannels> signer = SignerChannels.of(environment.keys());
+    if (signer.isPresent()
+        && journal.state().isSendingYes(vote.change())
+        && refused.filter(ChangeVoterState.StillSending.class::isInstance).isPresent()) {
+      long created = alpha.state().changes().get(vote.change()).orElseThrow().createdAtHeight();
+      context.pipeToSelf(
+          signer.get().whyYesStands(alpha.head().chain(), vote.change(), created),
+          (why, failure) -> new SignerAnswered(vote, alpha.chain(), why));
+      return Effect().none();
+    }
+    if (refused.isPresent()) {
+      return reply(vote.replyTo(), new CommandResult.Refused(refused.get()));
+    }
+    Payload payload = new Payload.VoteOnChange(cast.id(), cast.ballot());
+    return journal.state().isSending(cast)
+        ? Effect().none().thenRun(() -> send(alpha, payload, Optional.of(vote.replyTo())))
+        : persist(
+            journal,
+            List.of(cast),
+            after ->
+                sendFirst(
+                    alpha,
+                    payload,
+                    why -> new BallotAbandoned(alpha.chain(), cast.id(), why),
+                    vote.replyTo()));
+  }
+
+  private Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> signerAnswered(
+      Journaled<ChangeEvent, ChangeVoterState> journal, SignerAnswered answered) {
+    Vote vote = answered.vote();
+    if (answered.whyYesStands().isPresent()) {
+      return reply(
+          vote.replyTo(),
+          new CommandResult.Refused(GovernanceRejections.yesStands(answered.whyYesStands().get())));
+    }
+    List<ChangeEvent> events =
+        journal.state().isSendingYes(vote.change())
+            ? List.of(
+                new BallotAbandoned(
+                    answered.chain(),
+                    vote.change(),
+                    "The signer's operator has dismissed this Yes."))
+            : List.of();
+    ActorRef<Command> self = context.getSelf();
+    return persist(journal, events, after -> self.tell(vote));
+  }
+
+  /** An operator who is told of a refusal must be able to rely on it, so it is journaled first. */
+  private void sendFirst(
+      Running alpha,
+      Payload payload,
+      Function<String, Own> abandon,
+      ActorRef<CommandResult> replyTo) {
+    sent.sent(payload, alpha.head().height());
+    unanswered.add(payload);
+    context.pipeToSelf(
+        Replies.<ChainPair.Command, CommandResult>ask(
+            alpha.pair(),
+            mempool -> new ChainPair.Submit(ChainKind.ALPHA, payload, Optional.of(mempool)),
+            REPLY_TIMEOUT,
+            context.getSystem().scheduler()),
+        (result, late) -> {
+          if (result instanceof CommandResult.Refused refused) {
+            String why = Printable.line(Rejection.describe(refused.found(), refused.expected()));
+            return new Refused(
+                payload, abandon.apply(Ascii.truncate(why, MAX_REASON, "...")), result, replyTo);
+          }
+          Optional.ofNullable(result).ifPresent(replyTo::tell);
+          return new Sent(payload);
+        });
+  }
+
+  /** Sends what is not on chain yet. Only a node that has caught up can know what that is. */
+  private void resend(ChangeVoterState state, Running alpha) {
+    List<Payload> due = new ArrayList<>();
+    state.requests().stream()
+        .filter(own -> own.chain().equals(alpha.chain()))
+        .forEach(own -> due.add(new Payload.ProposeChange(own.change())));
+    state.ballots().values().stream()
+        .filter(own -> own.chain().equals(alpha.chain()))
+        .forEach(own -> due.add(new Payload.VoteOnChange(own.id(), own.ballot())));
+    for (ChangeProposal open : alpha.state().changes().open()) {
+      if (!open.challenges().isEmpty()
+          && self()
+              .filter(key -> open.awaitsConfirmationOf(key, alpha.head().committee()))
+              .isPresent()
+          && open.change().newVersion().flatMap(RulesVersion::check).isEmpty()) {
+        due.add(new Payload.ConfirmSync(open.id(), open.challenges().getLast()));
+      }
+    }
+    due.stream()
+        .filter(
+            payload -> !unanswered.contains(payload) && sent.isDue(payload, alpha.head().height()))
+        .forEach(payload -> send(alpha, payload, Optional.empty()));
+  }
+
+  private void send(Running alpha, Payload payload, Optional<ActorRef<CommandResult>> replyTo) {
+    sent.sent(payload, alpha.head().height());
+    alpha.pair().tell(new ChainPair.Submit(ChainKind.ALPHA, payload, replyTo));
+  }
+
+  private Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> reply(
+      ActorRef<CommandResult> to, CommandResult result) {
+    to.tell(result);
+    return Effect().none();
+  }
+
+  private Optional<PublicKey> self() {
+    return environment.validator().map(Signer::publicKey);
+  }
+
+  private ValidatorChanges handled(Hash chain) {
+    return handled.get(chain).orElse(ValidatorChanges.EMPTY);
+  }
+
+  private static GovernanceContext nextBlock(ChainHead alpha) {
+    return alpha.next(Optional.empty()).governance();
+  }
+
+  private static CommandResult notReady() {
+    return CommandResult.notReady(
+        "This node cannot sign: it has no validator key, or Alpha is not open yet.");
+  }
+}

@@ -1,0 +1,163 @@
+package org.alphadelta.voting;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.GovernanceRejections;
+import org.alphadelta.governance.GovernanceSnapshot;
+import org.alphadelta.governance.GovernorCommand;
+import org.alphadelta.governance.GovernorDecision;
+import org.alphadelta.governance.GovernorEvent;
+import org.alphadelta.governance.GovernorState;
+import org.alphadelta.governance.Proposal;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.store.genesis.GenesisRebuild;
+
+/**
+ * Derives the journal events that the {@link Governor} produces without an operator's command. The
+ * caller persists them.
+ *
+ * <p>Once the two parameter files (the inputs of the new genesis) of an open upgrade proposal are
+ * stored, this class builds the proposed genesis and records its hashes. It also records this
+ * validator's readiness statement, in which a Yes voter confirms on chain that it computed the
+ * expected hashes.
+ */
+final class FollowUpEvents {
+
+  private final GenesisRebuild rebuild;
+
+  private final NodeEnvironment environment;
+
+  /** The open proposals whose genesis this process will not try to build again, and why. */
+  private final Map<Hash, Rejection> refused = new HashMap<>();
+
+  /** The open proposals whose files have been lost. They are retried when a file arrives. */
+  private final Set<Hash> incomplete = new HashSet<>();
+
+  FollowUpEvents(NodeEnvironment environment) {
+    this.environment = environment;
+
+    this.rebuild = new GenesisRebuild(environment.disk(), environment.home());
+  }
+
+  /** Allows another attempt to build a proposal's genesis, because one of its files has arrived. */
+  void tryAgain(Proposal proposal) {
+    incomplete.remove(proposal.id());
+  }
+
+  /** Returns the open proposals whose genesis cannot be built although their files are stored. */
+  Map<Hash, Rejection> refused() {
+    return Map.copyOf(refused);
+  }
+
+  /**
+   * Returns the additional events to journal after {@code events}. There is one for each proposed
+   * genesis that can now be built. There is also one for each readiness statement (a Yes voter's
+   * confirmation of the genesis hashes) that this validator must now send.
+   *
+   * @param before the {@link Governor} actor's state before {@code events}
+   * @param chains the newest governance state of each Alpha chain that this node runs
+   */
+  List<GovernorEvent> of(
+      GovernorState before, List<GovernorEvent> events, Collection<GovernanceSnapshot> chains) {
+    GovernorState state = before;
+    for (GovernorEvent event : events) {
+      state = state.after(event);
+    }
+    List<GovernorEvent> more = new ArrayList<>();
+    Set<Hash> open = new HashSet<>();
+    for (GovernanceSnapshot snapshot : chains) {
+      for (Proposal proposal : snapshot.state().open()) {
+        open.add(proposal.id());
+        if (state.rebuilt(proposal.id()).isEmpty()) {
+          state = take(state, recordRebuild(state, snapshot, proposal), more);
+        }
+      }
+      Optional<Signer> self = environment.validatorIn(snapshot.source());
+      if (self.isPresent()) {
+        state = attest(state, snapshot, self.get().publicKey(), more);
+      }
+    }
+    refused.keySet().retainAll(open);
+    incomplete.retainAll(open);
+    return more;
+  }
+
+  private static GovernorState attest(
+      GovernorState before, GovernanceSnapshot snapshot, PublicKey self, List<GovernorEvent> into) {
+    GovernorState state = before;
+    for (Hash due :
+        before.readinessDue(
+            snapshot.state(), self, snapshot.height() + 1, snapshot.parameters().freeze())) {
+      GovernorCommand attest =
+          new GovernorCommand.AttestReadiness(snapshot.nextBlock(), snapshot.state(), self, due);
+      state = take(state, Optional.of(attest), into);
+    }
+    return state;
+  }
+
+  private static GovernorState take(
+      GovernorState state, Optional<GovernorCommand> command, List<GovernorEvent> into) {
+    GovernorState after = state;
+    if (command.isPresent()
+        && state.decide(command.get()) instanceof GovernorDecision.Decided decided) {
+      for (GovernorEvent event : decided.events()) {
+        into.add(event);
+        after = after.after(event);
+      }
+    }
+    return after;
+  }
+
+  /**
+   * Builds an open proposal's genesis from the files that are stored now, and returns its hashes.
+   * Returns empty if a file is missing, or if the proposal is or becomes {@link #refused}.
+   */
+  Optional<GenesisPairId> rebuild(GovernanceSnapshot snapshot, Proposal proposal) {
+    if (refused.containsKey(proposal.id())) {
+      return Optional.empty();
+    }
+    GenesisRebuild.Result result = rebuild.rebuild(snapshot.chain(), proposal.terms());
+    if (result instanceof GenesisRebuild.Unusable(String why)) {
+      refuse(proposal, GovernanceRejections.unusable(why));
+    }
+    Optional<Rejection> unknown = result.pair().flatMap(GenesisPair::checkRulesKnown);
+    unknown.ifPresent(why -> refuse(proposal, why));
+    return result.pair().filter(pair -> unknown.isEmpty()).map(GenesisPair::id);
+  }
+
+  private void refuse(Proposal proposal, Rejection why) {
+    refused.put(proposal.id(), why);
+    LogCode.GOVERNANCE_GENESIS_FAILED.log(
+        "cannot build the genesis of proposal {}: {}", proposal.id().brief(), why.sentence());
+  }
+
+  /** Returns the command that records a rebuilt genesis, if it can be built now. */
+  private Optional<GovernorCommand> recordRebuild(
+      GovernorState state, GovernanceSnapshot snapshot, Proposal proposal) {
+    if (!state.pinned().keySet().containsAll(proposal.terms().parameterFiles())
+        || incomplete.contains(proposal.id())) {
+      return Optional.empty();
+    }
+    Optional<GenesisPairId> pair = rebuild(snapshot, proposal);
+    if (pair.isEmpty()) {
+      incomplete.add(proposal.id());
+    }
+    return pair.map(
+        id ->
+            new GovernorCommand.RecordRebuild(
+                snapshot.chain(), proposal.id(), id.alpha(), id.delta()));
+  }
+}

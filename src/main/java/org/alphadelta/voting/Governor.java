@@ -1,0 +1,509 @@
+package org.alphadelta.voting;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.TimerScheduler;
+import akka.persistence.typed.javadsl.Effect;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.alphadelta.bootstrap.GenesisStore;
+import org.alphadelta.bootstrap.ServedGenesis;
+import org.alphadelta.chain.Submission;
+import org.alphadelta.core.Cid;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.RemoteSigner;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.CastBallot;
+import org.alphadelta.governance.GovernanceRejections;
+import org.alphadelta.governance.GovernanceSnapshot;
+import org.alphadelta.governance.GovernorCommand;
+import org.alphadelta.governance.GovernorDecision;
+import org.alphadelta.governance.GovernorEvent;
+import org.alphadelta.governance.GovernorState;
+import org.alphadelta.governance.Proposal;
+import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.journal.Linked;
+import org.alphadelta.journal.Streams;
+import org.alphadelta.runtime.BoundedMap;
+import org.alphadelta.runtime.CommandResult;
+import org.alphadelta.runtime.Journaled;
+import org.alphadelta.runtime.JournaledBehavior;
+import org.alphadelta.runtime.Journaling;
+import org.alphadelta.runtime.LocalMessage;
+import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.runtime.UpgradeProtocol;
+import org.alphadelta.runtime.WithTimers;
+import org.alphadelta.signer.SignerChannels;
+
+/**
+ * Takes part in on-chain governance for this node. It journals proposals and votes, fetches and
+ * checks parameter files, casts the operator's votes and attests readiness for upgrades.
+ */
+public final class Governor
+    extends JournaledBehavior<Governor.Command, GovernorEvent, GovernorState> {
+
+  public sealed interface Command extends LocalMessage {}
+
+  /**
+   * Reports the governance state of an Alpha chain that this node runs. Sent after each block and
+   * at startup. This actor sends {@code replyTo} any transactions, such as votes, that this
+   * validator must sign on that chain.
+   */
+  public record Observe(GovernanceSnapshot snapshot, ActorRef<Submission> replyTo)
+      implements Command {}
+
+  /** Casts the operator's vote on a proposal. */
+  public record Cast(Hash proposal, Ballot ballot, ActorRef<CommandResult> replyTo)
+      implements Command {}
+
+  /** A parameter file has been verified against its content id and stored. */
+  public record ParametersStored(Cid cid, long size) implements Command {}
+
+  /** The genesis pairs that this node serves, with their attestations. Sent after each change. */
+  public record Served(Map<GenesisPairId, ServedGenesis> pairs) implements Command {}
+
+  /**
+   * The remote signer has answered for the unsent Yes that bars the operator's vote.
+   *
+   * @param whyYesStands empty if the signer has dismissed the Yes
+   */
+  private record SignerAnswered(
+      Cast cast, GovernorCommand.DismissYes dismiss, Optional<String> whyYesStands)
+      implements Command {}
+
+  /** The genesis store has reported why the accounts of some open proposals are not stored. */
+  private record Obstructed(Map<Hash, Rejection> byProposal) implements Command {}
+
+  /**
+   * Retries an operator's Yes vote when nothing is missing any more, or after {@link #YES_TIMEOUT}.
+   */
+  private record YesDue() implements Command {}
+
+  /**
+   * An operator's Yes vote that is delayed until missing files or attestations are stored.
+   *
+   * @param missing the error with which the delayed vote is refused if the operator casts another
+   *     vote in the meantime
+   */
+  private record EarlyYes(Cast cast, Rejection missing) {}
+
+  /** Notifications from this actor to the node. */
+  public sealed interface Notification extends LocalMessage {}
+
+  /** The journal has been replayed. */
+  public record Recovered() implements Notification {}
+
+  /**
+   * The warnings about open proposals that are too large for this node or unusable. Each message
+   * replaces the previous one.
+   */
+  public record Warnings(List<String> sentences) implements Notification {}
+
+  /**
+   * The actors that the governor talks to. {@code upgrade} is empty in a build without upgrade
+   * code.
+   *
+   * @param ours the keys of the node's validator, even in a term that may not sign. The genesis
+   *     store needs to know their Yes votes.
+   */
+  public record Links(
+      ActorRef<Notification> node,
+      ActorRef<GenesisStore.Command> genesisStore,
+      Optional<ActorRef<UpgradeProtocol.Command>> upgrade,
+      Optional<ValidatorKeys> ours) {}
+
+  private final Links links;
+  private final NodeEnvironment environment;
+  private final GovernorDuties duties;
+  private final FollowUpEvents followUps;
+  private final ForgottenVotes forgotten;
+
+  /** The newest state of each local Alpha chain, least recently updated first. */
+  private final BoundedMap<Hash, Observe> chains = new BoundedMap<>(MAX_CHAINS);
+
+  private final TimerScheduler<Command> timers;
+  private final ActorRef<Command> selfRef;
+  private final ActorContext<Command> context;
+  private Optional<EarlyYes> early = Optional.empty();
+  private Map<Hash, Rejection> obstructed = Map.of();
+  private StoredAttestations attestations = new StoredAttestations(Map.of());
+  private List<String> warnings = List.of();
+
+  /**
+   * The maximum number of Alpha chains that are tracked. Each upgrade adds one. Evicting an old
+   * chain is harmless, because it no longer changes.
+   */
+  private static final int MAX_CHAINS = 16;
+
+  /**
+   * How long an operator's Yes vote waits for the proposal's parameter files to be recorded in the
+   * journal. Even files that are already on disk are recorded only shortly after the proposal
+   * appears on chain. It waits as long for genesis attestations. This must be shorter than the
+   * admin port's request timeout.
+   */
+  static final Duration YES_TIMEOUT = Duration.ofSeconds(3);
+
+  /** Returns the state before the first event. */
+  public static Journaled<GovernorEvent, GovernorState> start() {
+    return Journaled.start(Streams.GOVERNOR, GovernorState.EMPTY, GovernorState::after);
+  }
+
+  public static Behavior<Command> create(
+      NodeEnvironment environment, Journaling journaling, Links links) {
+    return WithTimers.setup(
+        (context, timers) -> new Governor(context, timers, environment, journaling, links));
+  }
+
+  private Governor(
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers,
+      NodeEnvironment environment,
+      Journaling journaling,
+      Links links) {
+    super(start(), journaling);
+    this.timers = timers;
+    this.selfRef = context.getSelf();
+    this.context = context;
+    this.links = links;
+    this.forgotten = new ForgottenVotes(environment);
+    this.duties =
+        new GovernorDuties(
+            environment,
+            forgotten,
+            links,
+            context.messageAdapter(
+                GenesisStore.Report.class,
+                report ->
+                    switch (report) {
+                      case GenesisStore.Stored(Cid cid, long size) ->
+                          new ParametersStored(cid, size);
+                      case GenesisStore.Obstacles found -> new Obstructed(found.byProposal());
+                    }));
+    this.environment = environment;
+    this.followUps = new FollowUpEvents(environment);
+  }
+
+  @Override
+  protected void recovered(GovernorState state) {
+    links.node().tell(new Recovered());
+    if (!state.pinned().isEmpty()) {
+      links.genesisStore().tell(new GenesisStore.Keep(state.pinned()));
+    }
+  }
+
+  @Override
+  protected Effect<Linked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> onCommand(
+      Journaled<GovernorEvent, GovernorState> journal, Command command) {
+    return switch (command) {
+      case Observe observe -> observe(journal, observe);
+      case Cast cast -> {
+        // A Yes is final, so a waiting Yes must not take effect after a newer vote.
+        takeEarly().ifPresent(yes -> refuse(yes.cast(), yes.missing()));
+        yield cast(journal, cast, missing -> retryLater(cast, missing));
+      }
+      case SignerAnswered answered -> signerAnswered(journal, answered);
+      case YesDue due ->
+          takeEarly()
+              .map(EarlyYes::cast)
+              .map(yes -> cast(journal, yes, missing -> refuse(yes, missing)))
+              .orElseGet(() -> Effect().none());
+      case ParametersStored stored -> stored(journal, stored);
+      case Served served -> {
+        attestations = new StoredAttestations(served.pairs());
+        retryIfPrepared(journal.state());
+        yield Effect().none();
+      }
+      case Obstructed(Map<Hash, Rejection> now) -> {
+        obstructed = now;
+        warn();
+        yield Effect().none();
+      }
+    };
+  }
+
+  private Effect<Linked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> observe(
+      Journaled<GovernorEvent, GovernorState> journal, Observe observed) {
+    GovernanceSnapshot snapshot = observed.snapshot();
+    if (chains
+        .get(snapshot.chain())
+        .filter(known -> known.snapshot().height() > snapshot.height())
+        .isPresent()) {
+      return Effect().none(); // an outdated snapshot would undo counted votes
+    }
+    if (snapshot.state().open().stream().anyMatch(one -> chainOf(one.id()).isEmpty())) {
+      // After a restart, the journal knows a proposal first, and reports of its files were dropped.
+      duties.trackAgain();
+    }
+    chains.put(snapshot.chain(), observed);
+    return decided(
+        journal,
+        new GovernorCommand.Observe(
+            snapshot.chain(), snapshot.height(), snapshot.state(), snapshot.committees()),
+        after -> duties.proceed(after, observed),
+        refused -> {});
+  }
+
+  private Effect<Linked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> cast(
+      Journaled<GovernorEvent, GovernorState> journal,
+      Cast cast,
+      Consumer<Rejection> whenPostponed) {
+    Optional<Signer> self = environment.validator();
+    Optional<Observe> chain = chainOf(cast.proposal());
+    if (self.isEmpty() || chain.isEmpty()) {
+      String why =
+          self.isEmpty()
+              ? "this node has no validator key."
+              : "this node does not know it. Check the id, and that the node is in sync.";
+      refuse(
+          cast,
+          Rejection.of(
+              "unknown-proposal", "Cannot vote on proposal " + cast.proposal().hex() + ": " + why));
+      return Effect().none();
+    }
+    GovernanceSnapshot snapshot = chain.get().snapshot();
+    PublicKey voter = environment.validatorIn(snapshot.source()).orElse(self.get()).publicKey();
+    // This comes first, because a failed attempt adds an obstacle.
+    Optional<GenesisPairId> rebuilt =
+        cast.ballot() == Ballot.YES ? rebuilt(snapshot, cast.proposal()) : Optional.empty();
+    var vote =
+        new GovernorCommand.CastVote(
+            snapshot.nextBlock(),
+            snapshot.state(),
+            voter,
+            cast.proposal(),
+            cast.ballot(),
+            rebuilt,
+            Optional.ofNullable(obstacles().get(cast.proposal())),
+            attestations.check(snapshot));
+    return switch (journal.state().decide(vote)) {
+      case GovernorDecision.Decided decided ->
+          persistAll(journal, decided, after -> duties.sendVote(chain.get(), cast));
+      case GovernorDecision.Postponed(Rejection missing) -> {
+        whenPostponed.accept(missing);
+        yield Effect().none();
+      }
+      case GovernorDecision.Refused(Rejection why) -> {
+        if (why instanceof GovernanceRejections.GenesisNotRebuilt) {
+          duties.fetchBoth(snapshot, cast.proposal());
+        }
+        boolean isHandled =
+            self.get() instanceof RemoteSigner
+                && (answerRepeat(journal.state(), chain.get(), voter, cast)
+                    || askSigner(journal.state(), snapshot, voter, cast));
+        if (!isHandled) {
+          refuse(cast, why);
+        }
+        yield Effect().none();
+      }
+    };
+  }
+
+  /**
+   * Answers a vote that the operator repeats after approving it at the signer. The node may have
+   * resent it by then.
+   *
+   * @return false if the vote is no repeat
+   */
+  private boolean answerRepeat(GovernorState state, Observe chain, PublicKey voter, Cast cast) {
+    if (isUnsent(state, chain.snapshot(), voter, cast.proposal(), cast.ballot())) {
+      duties.sendVote(chain, cast);
+      return true;
+    }
+    Optional<CastBallot> counted =
+        chain
+            .snapshot()
+            .state()
+            .vote(cast.proposal(), voter)
+            .filter(vote -> vote.ballot() == cast.ballot())
+            .filter(
+                vote ->
+                    state.ownVote(cast.proposal()).stream()
+                        .allMatch(own -> own.ballot() == vote.ballot()));
+    counted.ifPresent(vote -> cast.replyTo().tell(new CommandResult.Accepted(vote.transaction())));
+    return counted.isPresent();
+  }
+
+  /**
+   * Asks the remote signer whether it has dismissed the Yes that bars a vote.
+   *
+   * @return false if there is no unsent Yes
+   */
+  private boolean askSigner(
+      GovernorState state, GovernanceSnapshot snapshot, PublicKey voter, Cast cast) {
+    Optional<SignerChannels> signer = SignerChannels.of(environment.keys());
+    if (signer.isEmpty() || !isUnsent(state, snapshot, voter, cast.proposal(), Ballot.YES)) {
+      return false;
+    }
+    var dismiss = new GovernorCommand.DismissYes(snapshot.chain(), voter, cast.proposal());
+    long created = snapshot.state().proposal(cast.proposal()).orElseThrow().createdAtHeight();
+    context.pipeToSelf(
+        signer.get().whyYesStands(snapshot.pair().chain(ChainKind.ALPHA), cast.proposal(), created),
+        (why, failure) -> new SignerAnswered(cast, dismiss, why));
+    return true;
+  }
+
+  private Effect<Linked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> signerAnswered(
+      Journaled<GovernorEvent, GovernorState> journal, SignerAnswered answered) {
+    Cast cast = answered.cast();
+    if (answered.whyYesStands().isPresent()) {
+      refuse(cast, GovernanceRejections.yesStands(answered.whyYesStands().get()));
+      return Effect().none();
+    }
+    return decided(
+        journal, answered.dismiss(), after -> selfRef.tell(cast), refused -> refuse(cast, refused));
+  }
+
+  /** Returns whether this very vote is in the journal, but not on the chain yet. */
+  private static boolean isUnsent(
+      GovernorState state,
+      GovernanceSnapshot snapshot,
+      PublicKey voter,
+      Hash proposal,
+      Ballot ballot) {
+    return state
+        .votesToSend(snapshot.chain(), snapshot.state(), voter, snapshot.height() + 1)
+        .stream()
+        .anyMatch(vote -> vote.proposal().equals(proposal) && vote.ballot() == ballot);
+  }
+
+  private SortedMap<Hash, Rejection> obstacles() {
+    SortedMap<Hash, Rejection> all = new TreeMap<>(obstructed);
+    all.putAll(followUps.refused());
+    return all;
+  }
+
+  /** Tells the node about the obstacles that do not go away by waiting, if they have changed. */
+  private void warn() {
+    List<String> now =
+        obstacles().entrySet().stream()
+            .filter(one -> !(one.getValue() instanceof GovernanceRejections.AccountsMissing))
+            .map(one -> "proposal " + one.getKey().brief() + ": " + one.getValue().sentence())
+            .toList();
+    if (!now.equals(warnings)) {
+      warnings = now;
+      links.node().tell(new Warnings(now));
+    }
+  }
+
+  private void retryLater(Cast cast, Rejection missing) {
+    early = Optional.of(new EarlyYes(cast, missing));
+    timers.startSingleTimer(new YesDue(), YES_TIMEOUT);
+  }
+
+  private void retryIfPrepared(GovernorState state) {
+    early
+        .map(yes -> yes.cast().proposal())
+        .filter(proposal -> state.rebuilt(proposal).isPresent())
+        .flatMap(this::chainOf)
+        .filter(chain -> attestations.check(chain.snapshot()).isEmpty())
+        .ifPresent(chain -> selfRef.tell(new YesDue()));
+  }
+
+  private Optional<EarlyYes> takeEarly() {
+    Optional<EarlyYes> taken = early;
+    early = Optional.empty();
+    timers.cancel(new YesDue());
+    return taken;
+  }
+
+  /**
+   * Builds a proposal's genesis from its two parameter files and returns the resulting hashes. This
+   * check is repeated just before a Yes vote, because a Yes cannot be revoked.
+   */
+  private Optional<GenesisPairId> rebuilt(GovernanceSnapshot snapshot, Hash proposal) {
+    return snapshot
+        .state()
+        .proposal(proposal)
+        .filter(p -> p.status() == ProposalStatus.OPEN)
+        .flatMap(p -> followUps.rebuild(snapshot, p));
+  }
+
+  private Effect<Linked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> stored(
+      Journaled<GovernorEvent, GovernorState> journal, ParametersStored stored) {
+    Optional<GovernanceSnapshot> asking =
+        snapshots().stream()
+            .filter(snapshot -> !naming(snapshot, stored.cid()).isEmpty())
+            .findFirst();
+    if (asking.isEmpty()) {
+      return Effect().none(); // a later proposal that names the file will request it
+    }
+    naming(asking.get(), stored.cid()).forEach(followUps::tryAgain);
+    return decided(
+        journal,
+        new GovernorCommand.PinParameters(asking.get().chain(), stored.cid(), stored.size()),
+        after -> {
+          chains.values().forEach(chain -> duties.proceed(after, chain));
+          retryIfPrepared(after);
+        },
+        refused -> {});
+  }
+
+  /** Decides a command that cannot wait. */
+  private Effect<Linked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> decided(
+      Journaled<GovernorEvent, GovernorState> journal,
+      GovernorCommand command,
+      Consumer<GovernorState> then,
+      Consumer<Rejection> refused) {
+    switch (journal.state().decide(command)) {
+      case GovernorDecision.Decided decided -> {
+        return persistAll(journal, decided, then);
+      }
+      case GovernorDecision.Postponed(Rejection missing) -> refused.accept(missing);
+      case GovernorDecision.Refused(Rejection why) -> refused.accept(why);
+    }
+    return Effect().none();
+  }
+
+  /** Persists the events of a decision together with their {@link FollowUpEvents}. */
+  private Effect<Linked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> persistAll(
+      Journaled<GovernorEvent, GovernorState> journal,
+      GovernorDecision.Decided decided,
+      Consumer<GovernorState> then) {
+    List<GovernorEvent> events = new ArrayList<>(decided.events());
+    events.addAll(forgotten.adopted(journal.state(), events, snapshots()));
+    events.addAll(followUps.of(journal.state(), events, snapshots()));
+    return persist(
+        journal,
+        events,
+        after -> {
+          duties.track(after, snapshots().stream().map(GovernanceSnapshot::pair).toList());
+          warn();
+          then.accept(after);
+        });
+  }
+
+  private List<GovernanceSnapshot> snapshots() {
+    return chains.values().stream().map(Observe::snapshot).toList();
+  }
+
+  private Optional<Observe> chainOf(Hash proposal) {
+    return chains.values().stream()
+        .filter(c -> c.snapshot().state().proposal(proposal).isPresent())
+        .findFirst();
+  }
+
+  /** Returns the open or approved proposals of a chain that name a parameter file. */
+  private static List<Proposal> naming(GovernanceSnapshot chain, Cid cid) {
+    return Stream.concat(chain.state().open().stream(), chain.state().approved().stream())
+        .filter(proposal -> proposal.terms().parameterFiles().contains(cid))
+        .toList();
+  }
+
+  private static void refuse(Cast cast, Rejection rejection) {
+    cast.replyTo().tell(new CommandResult.Refused(rejection));
+  }
+}

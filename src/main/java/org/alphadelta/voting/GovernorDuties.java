@@ -1,0 +1,186 @@
+package org.alphadelta.voting;
+
+import akka.actor.typed.ActorRef;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import org.alphadelta.bootstrap.GenesisStore;
+import org.alphadelta.chain.Submission;
+import org.alphadelta.core.Cid;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.governance.ChangeProposal;
+import org.alphadelta.governance.GovernanceSnapshot;
+import org.alphadelta.governance.GovernorState;
+import org.alphadelta.governance.Proposal;
+import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.voting.Governor.Links;
+import org.alphadelta.voting.Governor.Observe;
+
+/**
+ * Performs the side effects of the {@link Governor}'s journaled decisions. It fetches parameter
+ * files (the inputs of a proposed genesis). It resends this validator's votes and readiness
+ * statements (confirmations of the new genesis hashes) until a block includes them. It tells the
+ * upgrade actor which proposals this validator supports.
+ */
+final class GovernorDuties {
+  private final Links links;
+  private final ActorRef<GenesisStore.Report> parameters;
+  private final SentTransactions sent = new SentTransactions();
+
+  private Optional<GenesisStore.Track> tracked = Optional.empty();
+  private final NodeEnvironment environment;
+  private final ForgottenVotes forgotten;
+
+  /** For each chain, the effective height of the last change that the genesis store was told. */
+  private final Map<Hash, Long> reported = new HashMap<>();
+
+  /**
+   * Creates the helper that performs the {@link Governor}'s side effects. {@code parameters} is
+   * notified when a requested parameter file has been stored.
+   */
+  GovernorDuties(
+      NodeEnvironment environment,
+      ForgottenVotes forgotten,
+      Links links,
+      ActorRef<GenesisStore.Report> parameters) {
+    this.environment = environment;
+    this.forgotten = forgotten;
+    this.links = links;
+    this.parameters = parameters;
+  }
+
+  /**
+   * Submits the operator's vote as a transaction, after it has been journaled. The mempool replies
+   * to the operator.
+   */
+  void sendVote(Observe chain, Governor.Cast cast) {
+    Payload vote = new Payload.CastVote(cast.proposal(), cast.ballot());
+    sent.sent(vote, chain.snapshot().height());
+    chain.replyTo().tell(new Submission(vote, Optional.of(cast.replyTo())));
+  }
+
+  /**
+   * Reacts to a new state of an Alpha chain. On a validator, sends its governance transactions that
+   * are not on chain yet, and tells the upgrade actor which proposals it supports.
+   */
+  void proceed(GovernorState state, Observe chain) {
+    reportChange(chain.snapshot());
+    environment
+        .validatorIn(chain.snapshot().source())
+        .or(environment::validator)
+        .ifPresent(self -> act(state, chain, self.publicKey()));
+  }
+
+  private void reportChange(GovernanceSnapshot chain) {
+    SortedMap<Long, ChangeProposal> effective = chain.state().changes().effective();
+    if (!effective.isEmpty() && reported.getOrDefault(chain.chain(), 0L) < effective.lastKey()) {
+      long first = effective.lastKey();
+      reported.put(chain.chain(), first);
+      links
+          .genesisStore()
+          .tell(new GenesisStore.CommitteeChanged(chain.pair(), chain.committees().at(first)));
+    }
+  }
+
+  /** Fetches both parameter files again, in case a local copy was lost. */
+  void fetchBoth(GovernanceSnapshot snapshot, Hash proposal) {
+    ProposalTerms terms = snapshot.state().proposal(proposal).orElseThrow().terms();
+    terms.parameterFiles().forEach(this::fetch);
+  }
+
+  /**
+   * Tells the genesis store which proposals need their files, if that has changed. The list comes
+   * from the journal, so it covers all chains, and no file is deleted before the journal records
+   * why.
+   *
+   * @param running the chain pairs that this node runs; not empty
+   */
+  void track(GovernorState state, List<GenesisPairId> running) {
+    List<GenesisStore.OpenProposal> open = new ArrayList<>();
+    Set<Cid> approved = new HashSet<>();
+    for (Proposal proposal : state.openOrApproved()) {
+      List<Cid> files = proposal.terms().parameterFiles();
+      if (proposal.status() == ProposalStatus.APPROVED) {
+        approved.addAll(files);
+      } else if (running.stream().noneMatch(pair -> supersedes(pair, proposal.terms()))) {
+        boolean yes = state.hasVotedYes(proposal.id(), ownKeys());
+        open.add(new GenesisStore.OpenProposal(proposal.id(), files, yes));
+      }
+    }
+    GenesisPairId newest =
+        running.stream().reduce((one, other) -> other.isLaterThan(one) ? other : one).orElseThrow();
+    GenesisStore.Track next = new GenesisStore.Track(open, approved, newest, parameters);
+    if (!tracked.equals(Optional.of(next))) {
+      tracked = Optional.of(next);
+      links.genesisStore().tell(next);
+    }
+  }
+
+  /** Lets the next {@link #track} repeat the list, so that all stored files are reported again. */
+  void trackAgain() {
+    tracked = Optional.empty();
+  }
+
+  /**
+   * Returns whether this node already runs the generation that a proposal would create. A node that
+   * followed an upgrade certificate never sees the proposals of its old chain close.
+   */
+  private static boolean supersedes(GenesisPairId running, ProposalTerms terms) {
+    return running.network() == terms.targetNetwork()
+        && running.generation() >= terms.targetGeneration();
+  }
+
+  private List<PublicKey> ownKeys() {
+    return links.ours().stream()
+        .flatMap(keys -> keys.all().stream())
+        .map(Signer::publicKey)
+        .toList();
+  }
+
+  private void fetch(Cid cid) {
+    links.genesisStore().tell(new GenesisStore.Fetch(cid, parameters.narrow()));
+  }
+
+  private void act(GovernorState state, Observe chain, PublicKey self) {
+    GovernanceSnapshot snapshot = chain.snapshot();
+    state
+        .votesToSend(snapshot.chain(), snapshot.state(), self, snapshot.height() + 1)
+        .forEach(vote -> send(chain, new Payload.CastVote(vote.proposal(), vote.ballot())));
+    state
+        .readinessToSend(
+            snapshot.chain(),
+            snapshot.state(),
+            self,
+            snapshot.height() + 1,
+            snapshot.parameters().freeze())
+        .forEach(
+            ready ->
+                send(
+                    chain,
+                    new Payload.AttestReadiness(ready.proposal(), ready.alpha(), ready.delta())));
+    links
+        .upgrade()
+        .ifPresent(
+            upgrade ->
+                new PendingUpgrades(state, snapshot, self).commands().forEach(upgrade::tell));
+  }
+
+  private void send(Observe chain, Payload payload) {
+    long height = chain.snapshot().height();
+    if (!forgotten.areAhead(chain.snapshot()) && sent.isDue(payload, height)) {
+      sent.sent(payload, height);
+      chain.replyTo().tell(new Submission(payload, Optional.empty()));
+    }
+  }
+}

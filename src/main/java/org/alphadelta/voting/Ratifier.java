@@ -1,0 +1,119 @@
+package org.alphadelta.voting;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.persistence.typed.javadsl.Effect;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.governance.GovernanceSnapshot;
+import org.alphadelta.governance.GovernanceState;
+import org.alphadelta.governance.RatifierEvent;
+import org.alphadelta.governance.RatifierState;
+import org.alphadelta.journal.Linked;
+import org.alphadelta.journal.Streams;
+import org.alphadelta.runtime.Journaled;
+import org.alphadelta.runtime.JournaledBehavior;
+import org.alphadelta.runtime.Journaling;
+import org.alphadelta.runtime.LocalMessage;
+
+/**
+ * Journals whether each proposal was approved or rejected at its activation height, together with
+ * the evidence. Each proposal is journaled once.
+ */
+public final class Ratifier
+    extends JournaledBehavior<Ratifier.Command, RatifierEvent, RatifierState> {
+
+  public sealed interface Command extends LocalMessage {}
+
+  /**
+   * Reports the newest governance state of an Alpha chain that this node runs, so that the outcomes
+   * of its upgrade proposals can be journaled.
+   */
+  public record Observe(GovernanceSnapshot snapshot) implements Command {}
+
+  /** Notifications from this actor to the node. */
+  public sealed interface Notification extends LocalMessage {}
+
+  /** The journal has been replayed. */
+  public record Recovered() implements Notification {}
+
+  /**
+   * Announces a chain's approved upgrade. Sent once the approval is journaled, and repeated on
+   * every later chain update.
+   */
+  public record Approved(GenesisPairId pair, RatifierEvent.ProposalApproved decision)
+      implements CertificateAssembler.Command {}
+
+  private final ActorRef<Notification> node;
+  private final ActorRef<CertificateAssembler.Command> assembler;
+
+  /** For each Alpha chain, the last state whose outcomes were journaled. An upgrade adds one. */
+  private final Map<Hash, GovernanceState> handled = new HashMap<>();
+
+  /**
+   * Returns the ratifier's initial state, to which the events of its journal stream are applied.
+   */
+  public static Journaled<RatifierEvent, RatifierState> start() {
+    return Journaled.start(Streams.RATIFIER, RatifierState.EMPTY, RatifierState::after);
+  }
+
+  public static Behavior<Command> create(
+      ActorRef<Notification> node,
+      Journaling journaling,
+      ActorRef<CertificateAssembler.Command> assembler) {
+    return Behaviors.setup(context -> new Ratifier(node, journaling, assembler));
+  }
+
+  private Ratifier(
+      ActorRef<Notification> node,
+      Journaling journaling,
+      ActorRef<CertificateAssembler.Command> assembler) {
+    super(start(), journaling);
+    this.node = node;
+    this.assembler = assembler;
+  }
+
+  @Override
+  protected void recovered(RatifierState state) {
+    node.tell(new Recovered());
+  }
+
+  @Override
+  protected Effect<Linked<RatifierEvent>, Journaled<RatifierEvent, RatifierState>> onCommand(
+      Journaled<RatifierEvent, RatifierState> journal, Command command) {
+    return switch (command) {
+      case Observe observe -> observe(journal, observe.snapshot());
+    };
+  }
+
+  private Effect<Linked<RatifierEvent>, Journaled<RatifierEvent, RatifierState>> observe(
+      Journaled<RatifierEvent, RatifierState> journal, GovernanceSnapshot snapshot) {
+    List<RatifierEvent> events =
+        journal
+            .state()
+            .decide(
+                snapshot.chain(),
+                snapshot.state(),
+                handled.getOrDefault(snapshot.chain(), GovernanceState.EMPTY),
+                snapshot.committees(),
+                height -> Optional.ofNullable(snapshot.closingBlocks().get(height)));
+    return persist(
+        journal,
+        events,
+        after -> {
+          handled.put(snapshot.chain(), snapshot.state());
+          announce(after, snapshot);
+        });
+  }
+
+  private void announce(RatifierState state, GovernanceSnapshot snapshot) {
+    state
+        .approved(snapshot.chain())
+        .ifPresent(decision -> assembler.tell(new Approved(snapshot.pair(), decision)));
+  }
+}

@@ -1,0 +1,34 @@
+package org.alphadelta.voting;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.bootstrap.ServedGenesis;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.governance.GovernanceRejections;
+import org.alphadelta.governance.GovernanceSnapshot;
+
+/**
+ * The genesis attestations that this node has stored. An upgrade's certificate needs them, but the
+ * chain approves an upgrade without them. Each validator therefore checks them before its Yes.
+ */
+record StoredAttestations(Map<GenesisPairId, ServedGenesis> pairs) {
+  /** Returns why this node could not certify an upgrade of a chain, or empty if it could. */
+  Optional<Rejection> check(GovernanceSnapshot chain) {
+    ServedGenesis served = pairs.get(chain.pair());
+    if (served == null) {
+      return Optional.of(
+          Rejection.of(
+              GovernanceRejections.ATTESTATIONS_MISSING,
+              "This node is still loading its genesis attestations. Vote again in a few seconds."));
+    }
+    List<Address> founders =
+        served.unattested().stream().map(key -> new Address(chain.pair().network(), key)).toList();
+    long needed = served.attestationsNeeded();
+    return needed > 0
+        ? Optional.of(GovernanceRejections.attestationsMissing(needed, founders))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,159 @@
+package org.alphadelta.bootstrap;
+
+import static org.alphadelta.runtime.Pairs.attestation;
+import static org.alphadelta.runtime.Pairs.attestations;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.genesis.DoubleAttestation;
+import org.alphadelta.genesis.DoubleAttestations;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.runtime.Pairs;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.genesis.AttestationFile;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A pool for a pair of five governors and one public validator, validator 6. */
+class AttestationPoolTest {
+  private static final GenesisPair PAIR = Pairs.testnet(Actors.committee(5, 1), 1000);
+  private static final GenesisPair OTHER = Pairs.testnet(Actors.committee(5, 1), 999);
+
+  @TempDir private Path home;
+  private AttestationPool pool;
+
+  @BeforeEach
+  void empty() {
+    pool = pool();
+  }
+
+  private AttestationPool pool() {
+    NodeEnvironment environment = Pairs.observer(home, PAIR);
+    new ChainDirectory(environment.disk(), environment.home(), PAIR.id()).ensure(PAIR);
+    return new AttestationPool(environment);
+  }
+
+  @Test
+  void storesAGovernorsAttestationOnce() {
+    assertThat(pool.keep(attestation(PAIR, 1))).isFalse();
+    pool.hold(PAIR, List.of());
+    assertThat(pool.keep(attestation(PAIR, 1))).isTrue();
+    assertThat(pool.keep(attestation(PAIR, 1))).isFalse();
+    assertThat(pool.keep(attestation(PAIR, 6))).isFalse();
+    assertThat(pool.keep(Pairs.forged(PAIR, 2))).isFalse();
+    assertThat(pool.attestations()).containsExactly(attestation(PAIR, 1));
+  }
+
+  @Test
+  void restartDoesNotRewriteTheFile() throws IOException {
+    pool.hold(PAIR, attestations(PAIR, 1, 3));
+    Path file = new HomeLayout(home).attestations(PAIR.id());
+    Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+
+    assertThat(pool().hold(PAIR, attestations(PAIR, 1, 2))).hasSize(3);
+
+    assertThat(Files.getLastModifiedTime(file).toMillis()).isZero();
+  }
+
+  @Test
+  void verifiesOnlyRelevantAttestations() {
+    assertThat(pool.isNew(attestation(PAIR, 1))).isFalse();
+    pool.hold(PAIR, attestations(PAIR, 1, 2));
+    assertThat(pool.isNew(attestation(PAIR, 1))).isFalse();
+    assertThat(pool.isNew(attestation(PAIR, 3))).isTrue();
+    assertThat(pool.isNew(attestation(PAIR, 6))).as("no governor").isFalse();
+    assertThat(pool.isNew(attestation(OTHER, 1))).isTrue();
+    pool.contradicted(
+        new DoubleAttestations(
+            List.of(new DoubleAttestation(attestation(OTHER, 1), attestation(PAIR, 1)))));
+    assertThat(pool.isNew(attestation(OTHER, 1))).isFalse();
+  }
+
+  @Test
+  void detectsADoubleAttestationInEitherOrder() {
+    pool.hold(PAIR, attestations(PAIR, 1, 1));
+    DoubleAttestation first = new DoubleAttestation(attestation(PAIR, 1), attestation(OTHER, 1));
+    assertThat(pool.contradiction(attestation(PAIR, 1))).isEmpty();
+    assertThat(pool.contradiction(attestation(OTHER, 1))).contains(first);
+    assertThat(pool.contradiction(attestation(OTHER, 2))).isEmpty();
+    assertThat(pool.keep(attestation(PAIR, 2))).isTrue();
+    assertThat(pool.contradiction(attestation(PAIR, 2)))
+        .contains(new DoubleAttestation(attestation(OTHER, 2), attestation(PAIR, 2)));
+  }
+
+  @Test
+  void forgedForeignAndOtherGenerationAttestationsAreNoEvidence() {
+    pool.hold(PAIR, attestations(PAIR, 1, 5));
+
+    GenesisPair next =
+        Pairs.pair(1, Actors.committee(5, 1), 1000, Optional.of(PAIR.alpha().hash()));
+    assertThat(pool.contradiction(Pairs.forged(OTHER, 1))).isEmpty();
+    assertThat(pool.contradiction(attestation(OTHER, 6))).isEmpty();
+    assertThat(pool.contradiction(attestation(next, 1))).isEmpty();
+  }
+
+  @Test
+  void servesBothHalvesOfAKnownDoubleAttestationAndReportsItOnce() {
+    pool.hold(PAIR, attestations(PAIR, 1, 2));
+    DoubleAttestation known = new DoubleAttestation(attestation(OTHER, 1), attestation(PAIR, 1));
+    assertThat(pool.contradicted(new DoubleAttestations(List.of(known)))).containsExactly(known);
+    assertThat(pool.contradicted(new DoubleAttestations(List.of(known)))).isEmpty();
+    assertThat(pool.contradiction(attestation(OTHER, 1))).isEmpty();
+    assertThat(pool.attestations())
+        .containsExactlyInAnyOrder(
+            attestation(PAIR, 1), attestation(PAIR, 2), attestation(OTHER, 1));
+    assertThat(pool.served(PAIR.id(), List.of()).orElseThrow().attestations())
+        .containsExactlyInAnyOrderElementsOf(attestations(PAIR, 1, 2));
+  }
+
+  @Test
+  void aHeldPairTakesMoreAttestationsAndEachIsNewOnce() {
+    assertThat(pool.hold(PAIR, attestations(PAIR, 1, 1))).containsExactly(attestation(PAIR, 1));
+    assertThat(pool.hold(PAIR, attestations(PAIR, 1, 2))).containsExactly(attestation(PAIR, 2));
+    assertThat(pool.hold(PAIR, attestations(PAIR, 1, 2))).isEmpty();
+  }
+
+  @Test
+  void attestationsSurviveARestart() {
+    pool.hold(PAIR, attestations(PAIR, 1, 3));
+    assertThat(pool().hold(PAIR, List.of())).hasSize(3).containsAll(attestations(PAIR, 1, 3));
+  }
+
+  private static SignedAttestation ofFalseDelta(String content) {
+    return Pairs.attestation(Pairs.withFalseDelta(PAIR, content), Actors.pair(1));
+  }
+
+  @Test
+  void falseAttestationsAreEvidenceAndLeaveRoomForTheTrueOne() {
+    pool.hold(PAIR, List.of());
+    assertThat(pool.keep(ofFalseDelta("a"))).isFalse();
+    assertThat(pool.contradiction(ofFalseDelta("a"))).isEmpty();
+    pool.contradicted(
+        new DoubleAttestations(List.of(pool.contradiction(ofFalseDelta("b")).orElseThrow())));
+
+    assertThat(pool.isNew(ofFalseDelta("c"))).isFalse();
+    assertThat(pool.isNew(attestation(PAIR, 1))).isTrue();
+    assertThat(pool.keep(attestation(PAIR, 1))).isTrue();
+    assertThat(pool.served(PAIR.id(), List.of()).orElseThrow().attestations())
+        .containsExactly(attestation(PAIR, 1));
+  }
+
+  @Test
+  void removesAFalseAttestationFromItsFile() {
+    AttestationFile file = new AttestationFile(new FileDisk(), new HomeLayout(home), PAIR.id());
+    file.replace(List.of(ofFalseDelta("a"), attestation(PAIR, 2)));
+    pool.hold(PAIR, List.of());
+    assertThat(file.read()).containsExactly(attestation(PAIR, 2));
+  }
+}

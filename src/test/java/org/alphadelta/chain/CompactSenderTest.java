@@ -1,0 +1,56 @@
+package org.alphadelta.chain;
+
+import static org.alphadelta.ledger.pool.SampleBlocks.block;
+import static org.alphadelta.ledger.pool.SampleBlocks.transfers;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.pool.CompactBlock;
+import org.junit.jupiter.api.Test;
+
+class CompactSenderTest {
+  private final Block block = block(1, Actors.v(1), transfers(50));
+  private long nowMillis;
+  private final CompactSender sender = new CompactSender(() -> nowMillis * 1_000_000);
+
+  @Test
+  void eachProposalHasOtherIds() {
+    CompactBlock first = sender.abbreviate(block, 7).orElseThrow();
+    assertThat(sender.abbreviate(block, 7).orElseThrow().ids()).isNotEqualTo(first.ids());
+  }
+
+  @Test
+  void aSmallBlockIsSentWhole() {
+    assertThat(sender.abbreviate(block(1, Actors.v(1), transfers(2)), 7)).isEmpty();
+  }
+
+  @Test
+  void attachesTheTransactionsThatGossipMayNotHaveDelivered() {
+    RecentEntries recent = new RecentEntries();
+    recent.add(block.transactions().subList(0, 49), Duration.ofMillis(250), 0);
+    recent.add(block.transactions().subList(49, 50), Duration.ofMillis(250), 200);
+    sender.attach(recent.ids(400));
+    assertThat(sender.abbreviate(block, 7).orElseThrow().attached())
+        .containsExactly(block.transactions().getLast());
+  }
+
+  @Test
+  void fourValidatorsGetWholeBlocksUnlessThoseAreSlow() {
+    sendsWholeIn(CompactPolicy.SLOW_MILLIS - 1);
+    for (int pauses : List.of(1, 2, 4)) {
+      sendsWholeIn(CompactPolicy.SLOW_MILLIS);
+      nowMillis += pauses * CompactPolicy.FIRST_PAUSE_MILLIS - 1;
+      assertThat(sender.abbreviate(block, 4)).isPresent();
+      nowMillis++;
+    }
+  }
+
+  private void sendsWholeIn(long millis) {
+    assertThat(sender.abbreviate(block, 4)).isEmpty();
+    nowMillis += millis;
+    sender.heightEnded();
+  }
+}

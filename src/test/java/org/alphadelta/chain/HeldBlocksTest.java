@@ -1,0 +1,51 @@
+package org.alphadelta.chain;
+
+import static org.alphadelta.ledger.pool.SampleBlocks.block;
+import static org.alphadelta.ledger.pool.SampleBlocks.transfers;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.Block;
+import org.junit.jupiter.api.Test;
+
+class HeldBlocksTest {
+  private final Block block = block(1, Actors.v(1), transfers(2));
+  private final HeldBlocks held = new HeldBlocks();
+
+  @Test
+  void refusesAWrongBodyWhetherOrNotItHoldsTheBlock() {
+    Bytes wrong = new Block(block.header(), List.of()).canonical();
+    assertThat(held.names(block.hash(), wrong)).isFalse();
+    assertThat(held.names(block.hash(), block.canonical())).isTrue();
+    assertThat(held.names(block.hash(), wrong)).isFalse();
+  }
+
+  @Test
+  void servesEachMemberOnce() {
+    held.keep(block, block.canonical());
+    assertThat(held.serve(block.hash(), Actors.v(2))).hasSize(2);
+    assertThat(held.serve(block.hash(), Actors.v(2))).isEmpty();
+    assertThat(held.serve(block.hash(), Actors.v(3))).hasSize(2);
+  }
+
+  @Test
+  void keepsABlockForOneMoreHeight() {
+    held.keep(block, block.canonical());
+    held.start(2);
+    assertThat(held.get(block.hash())).isPresent();
+    held.start(3);
+    assertThat(held.get(block.hash())).isEmpty();
+  }
+
+  @Test
+  void forgetsTheOldestBlock() {
+    held.keep(block, block.canonical());
+    for (int i = 0; i < HeldBlocks.MAX_BLOCKS; i++) {
+      Block later = block(2L + i, Actors.v(1), List.of());
+      held.keep(later, later.canonical());
+    }
+    assertThat(held.get(block.hash())).isEmpty();
+  }
+}

@@ -1,0 +1,85 @@
+package org.alphadelta.chain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.base.Splitter;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Set;
+import org.alphadelta.chain.PairState.Fact;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.SplitChains;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PairStateTest {
+  private static final ChainHead BEHIND = ChainHead.genesis(SplitChains.CLOSED_DELTA.origin());
+
+  /** Words in capitals are facts, which hold from then on. */
+  private static PairState after(String story) {
+    PairState state = PairState.OPENED.attached();
+    Set<Fact> facts = EnumSet.noneOf(Fact.class);
+    for (String word : Splitter.on(' ').split(story)) {
+      switch (word) {
+        case "attach" -> state = state.attached();
+        case "detach" -> state = state.detached();
+        case "leave" -> state = state.leaveAlpha(SplitChains.ACTIVATION);
+        case "elsewhere" -> state = state.closedElsewhere();
+        case "alpha" -> state = state.marked(ChainKind.ALPHA);
+        case "delta" -> state = state.marked(ChainKind.DELTA);
+        case "second" -> state = state.restIfQuiet(facts, Duration.ofSeconds(1));
+        case "minute" -> state = state.restIfQuiet(facts, Duration.ofMinutes(1));
+        case "hour" -> state = state.restIfQuiet(facts, Duration.ofHours(1));
+        default -> facts.add(Fact.valueOf(word));
+      }
+      state = state.closeIfOver(facts);
+    }
+    return state;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "hour, RUNNING, Attached",
+    "DELTA_ENDED hour, CLOSED, Attached",
+    "DELTA_ENDED REPLACED second, CLOSED, Attached",
+    "DELTA_ENDED REPLACED minute, RESTING, Attached",
+    "DELTA_ENDED REPLACED leave hour, CLOSED, Attached",
+    "REPLACED minute, RUNNING, Attached",
+    "REPLACED hour, RESTING, Attached",
+    "REPLACED ALPHA_SPLIT hour, RUNNING, Attached",
+    "REPLACED hour leave alpha delta, RESTING, Left",
+    "ALPHA_DEPARTED DELTA_ENDED, RUNNING, Attached",
+    "leave alpha alpha BOTH_DEPARTED DELTA_ENDED, RUNNING, Leaving",
+    "leave alpha delta, RUNNING, Leaving",
+    "leave alpha delta BOTH_DEPARTED, CLOSED, Left",
+    "leave alpha elsewhere, RUNNING, Leaving",
+    "leave alpha elsewhere delta alpha, CLOSED, Left",
+    "leave alpha elsewhere delta REPLACED minute, RESTING, Left",
+    "leave alpha attach, RUNNING, Leaving",
+    "leave alpha detach attach delta BOTH_DEPARTED, RUNNING, Leaving",
+    "detach leave elsewhere alpha delta, RUNNING, Detached",
+    "detach leave DELTA_ENDED REPLACED minute, RESTING, Detached",
+    "leave elsewhere alpha delta detach attach REPLACED hour, CLOSED, Attached",
+    "leave elsewhere alpha delta detach attach alpha delta, CLOSED, Left",
+    "STANDS_BY leave alpha REPLACED hour, RUNNING, Leaving",
+    "STANDS_BY elsewhere REPLACED hour, RESTING, Attached",
+  })
+  void takesOnlyTheListedTransitions(String story, PairState.Life life, String duty) {
+    assertThat(after(story).life()).isEqualTo(life);
+    assertThat(after(story).duty().getClass().getSimpleName()).isEqualTo(duty);
+  }
+
+  @Test
+  void aValidatorOwesItsDeltaVotesUntilTheClosingBlockIsProven() {
+    assertThat(after("leave alpha").deltaLimit(BEHIND)).isEmpty();
+    assertThat(after("leave elsewhere").deltaLimit(BEHIND)).contains(new Consensus.StopAfter(1));
+  }
+
+  @Test
+  void aValidatorThatStaysIsNeverLimited() {
+    assertThat(after("elsewhere").deltaLimit(BEHIND)).isEmpty();
+    assertThat(after("elsewhere").alphaLimit()).isEmpty();
+  }
+}

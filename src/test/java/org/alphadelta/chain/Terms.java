@@ -1,0 +1,44 @@
+package org.alphadelta.chain;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.ledger.SharedBlocks;
+import org.alphadelta.runtime.ActorSystemRun;
+import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.runtime.Stop;
+import org.alphadelta.runtime.Term;
+
+/** Terms for the tests of chains. */
+final class Terms {
+  static final TermLinks NO_LINKS = new TermLinks(Map.of(), (snapshot, to) -> {}, Optional.empty());
+
+  private Terms() {}
+
+  /** Returns a single machine's term, whose failure stops the actor that reports it. */
+  static Term of(NodeEnvironment node) {
+    return of(
+        node,
+        Optional.empty(),
+        why -> {
+          throw new IllegalStateException(why.reason());
+        });
+  }
+
+  static Term of(NodeEnvironment node, Optional<SharedBlocks> shared, Consumer<Stop> failed) {
+    return new Term(
+        node,
+        ActorSystemRun.journaling(),
+        (to, environment) -> Optional.empty(),
+        shared.map(
+            blocks ->
+                new Term.Tenure(
+                    new NodeEvent.SeatTaken("m1", 1, "it was free"), blocks, () -> true)),
+        failed);
+  }
+
+  static ChainPair.Attach attach(NodeEnvironment node) {
+    return new ChainPair.Attach(of(node), NO_LINKS, true);
+  }
+}

@@ -1,0 +1,538 @@
+package org.alphadelta.chain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.stream.LongStream;
+import org.alphadelta.Records;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.BlockContext;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.pool.FullPool;
+import org.alphadelta.ledger.pool.Share;
+import org.alphadelta.ledger.pool.TransactionFate;
+import org.alphadelta.ledger.pool.TransactionTracker;
+import org.alphadelta.p2p.Peer;
+import org.alphadelta.p2p.PeerConnection;
+import org.alphadelta.p2p.PeerRoles;
+import org.alphadelta.runtime.ActorSystemRun;
+import org.alphadelta.runtime.ActorSystemTest;
+import org.alphadelta.runtime.CommandResult;
+import org.alphadelta.runtime.FakePeer;
+import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.runtime.Pairs;
+import org.alphadelta.wire.PeerClass;
+import org.alphadelta.wire.PeerMessage.TransactionGossip;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A transaction that an observer accepted is offered until it is in a block, or is dropped. */
+@Tag("slow")
+class TransactionDeliveryTest extends ActorSystemTest {
+  private static final GenesisPair SOURCE = Pairs.testnet(4);
+  private static final Duration PAUSE = Duration.ofMillis(TransactionTracker.MAX_PAUSE_MILLIS);
+  private static final Duration HALF_LIFE = Pairs.MEMPOOL_LIFETIME.dividedBy(2);
+
+  private final TestChains chains = Pairs.chains(SOURCE);
+  private final AtomicLong nanos = new AtomicLong();
+  private int capacity = 1_000;
+  private final TroubleProbe trouble = new TroubleProbe();
+  private ActorRef<Mempool.Command> mempool;
+  private ActorRef<TransactionRelay.Command> relay;
+
+  @BeforeEach
+  void live() {
+    life = new ActorSystemRun(home);
+    start();
+  }
+
+  private void start() {
+    NodeEnvironment node = Pairs.machine(home, Pairs.pins(SOURCE), Optional.empty());
+    ChainSettings settings =
+        Pairs.settings(
+            Actors.v(1), capacity, () -> Instant.EPOCH.plusNanos(nanos.get()), nanos::get);
+    mempool =
+        life.kit.spawn(
+            Mempool.create(
+                new ChainEnvironment(node, settings), Duration.ofSeconds(1), trouble.ref()));
+    relay =
+        life.kit.spawn(TransactionRelay.create(chains.alpha.chain(), mempool, node, life::after));
+    advance();
+    settle();
+  }
+
+  private void restartAfter(Duration down) {
+    settle();
+    life.kit.stop(relay);
+    life.kit.stop(mempool);
+    nanos.addAndGet(down.toNanos());
+    start();
+  }
+
+  private void advance(SignedTransaction... included) {
+    mempool.tell(
+        new Mempool.Advanced(
+            chains.alpha.state(), chains.alpha.next(Optional.empty()), List.of(included)));
+  }
+
+  private void block(SignedTransaction... included) {
+    chains.alphaBlock(included);
+    advance(included);
+  }
+
+  /** Waits until the relay and the mempool have handled all earlier messages. */
+  private void settle() {
+    assertThat(post(pay(4, 99))).isEqualTo("wrong-sequence");
+  }
+
+  /** Moves the clocks on, and lets the mempool sweep once. */
+  private void pass(Duration time) {
+    settle();
+    nanos.addAndGet(time.toNanos());
+    life.time.timePasses(Mempool.SWEEP_INTERVAL);
+    settle();
+  }
+
+  private FakePeer peer(String name, PeerClass peerClass) {
+    FakePeer peer =
+        new FakePeer(life, name, peerClass, event -> relay.tell(new TransactionRelay.Event(event)))
+            .connects();
+    settle();
+    return peer;
+  }
+
+  /** Lets a peer gossip, and waits until the mempool has the result. */
+  private static void gossips(FakePeer peer, SignedTransaction... transactions) {
+    peer.says(new TransactionGossip(List.of(transactions)));
+    assertThat(peer.next()).isInstanceOf(Peer.Handled.class);
+  }
+
+  private static List<SignedTransaction> reads(FakePeer peer) {
+    return peer.reads(TransactionGossip.class).transactions();
+  }
+
+  private SignedTransaction pay(int from, long sequence) {
+    return pay(from, sequence, 1);
+  }
+
+  private SignedTransaction pay(int from, long sequence, long amount) {
+    return TestChains.sign(
+        chains.alpha.chain(), Actors.pair(from), sequence, TestChains.pay(Actors.v(4), amount));
+  }
+
+  private String post(SignedTransaction transaction) {
+    TestProbe<CommandResult> client = life.probe();
+    relay.tell(new TransactionRelay.Submit(transaction, false, client.getRef()));
+    return client.receiveMessage() instanceof CommandResult.Refused refused
+        ? refused.code()
+        : "accepted";
+  }
+
+  /** Returns "pending", the reason of a drop, or "none". */
+  private String fate(SignedTransaction transaction) {
+    TestProbe<Optional<TransactionFate>> client = life.probe();
+    mempool.tell(new Mempool.Lookup(transaction.id(), client.getRef()));
+    return client
+        .receiveMessage()
+        .map(
+            fate ->
+                fate instanceof TransactionFate.Dropped dropped
+                    ? dropped.reason().code()
+                    : "pending")
+        .orElse("none");
+  }
+
+  @Test
+  void aValidatorThatComesBackGetsTheOldestTransactionToo() {
+    post(pay(2, 0));
+    LongStream.range(0, 100).forEach(sequence -> post(pay(3, sequence)));
+
+    FakePeer validator = peer("validator", PeerClass.MEMBER);
+
+    assertThat(reads(validator)).hasSize(100).startsWith(pay(2, 0), pay(3, 0));
+    assertThat(reads(validator)).containsExactly(pay(3, 99));
+  }
+
+  /** The next hop may have had a full mempool, a gap, or a lagging chain. It never says so. */
+  @Test
+  void aRelayOffersAgainUntilABlockHasTheTransaction() {
+    FakePeer edge = peer("edge", PeerClass.PINNED);
+    FakePeer next = peer("next", PeerClass.PINNED);
+    gossips(edge, pay(2, 0), pay(2, 1));
+    assertThat(reads(next)).hasSize(2);
+
+    pass(PAUSE);
+    assertThat(reads(next)).containsExactly(pay(2, 0), pay(2, 1));
+    block(pay(2, 0));
+    pass(PAUSE);
+    assertThat(reads(next)).containsExactly(pay(2, 1));
+    block(pay(2, 1));
+    pass(PAUSE);
+
+    next.hearsNothing();
+    edge.hearsNothing();
+    assertThat(fate(pay(2, 1))).isEqualTo("none");
+  }
+
+  @Test
+  void sendingItAgainOffersItWithItsPredecessorsEvenToTheirSource() {
+    FakePeer validator = peer("validator", PeerClass.MEMBER);
+    gossips(validator, pay(2, 0), pay(2, 1));
+
+    assertThat(post(pay(2, 1))).isEqualTo("accepted");
+    pass(Duration.ZERO);
+
+    assertThat(reads(validator)).containsExactly(pay(2, 0), pay(2, 1));
+    restartAfter(Duration.ZERO);
+    assertThat(fate(pay(2, 1))).isEqualTo("pending");
+  }
+
+  @Test
+  void aPeerThatDoesNotReadGetsNoFurtherOffer() {
+    post(pay(2, 0));
+    FakePeer slow = peer("slow", PeerClass.MEMBER);
+    Runnable read = slow.takesLater(TransactionGossip.class);
+
+    pass(PAUSE);
+    slow.hearsNothing();
+
+    read.run();
+    pass(PAUSE);
+    assertThat(reads(slow)).containsExactly(pay(2, 0));
+  }
+
+  @Test
+  void anUntrustedPeerGetsOffersOnlyAsTheLastResort() {
+    FakePeer outsider = peer("stranger", PeerClass.UNTRUSTED);
+    post(pay(2, 0));
+    pass(PAUSE);
+    assertThat(reads(outsider)).containsExactly(pay(2, 0));
+
+    peer("validator", PeerClass.MEMBER);
+    pass(PAUSE);
+    outsider.hearsNothing();
+  }
+
+  @Test
+  void anExpiredTransactionTakesTheLaterOnesAlongAndFreesItsSender() {
+    post(pay(2, 0));
+    pass(HALF_LIFE);
+    post(pay(2, 1));
+    post(pay(3, 0));
+    pass(HALF_LIFE.minusMillis(1));
+    assertThat(fate(pay(2, 0))).isEqualTo("pending");
+
+    pass(Duration.ofMillis(1));
+
+    assertThat(fate(pay(2, 0))).isEqualTo("expired");
+    assertThat(fate(pay(2, 1))).isEqualTo("earlier-dropped");
+    assertThat(fate(pay(3, 0))).isEqualTo("pending");
+    gossips(peer("echo", PeerClass.UNTRUSTED), pay(2, 0));
+    assertThat(post(pay(2, 0, 7))).as("a peer has not brought it back").isEqualTo("accepted");
+    assertThat(post(pay(2, 1))).isEqualTo("accepted");
+    assertThat(fate(pay(2, 1))).isEqualTo("pending");
+  }
+
+  @Test
+  void aRivalInABlockDropsOnlyWhatItInvalidates() {
+    List.of(pay(2, 0), pay(2, 1), pay(2, 2, 600)).forEach(this::post);
+
+    block(pay(2, 0, 500));
+
+    assertThat(fate(pay(2, 0))).isEqualTo("sequence-used");
+    assertThat(fate(pay(2, 1))).isEqualTo("pending");
+    assertThat(fate(pay(2, 2, 600))).isEqualTo("insufficient-balance");
+  }
+
+  @Test
+  void aRestartKeepsPendingAndDroppedTransactionsAndTheirExpiry() {
+    List.of(pay(1, 0), pay(2, 0), pay(2, 1), pay(3, 0)).forEach(this::post);
+    block(pay(2, 0), pay(3, 0, 5));
+    chains.alphaBlock(pay(1, 0, 5)); // The mempool stops before it learns of this block.
+
+    restartAfter(HALF_LIFE);
+
+    assertThat(fate(pay(1, 0))).isEqualTo("sequence-used");
+    assertThat(fate(pay(2, 0))).isEqualTo("none");
+    assertThat(fate(pay(3, 0))).isEqualTo("sequence-used");
+    assertThat(reads(peer("validator", PeerClass.MEMBER))).containsExactly(pay(2, 1));
+    restartAfter(HALF_LIFE);
+    assertThat(fate(pay(2, 1))).isEqualTo("expired");
+  }
+
+  @Test
+  void leavingTheChainDropsEverything() {
+    List.of(pay(2, 0), pay(2, 1)).forEach(this::post);
+
+    mempool.tell(new Mempool.Leave());
+
+    assertThat(List.of(fate(pay(2, 0)), fate(pay(2, 1)))).containsOnly("chain-left");
+  }
+
+  private SignedTransaction payUntil(int from, long lastValidHeight) {
+    return TestChains.sign(
+        chains.alpha.chain(),
+        Actors.pair(from),
+        0,
+        TestChains.payUntil(Actors.v(4), 1, lastValidHeight));
+  }
+
+  @Test
+  void aLocalDropBecomesFinalAtTheLastValidHeightUnlessABlockHoldsTheTransfer() {
+    long last = chains.alpha.height() + 3;
+    post(payUntil(2, last));
+    post(payUntil(3, last));
+    pass(Pairs.MEMPOOL_LIFETIME);
+    block();
+    block();
+    assertThat(fate(payUntil(2, last))).isEqualTo("expired");
+    block(payUntil(3, last));
+    assertThat(fate(payUntil(2, last))).isEqualTo("transaction-expired");
+    assertThat(fate(payUntil(3, last))).isEqualTo("none");
+  }
+
+  @Test
+  void aSavedTransferHasExpiredOnlyIfItsNumberIsUnused() {
+    long last = chains.alpha.height() + 3;
+    post(payUntil(2, last));
+    post(payUntil(3, last));
+    chains.alphaBlock(payUntil(3, last));
+    chains.alphaTo(last);
+    restartAfter(Duration.ZERO);
+    assertThat(fate(payUntil(2, last))).isEqualTo("transaction-expired");
+    assertThat(fate(payUntil(3, last))).isEqualTo("sequence-used");
+  }
+
+  @Test
+  void aPeerThatIsBehindMayRelayExpiredAndRepeatedTransfers() {
+    var once = TestChains.payOnce(Actors.v(4), 1, "invoice");
+    block(TestChains.sign(chains.alpha, Actors.pair(1), once));
+    SignedTransaction repeat = TestChains.sign(chains.alpha, Actors.pair(1), once);
+    gossips(
+        peer("behind", PeerClass.UNTRUSTED), payUntil(2, chains.alpha.height()), repeat, pay(3, 0));
+    assertThat(fate(payUntil(2, chains.alpha.height()))).isEqualTo("none");
+    assertThat(fate(repeat)).isEqualTo("none");
+    assertThat(fate(pay(3, 0))).isEqualTo("pending");
+  }
+
+  private FakePeer connect(Function<ActorRef<Peer.Command>, PeerConnection> connection) {
+    FakePeer peer =
+        new FakePeer(life, connection, event -> relay.tell(new TransactionRelay.Event(event)))
+            .connects();
+    settle();
+    return peer;
+  }
+
+  private FakePeer validator(int number, String node) {
+    return connect(peer -> FakePeer.ofMember(peer, number, node));
+  }
+
+  /** Lets a peer gossip the first transfers of a sender, and checks that they are pending. */
+  private void floods(FakePeer peer, int sender, int count) {
+    TransactionGossip.batches(LongStream.range(0, count).mapToObj(i -> pay(sender, i)).toList())
+        .forEach(batch -> gossips(peer, batch.transactions().toArray(SignedTransaction[]::new)));
+    assertThat(fate(pay(sender, count - 1))).isEqualTo("pending");
+  }
+
+  @Test
+  void aValidatorHasOneShareWithItsSentriesAndAClientEvictsFromIt() {
+    capacity = 8;
+    restartAfter(Duration.ZERO);
+    floods(validator(1, "first"), 1, 8);
+    gossips(validator(1, "fresh node key"), pay(2, 0));
+    gossips(
+        connect(
+            peer ->
+                PeerRoles.sentryOf(
+                    Actors.v(1), FakePeer.connection(peer, "sentry", PeerClass.PINNED))),
+        pay(2, 0));
+    assertThat(fate(pay(2, 0))).isEqualTo("none");
+
+    floods(validator(2, "honest"), 2, 1);
+    assertThat(post(pay(3, 0))).isEqualTo("accepted");
+    assertThat(List.of(fate(pay(1, 6)), fate(pay(1, 7)))).containsOnly("evicted");
+    pass(Duration.ZERO);
+    assertThat(trouble.now().passedOver())
+        .contains(new FullPool(8, new Share(Share.Kind.VALIDATOR, Actors.v(1)), 6, 3));
+    block(pay(1, 0));
+    pass(Duration.ZERO);
+    assertThat(trouble.now().passedOver()).isEmpty();
+  }
+
+  @Test
+  void aBlockThatIsWellFilledForItsVotedLimitDoesNotPassOverTheMempool() {
+    capacity = 450;
+    restartAfter(Duration.ZERO);
+    floods(validator(1, "first"), 1, capacity);
+    SignedTransaction[] included =
+        LongStream.range(0, 44).mapToObj(i -> pay(2, i)).toArray(SignedTransaction[]::new);
+    chains.alphaBlock(included);
+    BlockContext next = chains.alpha.next(Optional.empty());
+    ChainParameters small =
+        Records.with(next.parameters(), "maxBlockBytes", ChainParameters.MIN_BLOCK_BYTES);
+
+    mempool.tell(
+        new Mempool.Advanced(
+            chains.alpha.state(), Records.with(next, "parameters", small), List.of(included)));
+    pass(Duration.ZERO);
+
+    assertThat(trouble.now().passedOver()).isEmpty();
+  }
+
+  @Test
+  void aTransferThatAPeerDeliveredFirstIsNotEvictedOnceAClientHasSentIt() {
+    capacity = 8;
+    restartAfter(Duration.ZERO);
+    floods(validator(1, "first"), 1, 8);
+    assertThat(post(pay(1, 2))).isEqualTo("accepted");
+    assertThat(post(pay(2, 0))).isEqualTo("accepted");
+    assertThat(post(pay(1, 3))).as("the clients' half is full").isEqualTo("mempool-full");
+    floods(peer("second", PeerClass.UNTRUSTED), 3, 2);
+    assertThat(List.of(fate(pay(1, 2)), fate(pay(1, 5)))).containsExactly("pending", "evicted");
+  }
+
+  /** The validator's mempool is full. New transfers would take each place that becomes free. */
+  @Test
+  void laterTransfersAreNotPassedOnWhileAnOldOneWaits() {
+    FakePeer validator = peer("validator", PeerClass.MEMBER);
+    post(pay(2, 0));
+    assertThat(reads(validator)).containsExactly(pay(2, 0));
+    pass(Duration.ofSeconds(61));
+    assertThat(reads(validator)).containsExactly(pay(2, 0));
+
+    assertThat(post(pay(3, 0))).isEqualTo("accepted");
+    pass(PAUSE);
+    assertThat(reads(validator)).containsExactly(pay(2, 0));
+
+    block(pay(2, 0));
+    pass(Duration.ZERO);
+    assertThat(reads(validator)).containsExactly(pay(3, 0));
+  }
+
+  /**
+   * This node has nobody to whom it could pass the peer's transfer, so it waits until it expires.
+   */
+  @Test
+  void aPeersTransferThatIsStuckHoldsBackNoClient() {
+    FakePeer sentry = peer("sentry", PeerClass.PINNED);
+    gossips(sentry, pay(2, 0));
+    pass(Duration.ofSeconds(61));
+    assertThat(fate(pay(2, 0))).isEqualTo("pending");
+
+    post(pay(3, 0));
+    assertThat(reads(sentry)).containsExactly(pay(3, 0));
+  }
+
+  /** The next observer may hold a rival from a dishonest member, which nobody ever proposes. */
+  @Test
+  void aClientsTransferThatIsStuckHoldsBackOthersOnlyForAMinute() {
+    post(pay(2, 0));
+    assertPassesOnAfter(Duration.ofSeconds(120), pay(2, 0));
+  }
+
+  @Test
+  void aLongQueueThatAdvancesHoldsBackNoClient() {
+    post(pay(2, 0));
+    post(pay(2, 1));
+    pass(Duration.ofSeconds(50));
+    block(pay(2, 0));
+    assertPassesOnAfter(Duration.ofSeconds(50), pay(2, 1));
+  }
+
+  /** Validators refuse it, and an idle chain may take minutes to reach its last valid height. */
+  @Test
+  void aTransferThatExpiresTooSoonHoldsBackNoClient() {
+    Payload soon =
+        Records.with(
+            new Payload.TransferPublic(Actors.v(4), 1),
+            "lastValidHeight",
+            chains.alpha.height() + 3);
+    SignedTransaction stuck = TestChains.sign(chains.alpha.chain(), Actors.pair(2), 0, soon);
+    assertThat(post(stuck)).isEqualTo("accepted");
+    block();
+    assertPassesOnAfter(Duration.ofSeconds(61), stuck);
+  }
+
+  private void assertPassesOnAfter(Duration time, SignedTransaction waiting) {
+    pass(time);
+    FakePeer validator = peer("validator", PeerClass.MEMBER);
+    assertThat(reads(validator)).containsExactly(waiting);
+    post(pay(3, 0));
+    assertThat(reads(validator)).containsExactly(pay(3, 0));
+  }
+
+  /** An observer never passes on a member's transfers, so these would never pay or leave. */
+  @Test
+  void aRefusedRequestTakesNothingFromTheClientsQuota() {
+    capacity = 8;
+    restartAfter(Duration.ZERO);
+    floods(validator(1, "first"), 1, 5);
+    assertThat(post(pay(1, 4))).isEqualTo("mempool-full");
+    assertThat(post(pay(1, 5))).isEqualTo("mempool-full");
+
+    assertThat(LongStream.range(0, 4).mapToObj(i -> post(pay(2, i)))).containsOnly("accepted");
+  }
+
+  @Test
+  void aValidatorsTransfersAreNoCongestion() {
+    floods(validator(1, "flooding"), 1, Congestion.CONGESTED);
+    post(pay(2, 0));
+    pass(PAUSE);
+    assertThat(post(pay(2, 1))).isEqualTo("accepted");
+  }
+
+  @Test
+  void noBlockIsOverdueUnlessAClientWaitsForIt() {
+    floods(peer("flooding", PeerClass.UNTRUSTED), 1, Congestion.CONGESTED);
+    pass(PAUSE);
+    assertThat(List.of(post(pay(2, 0)), post(pay(2, 1)))).containsOnly("accepted");
+  }
+
+  @Test
+  void aValidatorsTransfersDoNotDelayTheOffersOfClients() {
+    FakePeer flooding = validator(1, "flooding");
+    List.of(1, 2, 3).forEach(sender -> floods(flooding, sender, 100));
+    post(pay(4, 0));
+    assertThat(reads(flooding)).containsExactly(pay(4, 0));
+    pass(PAUSE);
+    assertThat(reads(flooding)).containsExactly(pay(4, 0));
+  }
+
+  @Test
+  void aShareWhoseTransfersWentUnpaidIsPassedOnOnlyWithTheOffers() {
+    FakePeer edge = peer("edge", PeerClass.UNTRUSTED);
+    List.of(1, 2).forEach(sender -> floods(edge, sender, UnpaidGossip.BURST / 2 + 1));
+    block(pay(1, 0, 999), pay(2, 0, 999));
+    FakePeer next = peer("next", PeerClass.PINNED);
+
+    floods(peer("fresh node key", PeerClass.UNTRUSTED), 3, 1);
+    post(pay(4, 0));
+    assertThat(reads(next)).containsExactly(pay(4, 0));
+    pass(UnpaidGossip.MAX_DEBT);
+    assertThat(reads(next)).contains(pay(3, 0));
+    block(pay(3, 0), pay(4, 0));
+    gossips(edge, pay(3, 1));
+    assertThat(reads(next)).containsExactly(pay(3, 1));
+  }
+
+  @Test
+  void aValidatorGetsNoFurtherBacklogByReconnecting() {
+    post(pay(2, 0));
+    FakePeer first = validator(1, "first");
+    assertThat(reads(first)).containsExactly(pay(2, 0));
+    first.hangsUp();
+    validator(1, "second").hearsNothing();
+  }
+}

@@ -1,0 +1,43 @@
+package org.alphadelta.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.TestInbox;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.alphadelta.Records;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.health.Facts;
+import org.alphadelta.health.SampleFacts;
+import org.alphadelta.runtime.Pairs;
+import org.alphadelta.store.disk.FileDisk;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ConditionWatchTest {
+  @Test
+  void showsAConditionButHoldsItsEventBackWhileTheJournalCannotBeWritten(@TempDir Path home) {
+    NodeSetup setup =
+        SteeredNode.setup(
+            home,
+            Pairs.first(NetworkId.TESTNET, Actors.committee(1, 0)),
+            new FileDisk(),
+            (notifications, environment) -> Optional.empty(),
+            network -> {},
+            stop -> {});
+    TestInbox<NodeJournal.Command> journal = TestInbox.create();
+    ConditionWatch watch = new ConditionWatch(setup, journal.getRef(), new NodeFeed());
+    Facts low = SampleFacts.disk(500);
+    Facts lostDatabase = SampleFacts.causing(ConditionCode.DATABASE_TROUBLE);
+
+    assertThat(watch.update(SampleFacts.disk(1), ValidatorNames.NONE)).isNotEmpty();
+    assertThat(watch.update(Records.with(low, "seat", lostDatabase.seat()), ValidatorNames.NONE))
+        .isNotEmpty();
+    assertThat(journal.hasMessages()).isFalse();
+    watch.update(low, ValidatorNames.NONE);
+    assertThat(journal.getAllReceived()).hasSize(1);
+  }
+}

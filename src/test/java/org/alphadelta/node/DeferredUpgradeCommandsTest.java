@@ -1,0 +1,59 @@
+package org.alphadelta.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.runtime.Pairs;
+import org.alphadelta.runtime.UpgradeProtocol;
+import org.junit.jupiter.api.Test;
+
+class DeferredUpgradeCommandsTest {
+  private static final GenesisPair PAIR = Pairs.testnet(4);
+
+  private final DeferredUpgradeCommands early = new DeferredUpgradeCommands();
+
+  @Test
+  void releasesDeferredCommandsOnceAndInOrder() {
+    UpgradeProtocol.Notification first = new UpgradeProtocol.StartAlpha(PAIR, Optional.empty());
+    UpgradeProtocol.Notification second = new UpgradeProtocol.StartDelta(PAIR.id());
+    early.keep(first);
+    early.keep(second);
+    assertThat(early.take()).containsExactly(first, second);
+    assertThat(early.take()).isEmpty();
+  }
+
+  /** Otherwise a validator could sign for two networks at once. */
+  @Test
+  void defersNewPairsAndHandoverUntilTheTerminalMarkIsDurable() {
+    List<UpgradeProtocol.Notification> orders =
+        List.of(
+            new UpgradeProtocol.StartAlpha(PAIR, Optional.empty()),
+            new UpgradeProtocol.StartDelta(PAIR.id()),
+            new UpgradeProtocol.HandOver(PAIR.alpha().hash()));
+    assertThat(orders).noneMatch(order -> early.waits(order, true));
+    early.leaves(PAIR.id());
+    assertThat(orders).allMatch(order -> early.waits(order, true));
+    assertThat(early.waits(new UpgradeProtocol.RetireSource(PAIR.id(), 9), true)).isFalse();
+    early.marked(PAIR.id());
+    assertThat(orders).noneMatch(order -> early.waits(order, true));
+  }
+
+  @Test
+  void throwsInsteadOfDroppingACommandAboveTheLimit() {
+    List<UpgradeProtocol.Notification> kept = new ArrayList<>();
+    for (int i = 0; i < DeferredUpgradeCommands.MAX_WAITING; i++) {
+      kept.add(new UpgradeProtocol.HandOver(Sha256.plain(Bytes.utf8("proposal " + i))));
+      early.keep(kept.getLast());
+      early.keep(kept.getLast()); // only repeated
+    }
+    assertThatThrownBy(() -> early.keep(new UpgradeProtocol.StartDelta(PAIR.id())))
+        .isInstanceOf(IllegalStateException.class);
+    assertThat(early.take()).isEqualTo(kept);
+  }
+}

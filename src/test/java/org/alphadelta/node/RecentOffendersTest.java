@@ -1,0 +1,64 @@
+package org.alphadelta.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.chain.EvidenceKeeper;
+import org.alphadelta.consensus.message.Evidence;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.node.NodePort.Offence;
+import org.alphadelta.runtime.Pairs;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.wire.Samples;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RecentOffendersTest {
+  private long millis;
+
+  @Test
+  void aFormerHolderKeepsTheEvidenceForItsAlarm(@TempDir Path home) {
+    StatusBoard board =
+        new StatusBoard(
+            SteeredNode.setup(
+                home,
+                Pairs.testnet(1),
+                new FileDisk(),
+                (node, environment) -> Optional.empty(),
+                network -> {},
+                stop -> {}));
+    var none = new EvidenceKeeper.Notification(ChainKind.ALPHA, List.of());
+    board.kept(none);
+    board.kept(
+        new EvidenceKeeper.Notification(
+            ChainKind.ALPHA, List.of(new Samples(1).of(Evidence.DoubleVote.class))));
+
+    board.newTerm(Optional.empty());
+    board.kept(none);
+
+    assertThat(board.offences()).hasSize(1);
+  }
+
+  @Test
+  void onlyEvidenceOfThisRunAndOfTheLastDayCounts() {
+    Samples samples = new Samples(1);
+    Offence old = new Offence.OnChain(ChainKind.ALPHA, samples.of(Evidence.DoubleVote.class));
+    Offence fresh = new Offence.OnChain(ChainKind.ALPHA, samples.of(Evidence.DoubleVote.class));
+    RecentOffenders offenders = new RecentOffenders(() -> millis * 1_000_000);
+
+    offenders.kept("alpha", List.of(old));
+    assertThat(offenders.now()).isEmpty();
+    offenders.kept("alpha", List.of(old, fresh));
+    assertThat(offenders.now()).containsExactly(fresh.offender());
+    millis += RecentOffenders.RECENT.toMillis() + 1;
+    assertThat(offenders.now()).isEmpty();
+
+    offenders.expectReplay("alpha");
+    offenders.kept(
+        "alpha",
+        List.of(new Offence.OnChain(ChainKind.ALPHA, samples.of(Evidence.DoubleVote.class))));
+    assertThat(offenders.now()).isEmpty();
+  }
+}

@@ -1,0 +1,97 @@
+package org.alphadelta.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.bootstrap.GenesisFetcher;
+import org.alphadelta.bootstrap.GenesisSource;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.runtime.Pairs;
+import org.junit.jupiter.api.Test;
+
+/** Uses three successive pairs and a fourth pair that is only prepared. */
+class StartGateTest {
+  private static final GenesisPair FIRST = Pairs.testnet(4);
+  private static final GenesisPair SECOND = Pairs.successor(FIRST, 4, 1000);
+  private static final GenesisPair THIRD = Pairs.successor(SECOND, 4, 1000);
+  private static final GenesisPair PREPARED = Pairs.successor(THIRD, 4, 1000);
+  private static final GenesisFetcher.Verified VERIFIED =
+      new GenesisFetcher.Verified(FIRST, Pairs.attestations(FIRST, 1, 3), GenesisSource.PEERS);
+  private static final StartGate RECOVERED =
+      StartGate.closed(true)
+          .governorRecovered()
+          .ratifierRecovered()
+          .upgradeRecovered(Optional.empty());
+
+  @Test
+  void opensOnceAllActorsHaveRecovered() {
+    StartGate gate = StartGate.closed(true);
+    assertThat(gate.isOpen()).isFalse();
+    gate = gate.genesisVerified(VERIFIED);
+    assertThat(gate.isOpen()).isFalse();
+    gate = gate.governorRecovered();
+    assertThat(gate.isOpen()).isFalse();
+    gate = gate.ratifierRecovered();
+    assertThat(gate.isOpen()).isFalse();
+    assertThat(gate.upgradeRecovered(Optional.empty()).isOpen()).isTrue();
+  }
+
+  @Test
+  void aBuildWithoutUpgradesDoesNotWaitForThem() {
+    assertThat(
+            StartGate.closed(false)
+                .governorRecovered()
+                .ratifierRecovered()
+                .genesisVerified(VERIFIED)
+                .isOpen())
+        .isTrue();
+  }
+
+  @Test
+  void withoutAnUpgradeRunsTheVerifiedGenesis() {
+    assertThat(RECOVERED.isOpen()).isFalse();
+    StartGate gate = RECOVERED.genesisVerified(VERIFIED);
+    assertThat(gate.start(List.of())).isEqualTo(new StartGate.Start(FIRST, List.of(), false));
+    assertThat(gate.attestations(FIRST.id())).isEqualTo(Pairs.attestations(FIRST, 1, 3));
+    assertThat(gate.attestations(SECOND.id())).isEmpty();
+  }
+
+  @Test
+  void upgradedPairTakesPrecedenceOverTheVerifiedGenesis() {
+    StartGate gate = RECOVERED.upgradeRecovered(Optional.of(THIRD.id()));
+    assertThat(gate.isOpen()).isTrue();
+    List<GenesisPair> home = List.of(PREPARED, FIRST, THIRD, SECOND);
+    StartGate.Start start = new StartGate.Start(THIRD, List.of(SECOND, FIRST), true);
+    assertThat(gate.start(home)).isEqualTo(start);
+    assertThat(gate.genesisVerified(VERIFIED).start(home)).isEqualTo(start);
+  }
+
+  @Test
+  void aPointerStaysOnlyWhereAnUpgradeHasMovedItAhead() {
+    StartGate.Start start = new StartGate.Start(THIRD, List.of(), false);
+
+    assertThat(start.keepsPointer(PREPARED.id(), true)).isTrue();
+    assertThat(start.keepsPointer(PREPARED.id(), false)).isFalse();
+    assertThat(start.keepsPointer(FIRST.id(), true)).as("before a gap").isFalse();
+  }
+
+  @Test
+  void predecessorsEndAtTheFirstMissingPair() {
+    assertThat(
+            RECOVERED
+                .upgradeRecovered(Optional.of(THIRD.id()))
+                .start(List.of(THIRD, FIRST))
+                .predecessors())
+        .isEmpty();
+  }
+
+  @Test
+  void throwsIfThePairToRunIsNotInTheHome() {
+    StartGate gate = RECOVERED.upgradeRecovered(Optional.of(SECOND.id())).genesisVerified(VERIFIED);
+    assertThatThrownBy(() -> gate.start(List.of(FIRST)))
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessageContaining(SECOND.id().toString());
+  }
+}

@@ -1,0 +1,256 @@
+package org.alphadelta.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import akka.actor.ActorRef;
+import akka.actor.PoisonPill;
+import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.persistence.typed.internal.JournalFailureException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.alphadelta.cluster.SeatLost;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.UnsafeState;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.harness.InterceptedDisk;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
+import org.alphadelta.runtime.ActorSystemRun;
+import org.alphadelta.runtime.CommandResult;
+import org.alphadelta.runtime.Pairs;
+import org.alphadelta.runtime.Stop;
+import org.alphadelta.runtime.UpgradeProtocol;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.genesis.CachedGenesis;
+import org.alphadelta.store.genesis.GenesisCache;
+import org.alphadelta.store.signing.FileConsensusLog;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the exit code and reason with which a node stops after a failure. */
+class StopTest {
+  private static final int FAILURE = 1;
+  private static final int SAFETY_STOP = 10;
+
+  @TempDir private Path directory;
+
+  private static Stop opening(Path log) {
+    try {
+      FileConsensusLog.open(new FileDisk(), log).close();
+    } catch (IOException e) {
+      return Stop.of(
+          "pair", new RuntimeException("exception during creation", new UncheckedIOException(e)));
+    }
+    throw new AssertionError(log + " was opened");
+  }
+
+  @Test
+  void aLogThatCannotBeOpenedIsASafetyStopThatNamesIt() throws IOException {
+    Path dangling = directory.resolve("dangling.log");
+    Files.createSymbolicLink(dangling, directory.resolve("nowhere"));
+    Path folder = Files.createDirectory(directory.resolve("folder.log"));
+    assertThat(opening(dangling))
+        .isEqualTo(new Stop(SAFETY_STOP, "pair: open " + dangling + ": no such file"));
+    assertThat(opening(folder))
+        .isEqualTo(new Stop(SAFETY_STOP, "pair: open " + folder + ": Is a directory"));
+  }
+
+  @Test
+  void programmingErrorExitsWithFailure() {
+    assertThat(Stop.of("pair", new IllegalArgumentException("x")).exitCode()).isEqualTo(FAILURE);
+  }
+
+  @Test
+  void onlyOurOwnBrokenInvariantsAreSafetyStops() {
+    assertThat(Stop.of("pair", new IllegalStateException("Queue full")).exitCode())
+        .isEqualTo(FAILURE);
+    assertThat(Stop.of("pair", new IllegalStateException("wrapped", new UnsafeState("x"))))
+        .isEqualTo(new Stop(SAFETY_STOP, "pair: x"));
+  }
+
+  @Test
+  void aLostSeatExplainsTheFailuresThatItCauses() {
+    SeatLost lost = new SeatLost("m2 holds it");
+    assertThat(
+            List.of(
+                lost,
+                new UnsafeState("x", lost),
+                new DiskFailure("write", directory, new IOException(lost)),
+                new JournalFailureException("x", lost)))
+        .allSatisfy(
+            failure ->
+                assertThat(Stop.of("pair", failure))
+                    .isEqualTo(new Stop(ExitCode.UNREACHABLE, "pair: " + lost.getMessage())));
+  }
+
+  /** Only the root actor writes the current-chain pointer. */
+  @Test
+  void diskFailureInTheRootActorStopsTheNode() throws IOException {
+    Stop why = stopOf(InterceptedDisk.of(new FileDisk(), StopTest::failAtThePointer), kit -> {});
+
+    assertThat(why.exitCode()).isEqualTo(SAFETY_STOP);
+    assertThat(why.reason()).startsWith("node: ").contains("no permission");
+  }
+
+  @Test
+  void droppedChainsCannotBecomeCurrentAgain() throws IOException {
+    GenesisPair pair = Pairs.testnet(1);
+    SteeredNode.prepare(directory, pair);
+    drop(pair);
+    cache(pair);
+
+    assertThat(stopOf(new FileDisk(), kit -> {}).exitCode()).isEqualTo(ExitCode.USAGE);
+  }
+
+  @Test
+  void aFormerValidatorMayDropTheChainsOfItsLastOwnUpgrade() throws IOException {
+    GenesisPair own = Pairs.testnet(1);
+    GenesisPair followed = Pairs.successor(own, 1, 1000);
+    for (GenesisPair pair : List.of(own, followed)) {
+      SteeredNode.prepare(directory, pair);
+    }
+    drop(own);
+    cache(followed);
+    CompletableFuture<NetworkId> runs = new CompletableFuture<>();
+    ActorTestKit kit = ActorSystemRun.inRealTime(directory);
+    try {
+      kit.spawn(
+          Node.create(
+              SteeredNode.setup(
+                  directory,
+                  followed,
+                  new FileDisk(),
+                  (notifications, environment) -> {
+                    notifications.tell(new UpgradeProtocol.Recovered(Optional.of(own.id())));
+                    return Optional.of(Behaviors.ignore());
+                  },
+                  runs::complete,
+                  stop -> runs.completeExceptionally(new AssertionError(stop.reason())))));
+
+      assertThat(runs).succeedsWithin(ActorSystemRun.PATIENCE);
+    } finally {
+      kit.shutdownTestKit();
+    }
+  }
+
+  @Test
+  void aStartingNodeDoesNotCallItsOwnChainWrong() {
+    GenesisPair pair = Pairs.testnet(1);
+    var transfer =
+        new Transaction(
+            pair.id().chain(ChainKind.ALPHA),
+            SteeredNode.SELF.publicKey(),
+            0,
+            new Payload.TransferPublic(Actors.v(2), 1));
+    ActorTestKit kit = ActorSystemRun.inRealTime(directory);
+    try {
+      TestProbe<CommandResult> client = kit.createTestProbe();
+      NodeSetup setup =
+          SteeredNode.setup(
+              directory,
+              pair,
+              new FileDisk(),
+              (node, environment) -> Optional.empty(),
+              runs -> {},
+              stop -> {});
+      kit.spawn(Node.create(setup))
+          .tell(
+              new Node.Asked(
+                  new NodeQueries.Broadcast(
+                      SignedTransaction.sign(transfer, SteeredNode.SELF), true, client.getRef())));
+      assertThat(
+              client
+                  .expectMessageClass(CommandResult.Refused.class, ActorSystemRun.PATIENCE)
+                  .code())
+          .isEqualTo("not-ready");
+    } finally {
+      kit.shutdownTestKit();
+    }
+  }
+
+  private void drop(GenesisPair pair) {
+    new ChainDirectory(new FileDisk(), new HomeLayout(directory), pair.id()).markDropped();
+  }
+
+  private void cache(GenesisPair pair) {
+    new GenesisCache(new FileDisk(), new HomeLayout(directory), any -> Optional.empty())
+        .write(new CachedGenesis(pair, List.of()));
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"genesis-store/server", "genesis-store/state-fetcher", "certificate-assembler"})
+  void stopsWhenAChildActorTerminates(String part) throws IOException {
+    Stop why =
+        stopOf(
+            new FileDisk(),
+            kit ->
+                kit.system()
+                    .classicSystem()
+                    .actorSelection("/system/*/node/" + part)
+                    .tell(PoisonPill.getInstance(), ActorRef.noSender()));
+
+    assertThat(why.exitCode()).isEqualTo(FAILURE);
+    assertThat(why.reason()).contains(part);
+  }
+
+  /** Repeats {@code harm} until the node stops, and returns the reason. */
+  private Stop stopOf(Disk disk, Consumer<ActorTestKit> harm) throws IOException {
+    GenesisPair pair = Pairs.testnet(1);
+    SteeredNode.prepare(directory, pair);
+    CompletableFuture<Stop> stop = new CompletableFuture<>();
+    ActorTestKit kit = ActorSystemRun.inRealTime(directory);
+    try {
+      kit.spawn(
+          Node.create(
+              SteeredNode.setup(
+                  directory,
+                  pair,
+                  disk,
+                  (notifications, environment) -> {
+                    notifications.tell(new UpgradeProtocol.Recovered(Optional.of(pair.id())));
+                    return Optional.of(Behaviors.ignore());
+                  },
+                  running -> {},
+                  stop::complete)),
+          "node");
+      await()
+          .atMost(ActorSystemRun.PATIENCE)
+          .until(
+              () -> {
+                harm.accept(kit);
+                return stop.isDone();
+              });
+      return stop.join();
+    } finally {
+      kit.shutdownTestKit();
+    }
+  }
+
+  private static void failAtThePointer(String operation, Path file) {
+    if (!operation.equals("exists") && file.getFileName().toString().startsWith("current.")) {
+      throw new DiskFailure(operation, file, "no permission");
+    }
+  }
+}

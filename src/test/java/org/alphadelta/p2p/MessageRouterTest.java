@@ -1,0 +1,149 @@
+package org.alphadelta.p2p;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.TestInbox;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.runtime.FakePeer;
+import org.alphadelta.wire.Destination;
+import org.alphadelta.wire.FrameKind;
+import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.PeerClass;
+import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.StateMessage;
+import org.junit.jupiter.api.Test;
+
+class MessageRouterTest {
+  private static final PeerMessage ALPHA = new PeerMessage.BlocksRequest(ChainKind.ALPHA, 1, 1);
+  private static final int BYTES = 10;
+  private static final PeerMessage DELTA = new PeerMessage.BlocksRequest(ChainKind.DELTA, 1, 1);
+
+  private final PeerConnection connection =
+      FakePeer.connection(TestInbox.<Peer.Command>create().getRef(), "peer", PeerClass.UNTRUSTED);
+  private final TestInbox<PeerConnection.Event> alpha = TestInbox.create("alpha");
+  private final TestInbox<PeerConnection.Event> delta = TestInbox.create("delta");
+  private final TestInbox<PeerConnection.Event> mempool = TestInbox.create("mempool");
+  private final TestInbox<PeerConnection.Event> search = TestInbox.create("search");
+  private final TestInbox<PeerConnection.Event> store = TestInbox.create("genesis-store");
+  private final SmallBudget budget = new SmallBudget(FrameKind.BLOCKS_RESPONSE.cap() + 10);
+  private final ReadGate gate = new ReadGate(budget.holder);
+  private int found;
+
+  private final MessageRouter router = new MessageRouter(budget.holder, () -> found++, gate);
+  private long last;
+
+  private static Recipient<?> recipient(
+      Destination destination, TestInbox<PeerConnection.Event> inbox) {
+    return Recipient.of(destination, inbox.getRef(), event -> event);
+  }
+
+  private void open() {
+    router.open(
+        List.of(
+            Recipient.of(Destination.BLOCK_SERVER, ChainKind.ALPHA, alpha.getRef(), event -> event),
+            Recipient.of(Destination.BLOCK_SERVER, ChainKind.DELTA, delta.getRef(), event -> event),
+            Recipient.of(Destination.MEMPOOL, ChainKind.ALPHA, mempool.getRef(), event -> event),
+            recipient(Destination.GENESIS_SEARCH, search),
+            recipient(Destination.GENESIS_STORE, store)));
+  }
+
+  private PeerConnection.Received said(PeerMessage message) {
+    router.route(connection, arrived(message));
+    return received(message);
+  }
+
+  /** Returns the message as its next recipient receives it. */
+  private PeerConnection.Received received(PeerMessage message) {
+    return new PeerConnection.Received(connection, message, ++last, BYTES);
+  }
+
+  private static MessageRouter.Arrived arrived(PeerMessage message) {
+    return new MessageRouter.Arrived(message, BYTES, Optional.empty());
+  }
+
+  @Test
+  void nothingIsReceivedBeforeTheRecipientsAreKnown() {
+    assertThat(router.isReady()).isFalse();
+    open();
+    assertThat(router.isReady()).isTrue();
+  }
+
+  @Test
+  void requestWaitsForMemoryForItsResponse() {
+    open();
+    alpha.expectMessage(said(ALPHA));
+    router.route(connection, arrived(DELTA));
+    assertThat(delta.hasMessages()).isFalse();
+    assertThat(found).isZero();
+    gate.answered(FrameKind.BLOCKS_REQUEST);
+    assertThat(found).isOne();
+    router.routeWaiting(connection);
+    delta.expectMessage(received(DELTA));
+  }
+
+  @Test
+  void requestTakesNoMemoryWhileThePreviousResponseIsUnread() {
+    open();
+    store.expectMessage(said(new GenesisMessage.AttestationsRequest(NetworkId.TESTNET, 0)));
+    Hash part = Sha256.plain(Bytes.EMPTY);
+    PeerMessage chunk = new StateMessage.ChunkRequest(part, part);
+    router.route(connection, arrived(chunk));
+    assertThat(store.hasMessages()).isFalse();
+    assertThat(budget.leased()).isZero();
+    gate.handled(1);
+    router.routeWaiting(connection);
+    store.expectMessage(received(chunk));
+    assertThat(budget.leased()).isPositive();
+  }
+
+  @Test
+  void votesOvertakeWaitingRequestsAndTooManyRequestsPauseReading() {
+    open();
+    for (int i = 0; i <= MessageRouter.MAX_WAITING; i++) {
+      assertThat(router.isReady()).isTrue();
+      router.route(connection, arrived(ALPHA));
+    }
+    assertThat(router.isReady()).isFalse();
+    router.route(connection, arrived(new PeerMessage.TransactionGossip(List.of())));
+    assertThat(mempool.hasMessages()).isTrue();
+    router.dropWaiting();
+    gate.answered(FrameKind.BLOCKS_REQUEST);
+    assertThat(budget.leased()).isZero();
+  }
+
+  @Test
+  void routesAChainMessageOnlyToItsChain() {
+    open();
+    delta.expectMessage(said(DELTA));
+    assertThat(alpha.hasMessages()).isFalse();
+  }
+
+  @Test
+  void transactionsNameNoChainAndGoToEveryMempool() {
+    open();
+    mempool.expectMessage(said(new PeerMessage.TransactionGossip(List.of())));
+    assertThat(alpha.hasMessages() || delta.hasMessages() || store.hasMessages()).isFalse();
+  }
+
+  @Test
+  void routesAttestationsToTheStoreAndTheSearch() {
+    open();
+    PeerConnection.Received attestations = said(new GenesisMessage.Attestations(List.of()));
+    search.expectMessage(attestations);
+    store.expectMessage(received(attestations.message()));
+  }
+
+  @Test
+  void dropsMessagesWithoutARecipient() {
+    router.open(List.of(recipient(Destination.GENESIS_STORE, store)));
+    said(ALPHA);
+    assertThat(store.hasMessages()).isFalse();
+    assertThat(budget.leased()).isZero();
+  }
+}

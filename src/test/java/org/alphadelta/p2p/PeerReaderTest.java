@@ -1,0 +1,104 @@
+package org.alphadelta.p2p;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.TestInbox;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Cid;
+import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.p2p.budget.AddressRange;
+import org.alphadelta.p2p.budget.CostOwner;
+import org.alphadelta.p2p.budget.WorkBudget;
+import org.alphadelta.p2p.socket.SharedFrame;
+import org.alphadelta.wire.FrameKind;
+import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.HandshakeMessage;
+import org.alphadelta.wire.PeerMessage;
+import org.junit.jupiter.api.Test;
+
+class PeerReaderTest {
+  private final List<Duration> pauses = new ArrayList<>();
+
+  private final SmallBudget budget = new SmallBudget(1 << 30);
+  private final WorkBudget work = new WorkBudget();
+  private final PeerReader reader = connection();
+
+  /** Returns another connection of the same untrusted peer. */
+  private PeerReader connection() {
+    return new PeerReader(
+        new RemotePeer(
+            new ConnectionOrigin.Listened(
+                "a stranger", AddressRange.of(InetAddress.getLoopbackAddress())),
+            TestInbox.<Peer.Command>create().getRef()),
+        new PeerReader.Connection() {
+          @Override
+          public void onFrame(FrameKind kind, int bytes) {}
+
+          @Override
+          public void onHandshake(HandshakeMessage message) {}
+
+          @Override
+          public void onControl(PeerMessage message) {}
+
+          @Override
+          public boolean isTaken(PeerConnection.Received received) {
+            return false;
+          }
+
+          @Override
+          public void pause(Duration pause) {
+            pauses.add(pause);
+          }
+
+          @Override
+          public void close(GoodbyeReason reason, String text) {}
+
+          @Override
+          public void offload(Supplier<Runnable> work) {}
+        },
+        new PeerReader.Budgets(budget.holder, work),
+        () -> 0,
+        () -> {});
+  }
+
+  @Test
+  void throttlesAnUntrustedPeerOnlyAfterALargeResponse() {
+    reader.sending(answer(100));
+    assertThat(pauses).isEmpty();
+    reader.sending(answer(GenesisParameters.MAX_FILE_BYTES));
+    assertThat(pauses)
+        .singleElement()
+        .satisfies(pause -> assertThat(pause).isGreaterThan(Duration.ofMillis(150)));
+  }
+
+  @Test
+  void aValidatorThatHasExhaustedItsSharePaysMore() {
+    reader.sending(answer(500_000));
+    assertThat(pauses).isEmpty();
+    budget.holder.belongTo(CostOwner.validator(Actors.v(1)));
+    budget.memory.exhaustedBy(CostOwner.validator(Actors.v(1)));
+    reader.sending(answer(500_000));
+    assertThat(pauses).hasSize(1);
+  }
+
+  @Test
+  void debtSurvivesAReconnection() {
+    connection().route(List.of());
+    assertThat(pauses).isEmpty();
+    reader.sending(answer(GenesisParameters.MAX_FILE_BYTES));
+    connection().route(List.of());
+    assertThat(pauses).hasSize(2);
+  }
+
+  private static SharedFrame answer(int bytes) {
+    Bytes content = Bytes.of(new byte[bytes]);
+    return new SharedFrame(new GenesisMessage.ParametersResponse(Cid.ofContent(content), content));
+  }
+}

@@ -1,0 +1,28 @@
+package org.alphadelta.p2p;
+
+import java.util.List;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.wire.PeerMessage.Recognition.Verdict;
+import org.alphadelta.wire.TunnelMessage;
+
+/** Gives a fake connection the standing that the peer actors would give it. */
+public final class PeerRoles {
+  private PeerRoles() {}
+
+  public static PeerConnection sentryOf(PublicKey member, PeerConnection peer) {
+    peer.standing().become(new PeerClassification.SentryRole(false, false, List.of(member)));
+    peer.standing()
+        .offers(
+            new TunnelMessage.Routes(List.of(member), List.of(), List.of(member), List.of()),
+            member);
+    return peer;
+  }
+
+  public static void makePrivate(PeerConnection peer) {
+    peer.standing().become(new PeerClassification.SentryRole(false, true, List.of()));
+  }
+
+  public static void says(Verdict verdict, PeerConnection peer) {
+    peer.standing().recognizes(verdict);
+  }
+}

@@ -1,0 +1,220 @@
+package org.alphadelta.p2p.mesh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.TestInbox;
+import akka.actor.typed.ActorRef;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.alphadelta.Records;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.p2p.Dialing;
+import org.alphadelta.p2p.HeapShare;
+import org.alphadelta.p2p.NoPeers;
+import org.alphadelta.p2p.Peer;
+import org.alphadelta.p2p.PeerClassification;
+import org.alphadelta.p2p.PeerConnection;
+import org.alphadelta.p2p.PeerSettings;
+import org.alphadelta.p2p.Recipient;
+import org.alphadelta.runtime.FakePeer;
+import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.runtime.Pairs;
+import org.alphadelta.wire.Destination;
+import org.alphadelta.wire.Endpoint;
+import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.wire.PeerClass;
+import org.alphadelta.wire.Scope;
+import org.alphadelta.wire.SignedEndpoint;
+import org.junit.jupiter.api.Test;
+
+/** Tests which of many addresses a node dials while it searches for a genesis. */
+class DialPlanTest {
+  private static final int PEERS = 100;
+
+  private final ServedPairs served = new ServedPairs(NetworkId.TESTNET);
+  private final Dialing dialing = new Dialing();
+
+  /** A plan and the address book that supplies its gossiped addresses. */
+  private record Planned(DialPlan plan, AddressBook book) {}
+
+  /** Returns a plan with this many configured peers. */
+  private Planned plan(int configured) {
+    Map<ListenAddress, Optional<PublicKey>> peers =
+        IntStream.rangeClosed(1, configured)
+            .mapToObj(port -> new ListenAddress("10.0.0.1", port))
+            .collect(Collectors.toMap(address -> address, address -> Optional.empty()));
+    PeerSettings none = NoPeers.settings(KeyPair.generate(new SecureRandom()));
+    PeerSettings roomy = Records.with(none, "memory", new HeapShare(1 << 30, 40, PEERS));
+    PeerSettings settings = Records.with(roomy, "peers", peers);
+    NodeEnvironment environment = Pairs.observer(Path.of("home"), Pairs.testnet(4));
+    served.search(
+        Optional.of(
+            Recipient.of(
+                Destination.GENESIS_SEARCH,
+                TestInbox.<PeerConnection.Event>create().getRef(),
+                event -> event)));
+    AddressBook book = new AddressBook(settings, environment, served);
+    return new Planned(new DialPlan(settings, environment, served, book, dialing), book);
+  }
+
+  @Test
+  void fewAreDialedAtOnceAndThoseThatFailedWaitForTheOthers() {
+    DialPlan plan = plan(PEERS).plan();
+    Set<Dialing.Attempt> dialed = new HashSet<>();
+    for (long now = 0; dialed.size() < PEERS; now += 10_000) {
+      List<Dialing.Attempt> due = plan.due(List.of(), now);
+      assertThat(due).hasSizeLessThanOrEqualTo(16);
+      if (dialed.size() + due.size() <= PEERS) {
+        assertThat(dialed).doesNotContainAnyElementsOf(due);
+      }
+      for (Dialing.Attempt attempt : due) {
+        ActorRef<Peer.Command> peer = TestInbox.<Peer.Command>create().getRef();
+        dialing.started(attempt, peer);
+        dialing.ended(peer);
+        dialing.failed(attempt, now);
+      }
+      dialed.addAll(due);
+    }
+  }
+
+  @Test
+  void aSearchNamesTheRunningNetworkIfThatIsLaterThanThePinnedOne() {
+    DialPlan plan = plan(1).plan();
+    GenesisPairId pinned = Pairs.testnet(4).id();
+
+    served.run(new GenesisPairId(NetworkId.DEVNET, 0, pinned.alpha(), pinned.delta()));
+    assertThat(plan.due(List.of(), 0))
+        .map(a -> a.wanted().network())
+        .containsExactly(NetworkId.TESTNET);
+
+    served.run(new GenesisPairId(NetworkId.MAINNET, 0, pinned.alpha(), pinned.delta()));
+    assertThat(plan.due(List.of(), 0))
+        .map(a -> a.wanted().network())
+        .containsExactly(NetworkId.MAINNET);
+  }
+
+  @Test
+  void aSentryWithoutChainsIsAlsoAskedForEarlierNetworks() {
+    DialPlan plan = plan(1).plan();
+    GenesisPairId pinned = Pairs.testnet(4).id();
+    served.run(new GenesisPairId(NetworkId.MAINNET, 0, pinned.alpha(), pinned.delta()));
+    ListenAddress sentry = new ListenAddress("10.0.0.1", 1);
+    ActorRef<Peer.Command> peer = TestInbox.<Peer.Command>create().getRef();
+
+    for (NetworkId network : List.of(NetworkId.MAINNET, NetworkId.TESTNET)) {
+      List<Dialing.Attempt> due = plan.toSentry(sentry, Optional.empty(), List.of(), 0);
+      assertThat(due).map(a -> a.wanted().network()).containsExactly(network);
+      dialing.started(due.getFirst(), peer);
+      assertThat(plan.toSentry(sentry, Optional.empty(), List.of(), 0)).isEmpty();
+      dialing.ended(peer);
+    }
+  }
+
+  @Test
+  void aSearchAlsoDialsAPeerThatHasDialedForItsOwnSearch() {
+    Planned planned = plan(1);
+    Dialing.Attempt attempt = planned.plan().due(List.of(), 0).getFirst();
+    planned.book().found(attempt.address(), Actors.v(9));
+    for (boolean inbound : List.of(true, false)) {
+      PeerConnection search =
+          new PeerConnection(
+              TestInbox.<Peer.Command>create().getRef(),
+              Actors.v(9),
+              attempt.wanted(),
+              Scope.BOOTSTRAP,
+              inbound,
+              "peer:1",
+              new PeerClassification(PeerClass.PINNED, List.of(), Optional.empty()));
+      assertThat(
+              planned.plan().due(List.of(new ConnectionSlots.Slot(search, Optional.empty(), 0)), 0))
+          .hasSize(inbound ? 1 : 0);
+    }
+  }
+
+  @Test
+  void aClosedPairIsDialedForUntilItsSuccessorRuns() {
+    DialPlan plan = plan(1).plan();
+    GenesisPair old = Pairs.testnet(4);
+    served.search(Optional.empty());
+    served.serve(new Peers.Serve(old.id(), Scope.READ_ONLY, false, old.committee(), List.of()));
+
+    served.run(old.id());
+    assertThat(plan.due(List.of(), 0)).hasSize(1);
+    served.run(Pairs.testnet(3).id());
+    assertThat(plan.due(List.of(), 0)).isEmpty();
+  }
+
+  @Test
+  void aNodeWhoseMembersHaveAllLeftDialsGossipedAddresses() {
+    Planned planned = plan(0);
+    GenesisPair old = Pairs.testnet(4);
+    served.search(Optional.empty());
+    served.serve(new Peers.Serve(old.id(), Scope.FULL, true, old.committee(), List.of()));
+    planned.book().learn(List.of(endpointOf(9)), "a", 0);
+    assertThat(planned.plan().due(List.of(), 0)).map(a -> a.address().port()).containsExactly(9);
+    planned.book().learn(List.of(endpointOf(1)), "a", 0);
+    assertThat(planned.plan().due(List.of(), 0)).map(a -> a.address().port()).containsExactly(1);
+  }
+
+  private static SignedEndpoint endpointOf(int validator) {
+    PublicKey key = Actors.v(validator);
+    ListenAddress address = new ListenAddress("10.0.0.2", validator);
+    return SignedEndpoint.sign(
+        new Endpoint(NetworkId.TESTNET, key, key, Optional.of(address), 1, List.of()),
+        Actors.pair(validator));
+  }
+
+  @Test
+  void dialsAtMostEightGossipedAddressesAtOnce() {
+    Planned planned = plan(0);
+    for (int i = 5; i <= 24; i++) {
+      KeyPair outsider = Actors.pair(i);
+      Endpoint gossiped =
+          new Endpoint(
+              NetworkId.TESTNET,
+              outsider.publicKey(),
+              outsider.publicKey(),
+              Optional.of(new ListenAddress("10.0.0.2", i)),
+              1,
+              List.of());
+      planned.book().learn(List.of(SignedEndpoint.sign(gossiped, outsider)), "a peer", 0);
+    }
+    List<Dialing.Attempt> due = planned.plan().due(List.of(), 0);
+    assertThat(due).hasSize(8);
+    ActorRef<Peer.Command> first = TestInbox.<Peer.Command>create("first").getRef();
+    due.forEach(one -> dialing.started(one, TestInbox.<Peer.Command>create().getRef()));
+    dialing.started(due.getFirst(), first);
+    assertThat(planned.plan().due(List.of(), 0)).isEmpty();
+    dialing.ended(first);
+    assertThat(planned.plan().due(List.of(), 0)).hasSize(1);
+  }
+
+  @Test
+  void connectionThatOpensBetweenTwoSearchesReachesTheSearch() {
+    ServedPairs pairs = new ServedPairs(NetworkId.TESTNET);
+    Recipient<?> search =
+        Recipient.of(
+            Destination.GENESIS_SEARCH,
+            TestInbox.<PeerConnection.Event>create().getRef(),
+            event -> event);
+    pairs.search(Optional.of(search));
+    pairs.search(Optional.empty());
+
+    PeerConnection late =
+        FakePeer.connection(TestInbox.<Peer.Command>create().getRef(), "late", PeerClass.PINNED);
+    assertThat(pairs.isSearching()).isFalse();
+    assertThat(pairs.recipients(late)).containsExactly(search);
+  }
+}

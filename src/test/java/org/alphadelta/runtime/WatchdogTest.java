@@ -1,0 +1,145 @@
+package org.alphadelta.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
+import akka.actor.typed.javadsl.Behaviors;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.Underway;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+
+@Isolated("another watchdog would poll the progress of the long work")
+class WatchdogTest {
+  private static final HomeLayout HOME = new HomeLayout(Path.of("/srv/node1"));
+
+  private final List<Underway> open = new ArrayList<>();
+  private final Watchdog watchdog = new Watchdog(HOME, () -> open);
+
+  /** Hides the operation from the nodes of other tests in this process. */
+  private void begin(Underway operation) {
+    operation.close();
+    open.add(operation);
+  }
+
+  private Optional<Hang.Level> after(int samples) {
+    for (int i = 0; i < samples; i++) {
+      watchdog.sample();
+    }
+    return watchdog.hang().map(Hang::level);
+  }
+
+  @Test
+  void namesTheDiskAndNotTheActorThatWaitsForIt() {
+    begin(Underway.actor("ledger-alpha"));
+    begin(Underway.disk(HOME.current()));
+    assertThat(after(5)).hasValue(Hang.Level.SLOW);
+    assertThat(watchdog.stuck()).isEmpty();
+    assertThat(after(1)).hasValue(Hang.Level.STUCK);
+    assertThat(after(54)).hasValue(Hang.Level.STUCK);
+    assertThat(after(1)).hasValue(Hang.Level.DEAD);
+    assertThat(watchdog.stuck().orElseThrow()).contains("chains/").doesNotContain("srv");
+    assertThat(watchdog.hang().filter(Hang::isDead)).isPresent();
+    open.clear();
+    assertThat(after(Watchdog.RECOVERY_SECONDS - 1)).isPresent();
+    assertThat(after(1)).isEmpty();
+  }
+
+  @Test
+  void anHourOfOperationsThatEndIsNoHang() {
+    for (int second = 0; second < 3_600; second += 2) {
+      open.clear();
+      begin(Underway.disk(HOME.current()));
+      begin(Underway.actor("ledger-alpha"));
+      assertThat(after(2)).isEmpty();
+    }
+  }
+
+  @Test
+  void theDatabaseExcusesActorsButNoDisk() {
+    begin(Underway.actor("consensus-alpha"));
+    begin(Underway.remote());
+    assertThat(after(3_600)).isEmpty();
+    assertThat(watchdog.busy()).isFalse();
+    begin(Underway.disk(HOME.current()));
+    assertThat(after(61)).hasValue(Hang.Level.DEAD);
+  }
+
+  @Test
+  void longWorkExcusesActorsOnlyWhileItsOwnThreadAdvances() throws InterruptedException {
+    begin(Underway.actor("consensus-alpha"));
+    try (Underway work = Underway.longWork("the copy")) {
+      open.add(work);
+      for (int minute = 0; minute < 60; minute++) {
+        Underway.disk(HOME.current()).close();
+        assertThat(after(Watchdog.WORK_STUCK_SECONDS)).isEmpty();
+      }
+      assertThat(watchdog.busy()).isTrue();
+      Thread.ofPlatform().start(Underway::progress).join();
+      assertThat(after(1)).hasValue(Hang.Level.STUCK);
+      assertThat(watchdog.stuck().orElseThrow()).contains("the copy");
+      assertThat(after(539)).hasValue(Hang.Level.STUCK);
+      assertThat(after(1)).hasValue(Hang.Level.DEAD);
+    }
+  }
+
+  @Test
+  void anActorThatCallsASlowDatabaseAgainAndAgainDoesNotHang() {
+    try (Underway message = Underway.message("consensus-alpha")) {
+      open.add(message);
+      for (int second = 0; second < Watchdog.DEAD_SECONDS; second++) {
+        Underway.remote().close();
+        assertThat(after(1)).isEmpty();
+      }
+      assertThat(after(Watchdog.PATIENT_SECONDS)).hasValue(Hang.Level.STUCK);
+    }
+  }
+
+  @Test
+  void aSlowDiskIsNamedBetweenItsCalls() {
+    begin(Underway.disk(HOME.current()));
+    assertThat(after(3)).hasValue(Hang.Level.SLOW);
+    open.clear();
+    assertThat(after(2)).hasValue(Hang.Level.SLOW);
+    assertThat(after(1)).isEmpty();
+  }
+
+  @Test
+  void longWorkExcusesNoDisk() {
+    begin(Underway.longWork("the copy"));
+    begin(Underway.disk(HOME.current()));
+    assertThat(after(61)).hasValue(Hang.Level.DEAD);
+  }
+
+  @Test
+  void aDatabaseThatRespondsExcusesNothing() {
+    begin(Underway.actor("consensus-alpha"));
+    for (int second = 0; second <= Watchdog.PATIENT_SECONDS; second++) {
+      assertThat(watchdog.stuck()).isEmpty();
+      begin(Underway.remote());
+      watchdog.sample();
+      open.removeLast();
+    }
+    assertThat(watchdog.stuck().orElseThrow()).contains("consensus-alpha");
+  }
+
+  @Test
+  void aMessageIsUnderwayWhileItsActorHandlesIt() {
+    BehaviorTestKit.create(
+            Watchdog.watched(
+                String.class,
+                "sample",
+                Behaviors.receiveMessage(
+                    message -> {
+                      open.addAll(Underway.all());
+                      return Behaviors.same();
+                    })))
+        .run("work");
+    assertThat(open).extracting(Underway::subject).contains("sample");
+    assertThat(Underway.all()).extracting(Underway::subject).doesNotContain("sample");
+  }
+}

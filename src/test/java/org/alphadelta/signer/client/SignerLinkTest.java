@@ -1,0 +1,195 @@
+package org.alphadelta.signer.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.RemoteSigner;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.SignerRefused;
+import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.crypto.NodeTls;
+import org.alphadelta.crypto.PublicKeyFile;
+import org.alphadelta.crypto.ValidatorKeyFiles;
+import org.alphadelta.harness.Waiting;
+import org.alphadelta.signer.SignerConnection;
+import org.alphadelta.signer.SignerFrame;
+import org.alphadelta.signer.SignerMessage;
+import org.alphadelta.store.disk.HomeLayout;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The test plays the signer, over real TLS. */
+class SignerLinkTest {
+  private static final Bytes MESSAGE = Bytes.utf8("message");
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  private final KeyPair linkKey = newKey();
+  private final KeyPair validator = newKey();
+  private HomeLayout home;
+  private SignerLink link;
+  private RemoteSigner remote;
+  private int port;
+
+  private static KeyPair newKey() {
+    return KeyPair.generate(new SecureRandom());
+  }
+
+  @BeforeEach
+  void listen(@TempDir Path directory) throws IOException {
+    home = new HomeLayout(directory);
+    Files.createDirectories(home.signing());
+    Files.createDirectories(directory.resolve("keys"));
+    link =
+        new SignerLink(
+            home, List.of(validator.publicKey()), NodeTls.of(newKey()), linkKey.publicKey());
+    port = link.open(new InetSocketAddress("127.0.0.1", 0));
+    remote = (RemoteSigner) link.keys().current();
+  }
+
+  @AfterEach
+  void close() {
+    link.close();
+  }
+
+  private SignerConnection hello(PublicKey... keys) throws IOException {
+    Socket plain = new Socket("127.0.0.1", port);
+    SignerConnection signer = new SignerConnection(NodeTls.of(linkKey).clientSocket(plain), plain);
+    signer.write(new SignerFrame(0, new SignerMessage.Hello(SignerMessage.VERSION, List.of(keys))));
+    return signer;
+  }
+
+  private static SignerFrame next(SignerConnection signer, Class<?> kind) throws IOException {
+    SignerFrame frame = signer.read();
+    return kind.isInstance(frame.message()) ? frame : next(signer, kind);
+  }
+
+  private Signature answeredWith(SignerMessage answer) throws IOException {
+    try (SignerConnection signer = hello(validator.publicKey())) {
+      next(signer, SignerMessage.Ping.class);
+      RemoteSigner.Request request = remote.request(MESSAGE, Optional.empty());
+      assertThat(request.poll()).isEmpty();
+      signer.write(new SignerFrame(next(signer, SignerMessage.Sign.class).id(), answer));
+      assertThat(Waiting.until(PATIENCE, () -> request.poll().isPresent())).isTrue();
+      return request.poll().orElseThrow();
+    }
+  }
+
+  @Test
+  void aHandshakeTakesAnAbsentTokenForAnAbsentSigner() throws IOException {
+    try (SignerConnection signer = hello(validator.publicKey())) {
+      next(signer, SignerMessage.Ping.class);
+      var signing =
+          CompletableFuture.supplyAsync(() -> remote.sign(MESSAGE), Thread::startVirtualThread);
+      signer.write(
+          new SignerFrame(
+              next(signer, SignerMessage.Sign.class).id(),
+              new SignerMessage.Refused(SignerRefused.TOKEN_AWAY, "No token.")));
+      assertThatThrownBy(signing::join)
+          .hasCauseInstanceOf(SignerUnavailable.class)
+          .hasMessageContaining("No token.");
+    }
+  }
+
+  @Test
+  void failsAtOnceWithoutASigner() {
+    assertThat(remote.isConnected()).isFalse();
+    assertThatThrownBy(() -> remote.sign(MESSAGE)).isInstanceOf(SignerUnavailable.class);
+  }
+
+  @Test
+  void passesOnOnlyAValidSignature() throws IOException {
+    Signature valid = validator.sign(MESSAGE);
+    assertThat(answeredWith(new SignerMessage.Signed(valid))).isEqualTo(valid);
+    assertThatThrownBy(() -> answeredWith(new SignerMessage.Signed(linkKey.sign(MESSAGE))))
+        .isInstanceOf(SignerUnavailable.class);
+  }
+
+  @Test
+  void tellsARefusalFromABusySigner() {
+    assertThatThrownBy(() -> answeredWith(new SignerMessage.Refused("no", "No.")))
+        .isInstanceOf(SignerRefused.class);
+    assertThatThrownBy(
+            () -> answeredWith(new SignerMessage.Refused(SignerMessage.Refused.BUSY, "Later.")))
+        .isInstanceOf(SignerUnavailable.class);
+  }
+
+  @Test
+  void refusesTheSignerOfAnotherValidator() throws IOException {
+    try (SignerConnection signer = hello(newKey().publicKey())) {
+      assertThatThrownBy(signer::read).isInstanceOf(IOException.class);
+      assertThat(link.keys().all()).hasSize(1);
+    }
+  }
+
+  @Test
+  void rotatesToAnAnnouncedKeyAndRemembersIt() throws Exception {
+    PublicKey next = newKey().publicKey();
+    try (SignerConnection signer = hello(validator.publicKey())) {
+      next(signer, SignerMessage.Ping.class);
+      assertThatThrownBy(link.keys().rotation()::prepare).isInstanceOf(SignerRefused.class);
+    }
+    try (SignerConnection signer = hello(validator.publicKey(), next)) {
+      next(signer, SignerMessage.Ping.class);
+      assertThat(link.keys().rotation().prepare().publicKey()).isEqualTo(next);
+    }
+    assertThat(PublicKeyFile.read(PublicKeyFile.of(home.validatorKey())))
+        .containsExactly(validator.publicKey(), next);
+  }
+
+  @Test
+  void aRebuiltHomeLearnsTheEarlierKeysAndKeepsItsIdentity() throws IOException {
+    Path list = PublicKeyFile.of(home.validatorKey());
+    Files.writeString(list, PublicKeyFile.text(List.of(validator.publicKey())));
+    PublicKey earlier = newKey().publicKey();
+    ValidatorKeyFiles files = new ValidatorKeyFiles(home.validatorKey());
+
+    try (SignerConnection signer = hello(earlier, validator.publicKey())) {
+      next(signer, SignerMessage.Ping.class);
+    }
+    assertThat(files.publicKeys()).containsExactly(earlier, validator.publicKey());
+    assertThat(home.validatorId()).contains(new ValidatorId(validator.publicKey()));
+
+    PublicKey other = newKey().publicKey();
+    Files.writeString(list, PublicKeyFile.text(List.of(other)));
+    assertThat(files.publicKeys()).as("the home of another validator").containsExactly(other);
+  }
+
+  @Test
+  void aStandbyLearnsFromAPongThatTheTokenIsGone() throws IOException {
+    List<Committee> own =
+        List.of(Committee.of(List.of(new Member(validator.publicKey(), Role.GOVERNOR))));
+    var gone =
+        new SignerMessage.UnusableKey(validator.publicKey(), SignerRefused.TOKEN_AWAY, "No token.");
+    assertThat(link.keys().obstacle(List.of())).as("not connected").isPresent();
+
+    try (SignerConnection signer = hello(validator.publicKey())) {
+      long ping = next(signer, SignerMessage.Ping.class).id();
+      assertThat(link.keys().obstacle(own)).isEmpty();
+      signer.write(new SignerFrame(ping, new SignerMessage.Pong(List.of(), List.of(gone))));
+
+      assertThat(Waiting.until(PATIENCE, () -> link.keys().obstacle(own).isPresent())).isTrue();
+      assertThat(link.keys().obstacle(own).map(Rejection::code)).contains(SignerRefused.TOKEN_AWAY);
+      assertThat(link.keys().obstacle(List.of())).as("no member").isEmpty();
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package org.alphadelta.voting;
+
+import static org.alphadelta.governance.Actors.v;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.bootstrap.Generations;
+import org.alphadelta.core.Hash;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.runtime.Pairs;
+import org.junit.jupiter.api.Test;
+
+/** A proposal that validators 1 to 3 of four voted YES on, and its certificate. */
+class ApprovedUpgradesTest {
+  private static final GenesisPair SOURCE = Pairs.testnet(4);
+  private static final UpgradeCertificate CERTIFICATE = Generations.ONE;
+  private static final Hash PROPOSAL = CERTIFICATE.proposal();
+
+  private static List<UpgradeCertificate> due(ApprovedUpgrades approvals, int validator) {
+    return approvals.due(v(validator)::equals);
+  }
+
+  @Test
+  void actsOnlyWithBothApprovalAndCertificate() {
+    assertThat(due(ApprovedUpgrades.NONE.approve(PROPOSAL), 1)).isEmpty();
+    assertThat(due(ApprovedUpgrades.NONE.hold(List.of(CERTIFICATE)), 1)).isEmpty();
+    ApprovedUpgrades both = ApprovedUpgrades.NONE.approve(PROPOSAL).hold(List.of(CERTIFICATE));
+    assertThat(both.isProven(PROPOSAL)).isTrue();
+    assertThat(both.proven()).containsExactly(CERTIFICATE);
+    assertThat(due(both, 1)).containsExactly(CERTIFICATE);
+  }
+
+  @Test
+  void actsOncePerProposalUntilTheSourceIsLeft() {
+    ApprovedUpgrades both =
+        ApprovedUpgrades.NONE.approve(PROPOSAL).hold(List.of(CERTIFICATE, CERTIFICATE));
+    assertThat(due(both, 2)).containsExactly(CERTIFICATE);
+    assertThat(due(both.leave(Pairs.pair(1, Actors.committee(3, 0), 1, Optional.empty()).id()), 2))
+        .hasSize(1);
+    ApprovedUpgrades after = both.leave(SOURCE.id()).hold(List.of(CERTIFICATE));
+    assertThat(due(after, 2)).isEmpty();
+    assertThat(after.proven()).containsExactly(CERTIFICATE);
+  }
+
+  @Test
+  void onlyYesVotersOfTheCommitteeAct() {
+    ApprovedUpgrades both = ApprovedUpgrades.NONE.approve(PROPOSAL).hold(List.of(CERTIFICATE));
+    assertThat(due(both, 4)).isEmpty();
+    assertThat(due(both, 9)).isEmpty();
+    assertThat(both.due(key -> false)).isEmpty();
+  }
+}

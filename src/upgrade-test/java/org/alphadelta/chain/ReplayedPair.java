@@ -1,0 +1,65 @@
+package org.alphadelta.chain;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.ledger.ChainHead;
+
+/**
+ * Connects {@link PairLifecycle} and {@link PairState} as {@link ChainPair} does, without actors.
+ */
+public final class ReplayedPair {
+  private PairState state = PairState.OPENED.attached();
+  private final ValidatorKeys keys;
+  private final Function<ChainKind, ChainHead> heads;
+
+  public ReplayedPair(ValidatorKeys keys, Function<ChainKind, ChainHead> heads) {
+    this.keys = keys;
+    this.heads = heads;
+  }
+
+  public void leaveAlpha(long height) {
+    state = state.leaveAlpha(height);
+  }
+
+  public void closedElsewhere() {
+    state = state.closedElsewhere();
+  }
+
+  public void marked(ChainKind kind) {
+    state = state.marked(kind);
+  }
+
+  public boolean isClosed() {
+    state = state.closeIfOver(lifecycle().over() ? Set.of(PairState.Fact.BOTH_DEPARTED) : Set.of());
+    return state.hasLeft();
+  }
+
+  /** Returns whether consensus is told to start the chain's next height. */
+  public boolean startsNextHeight(ChainKind kind) {
+    return lifecycle().next(kind).filter(Consensus.Start.class::isInstance).isPresent();
+  }
+
+  /** Returns the heights after which consensus is told to stop. */
+  public List<Long> limits(ChainKind kind) {
+    Optional<Consensus.StopAfter> early =
+        kind == ChainKind.ALPHA ? state.alphaLimit() : state.deltaLimit(heads.apply(kind));
+    return Stream.concat(lifecycle().next(kind).stream(), early.stream())
+        .filter(Consensus.StopAfter.class::isInstance)
+        .map(stop -> ((Consensus.StopAfter) stop).height())
+        .toList();
+  }
+
+  private PairLifecycle lifecycle() {
+    return new PairLifecycle(
+        Optional.of(keys),
+        Optional.of(heads.apply(ChainKind.ALPHA)),
+        Optional.of(heads.apply(ChainKind.DELTA)),
+        state.hasLeft(),
+        state.alphaLimit().isPresent());
+  }
+}
