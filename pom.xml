@@ -965,6 +965,7 @@
             <configuration>
               <includes>
                 <include>**/alphadelta/cli/**/*Test.java</include>
+                <include>**/alphadelta/client/*Test.java</include>
                 <include>**/alphadelta/home/*Test.java</include>
                 <include>**/alphadelta/inspect/**/*Test.java</include>
               </includes>

@@ -10,7 +10,7 @@ import org.alphadelta.api.RestServer;
 import org.alphadelta.api.RestSettings;
 import org.alphadelta.api.http.HttpPort;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.client.AdminFile;
+import org.alphadelta.client.AdminFile;
 import org.alphadelta.cluster.machine.HolderPort;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;

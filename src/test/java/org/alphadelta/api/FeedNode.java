@@ -22,7 +22,7 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.bootstrap.ServedGenesis;
 import org.alphadelta.chain.ChainLedger;
 import org.alphadelta.chain.LedgerView;
-import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;

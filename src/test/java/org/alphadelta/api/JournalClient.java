@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.client.EventReader;
-import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.client.EventReader;
+import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.journal.JournalRecord;
 

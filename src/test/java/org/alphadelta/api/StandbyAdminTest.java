@@ -19,7 +19,7 @@ import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.Status;
-import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.cluster.machine.AdminRequest;
 import org.alphadelta.cluster.machine.HolderPort;
 import org.alphadelta.core.Bytes;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.chain.ChainLedger;
 import org.alphadelta.chaos.sim.SimStore;
-import org.alphadelta.cli.client.ProvenEntry;
+import org.alphadelta.client.ProvenEntry;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.ChangedUpgrade;

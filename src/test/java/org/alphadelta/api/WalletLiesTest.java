@@ -26,7 +26,7 @@ import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.StateApi;
-import org.alphadelta.cli.client.ProofCase;
+import org.alphadelta.client.ProofCase;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.AncestorProof;

@@ -28,7 +28,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.alphadelta.cli.Typed;
-import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.api.json.NodeApi.PeerJson;
 import org.alphadelta.api.json.NodeApi.PeersJson;
-import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.api.console.VerifierFiles;
-import org.alphadelta.cli.client.ProofCase;
+import org.alphadelta.client.ProofCase;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -313,7 +313,7 @@ class VerifierVerdictsIT {
 
   /** {@code LightClientTest} expects the same verdicts of the commands. */
   @ParameterizedTest
-  @MethodSource("org.alphadelta.cli.client.ProofCase#all")
+  @MethodSource("org.alphadelta.client.ProofCase#all")
   void onEverythingThatNodesShow(ProofCase one) {
     String verdict =
         call(

@@ -14,7 +14,7 @@ import org.alphadelta.api.json.StateApi.AccountJson;
 import org.alphadelta.api.json.StateApi.ProofJson;
 import org.alphadelta.api.json.StateApi.StateEntryJson;
 import org.alphadelta.api.json.StateApi.SupplyJson;
-import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;

@@ -17,7 +17,7 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.ChainStatusJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.api.json.NodeApi.UpgradeJson;
-import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.ConfigLoader;
 import org.alphadelta.core.OperatorError;

@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.client.FolderId;
+import org.alphadelta.client.FolderId;
 
 /**
  * A process that was started for a test network, as recorded in {@code processes.json}. The record

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.StateApi.SupplyJson;
-import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;

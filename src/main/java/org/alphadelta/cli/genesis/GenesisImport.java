@@ -13,7 +13,7 @@ import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.SharedRecords;
-import org.alphadelta.cli.WrongPins;
+import org.alphadelta.client.WrongPins;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.PinFile;

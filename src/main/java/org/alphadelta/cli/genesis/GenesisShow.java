@@ -13,7 +13,7 @@ import org.alphadelta.api.json.ChainApi;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.Table;
-import org.alphadelta.cli.WrongPins;
+import org.alphadelta.client.WrongPins;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;

@@ -3,7 +3,7 @@ package org.alphadelta.cli.journal;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.alphadelta.cli.client.AdminFile;
+import org.alphadelta.client.AdminFile;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.store.disk.HomeLayout;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.store.disk.HomeLayout;
 import picocli.CommandLine.Option;

@@ -11,7 +11,7 @@ import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.ShowsAddresses;
-import org.alphadelta.cli.WrongPins;
+import org.alphadelta.client.WrongPins;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;

@@ -15,7 +15,7 @@ import org.alphadelta.api.json.ValidatorApi.OwnKeysJson;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.ShowsAddresses;
-import org.alphadelta.cli.client.AdminFile;
+import org.alphadelta.client.AdminFile;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;

@@ -2,9 +2,9 @@ package org.alphadelta.cli.node;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.cli.client.ProvenEntry;
-import org.alphadelta.cli.client.RemoteGenesis;
-import org.alphadelta.cli.client.RemoteProofs;
+import org.alphadelta.client.ProvenEntry;
+import org.alphadelta.client.RemoteGenesis;
+import org.alphadelta.client.RemoteProofs;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;

@@ -14,7 +14,7 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.ValidatorApi.ChangeJson;
 import org.alphadelta.api.json.ValidatorApi.CommitteeMemberJson;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.client.NodeOption;
+import org.alphadelta.cli.NodeOption;
 import org.alphadelta.cli.validator.ValidatorText;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.Map;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HashPrefix;
-import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;

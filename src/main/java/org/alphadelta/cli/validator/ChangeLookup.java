@@ -7,7 +7,7 @@ import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeListJson;
 import org.alphadelta.api.json.ValidatorApi.ValidatorsJson;
-import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.Hash;
 
 /** Reads validators and their changes from a node's public port. */

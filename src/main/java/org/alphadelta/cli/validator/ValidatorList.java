@@ -3,7 +3,7 @@ package org.alphadelta.cli.validator;
 import java.io.IOException;
 import org.alphadelta.api.json.ValidatorApi.ValidatorsJson;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.client.NodeOption;
+import org.alphadelta.cli.NodeOption;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import picocli.CommandLine.Command;

@@ -1,7 +1,7 @@
 package org.alphadelta.cli.wallet;
 
 import java.util.Optional;
-import org.alphadelta.cli.client.ProvenChain;
+import org.alphadelta.client.ProvenChain;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.Receipt;

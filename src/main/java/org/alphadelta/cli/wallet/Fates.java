@@ -4,9 +4,9 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.Optional;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
-import org.alphadelta.cli.client.Deadline;
-import org.alphadelta.cli.client.ProvenChain;
-import org.alphadelta.cli.client.ProvenChains;
+import org.alphadelta.client.Deadline;
+import org.alphadelta.client.ProvenChain;
+import org.alphadelta.client.ProvenChains;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.crypto.Ed25519;

@@ -4,8 +4,8 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.Optional;
 import org.alphadelta.api.json.StateApi.AccountJson;
-import org.alphadelta.cli.client.ChainReader;
-import org.alphadelta.cli.client.ProvenChain;
+import org.alphadelta.client.ChainReader;
+import org.alphadelta.client.ProvenChain;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quantities;

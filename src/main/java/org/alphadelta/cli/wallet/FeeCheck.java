@@ -1,8 +1,8 @@
 package org.alphadelta.cli.wallet;
 
 import java.util.Optional;
-import org.alphadelta.cli.client.ChainReader;
-import org.alphadelta.cli.client.ProvenChain;
+import org.alphadelta.client.ChainReader;
+import org.alphadelta.client.ProvenChain;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;

@@ -4,9 +4,9 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.cli.client.ProvenChain;
-import org.alphadelta.cli.client.ProvenChains;
-import org.alphadelta.cli.client.RemoteGenesis;
+import org.alphadelta.client.ProvenChain;
+import org.alphadelta.client.ProvenChains;
+import org.alphadelta.client.RemoteGenesis;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;

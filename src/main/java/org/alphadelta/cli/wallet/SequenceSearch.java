@@ -3,8 +3,8 @@ package org.alphadelta.cli.wallet;
 import static com.google.common.base.Strings.lenientFormat;
 
 import org.alphadelta.api.json.StateApi.AccountJson;
-import org.alphadelta.cli.client.ChainReader;
-import org.alphadelta.cli.client.Deadline;
+import org.alphadelta.client.ChainReader;
+import org.alphadelta.client.Deadline;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;

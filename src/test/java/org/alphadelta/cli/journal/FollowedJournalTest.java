@@ -16,7 +16,7 @@ import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.JournalHome;
 import org.alphadelta.cli.StubServer;
 import org.alphadelta.cli.Typed;
-import org.alphadelta.cli.client.AdminFile;
+import org.alphadelta.client.AdminFile;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.store.disk.HomeLayout;

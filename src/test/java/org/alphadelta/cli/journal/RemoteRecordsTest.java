@@ -7,7 +7,7 @@ import java.net.URI;
 import java.util.List;
 import org.alphadelta.api.json.JournalApi.StreamsJson;
 import org.alphadelta.cli.StubServer;
-import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.client.NodeHttpClient;
 import org.junit.jupiter.api.Test;
 
 class RemoteRecordsTest {

@@ -1,7 +1,7 @@
 package org.alphadelta.cli.node;
 
-import static org.alphadelta.cli.client.ProofCase.ALPHA;
-import static org.alphadelta.cli.client.ProofCase.DELTA;
+import static org.alphadelta.client.ProofCase.ALPHA;
+import static org.alphadelta.client.ProofCase.DELTA;
 import static org.alphadelta.ledger.SplitChains.ACTIVATION;
 import static org.alphadelta.ledger.SplitChains.ALPHA_SPLIT;
 import static org.alphadelta.ledger.SplitChains.CHAINS;
@@ -39,9 +39,9 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.StateApi;
 import org.alphadelta.api.json.StateApi.ChangeProofsJson;
 import org.alphadelta.cli.Cli;
-import org.alphadelta.cli.client.LightClient;
-import org.alphadelta.cli.client.ProofCase;
-import org.alphadelta.cli.client.ProofCase.Head;
+import org.alphadelta.client.LightClient;
+import org.alphadelta.client.ProofCase;
+import org.alphadelta.client.ProofCase.Head;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
-import org.alphadelta.cli.client.Deadline;
+import org.alphadelta.client.Deadline;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;

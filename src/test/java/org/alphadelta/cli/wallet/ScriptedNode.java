@@ -30,7 +30,7 @@ import org.alphadelta.bootstrap.ServedGenesis;
 import org.alphadelta.chain.LedgerView;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.cli.client.AdminFile;
+import org.alphadelta.client.AdminFile;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;

@@ -10,7 +10,7 @@ import org.alphadelta.api.json.StateApi.SupplyJson;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.ClientInformed.Reply;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;

@@ -49,7 +49,7 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Stage;
-import org.alphadelta.cli.client.EventReader;
+import org.alphadelta.client.EventReader;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;

@@ -22,7 +22,7 @@ import org.alphadelta.api.json.ChainApi.MemberJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.Responses;
 import org.alphadelta.cli.StubServer;
-import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.Role;

@@ -15,7 +15,7 @@ import org.alphadelta.api.json.ChainApi.MemberJson;
 import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.api.json.GovernanceApi.ToleranceJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
-import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.Map;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeOption;
-import org.alphadelta.cli.client.AdminFile;
+import org.alphadelta.client.AdminFile;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import picocli.CommandLine.Command;

@@ -1,4 +1,4 @@
-package org.alphadelta.cli.client;
+package org.alphadelta.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Streams;

@@ -1,4 +1,4 @@
-package org.alphadelta.cli.client;
+package org.alphadelta.client;
 
 import static org.alphadelta.Records.with;
 import static org.alphadelta.ledger.SplitChains.PAIR;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.StubServer;
-import org.alphadelta.cli.client.ProofCase.Node;
+import org.alphadelta.client.ProofCase.Node;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.chain.ChainKind;
@@ -52,7 +52,7 @@ class LightClientTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.alphadelta.cli.client.ProofCase#all")
+  @MethodSource("org.alphadelta.client.ProofCase#all")
   void everythingThatWasShownCounts(ProofCase one) throws IOException, ConfigException {
     LightClient client =
         RemoteGenesis.verified(one.nodes().getFirst().serve(server), write(one.pins()));

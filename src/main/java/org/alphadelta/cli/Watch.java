@@ -1,4 +1,4 @@
-package org.alphadelta.cli.client;
+package org.alphadelta.cli;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.OperatorError;
 
 /** Polls a node for the commands that have {@code --watch}. */

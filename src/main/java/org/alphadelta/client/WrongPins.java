@@ -1,4 +1,4 @@
-package org.alphadelta.cli;
+package org.alphadelta.client;
 
 import static com.google.common.base.Strings.lenientFormat;
 

@@ -1,4 +1,4 @@
-package org.alphadelta.cli.client;
+package org.alphadelta.client;
 
 import static org.alphadelta.Records.with;
 import static org.alphadelta.ledger.SplitChains.CHAINS;

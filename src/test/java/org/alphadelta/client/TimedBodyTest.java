@@ -1,4 +1,4 @@
-package org.alphadelta.cli.client;
+package org.alphadelta.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

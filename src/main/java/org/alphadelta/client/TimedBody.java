@@ -1,4 +1,4 @@
-package org.alphadelta.cli.client;
+package org.alphadelta.client;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package org.alphadelta.cli.client;
+package org.alphadelta.client;
 
 import static com.google.common.base.Strings.lenientFormat;
 
@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
 import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.WrongPins;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;

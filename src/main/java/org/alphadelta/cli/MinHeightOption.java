@@ -1,4 +1,4 @@
-package org.alphadelta.cli.client;
+package org.alphadelta.cli;
 
 import static com.google.common.base.Strings.lenientFormat;
 

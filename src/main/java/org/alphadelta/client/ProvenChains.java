@@ -1,4 +1,4 @@
-package org.alphadelta.cli.client;
+package org.alphadelta.client;
 
 import static com.google.common.base.Strings.lenientFormat;
 
@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.api.json.GenesisApi.PairJson;
-import org.alphadelta.cli.WrongPins;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Hash;

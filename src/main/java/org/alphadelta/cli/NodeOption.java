@@ -1,4 +1,4 @@
-package org.alphadelta.cli.client;
+package org.alphadelta.cli;
 
 import java.io.IOException;
 import java.net.URI;
@@ -6,9 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.api.json.ValidatorApi.NamesJson;
-import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.cli.KnownNames;
+import org.alphadelta.client.AdminFile;
+import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.OperatorError;

@@ -1,7 +1,7 @@
-package org.alphadelta.cli.client;
+package org.alphadelta.cli;
 
 import org.alphadelta.api.json.ChainApi.DropJson;
-import org.alphadelta.cli.TimeInput;
+import org.alphadelta.client.Deadline;
 import picocli.CommandLine.Option;
 
 /**
