@@ -1,6 +1,6 @@
 import java.util.List;
-import org.alphadelta.chaos.real.CustomOperation;
-import org.alphadelta.chaos.real.Operator;
+import org.alphadelta.chaos.nodes.CustomOperation;
+import org.alphadelta.chaos.nodes.Operator;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Parameter;
 

@@ -45,9 +45,9 @@ class WallClockTest {
           Map.entry(
               "org.alphadelta.p2p.mesh.AddressBook", "whether an address is dated in the future"),
           Map.entry("org.alphadelta.signer.serve.SigningPolicy", "the same at the signer"),
-          Map.entry("org.alphadelta.chaos.real.Logbook", "the time of a line, as nodes log it"),
-          Map.entry("org.alphadelta.chaos.real.Pace", "judges the times of simulated blocks"),
-          Map.entry("org.alphadelta.chaos.real.StatusAudit", "and those of simulated conditions"),
+          Map.entry("org.alphadelta.chaos.nodes.Logbook", "the time of a line, as nodes log it"),
+          Map.entry("org.alphadelta.chaos.nodes.Pace", "judges the times of simulated blocks"),
+          Map.entry("org.alphadelta.chaos.nodes.StatusAudit", "and those of simulated conditions"),
           Map.entry(
               "org.alphadelta.bench.ClusteredNetwork", "compares with the times of log lines"),
           Map.entry("org.alphadelta.bench.AgeBench", "the time of a block"),
@@ -76,7 +76,7 @@ class WallClockTest {
           Map.entry("org.alphadelta.p2p.mesh.PeerRoster", "when a peer came or left, for people"),
           Map.entry("org.alphadelta.api.journal.Analyses", "when a check ended, for people"),
           Map.entry("org.alphadelta.api.http.Answer", "the Date field of an answer"),
-          Map.entry("org.alphadelta.chaos.real.node.InjectedFaults", "makes a node's clock jump"),
+          Map.entry("org.alphadelta.chaos.nodes.agent.InjectedFaults", "makes a node's clock jump"),
           Map.entry("org.alphadelta.app.NodeWiring", "hands the machine's clock to those above"),
           Map.entry("org.alphadelta.app.NodeProcess", "whether a certificate has expired"),
           Map.entry(

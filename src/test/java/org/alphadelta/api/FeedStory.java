@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
-import org.alphadelta.chaos.sim.SimStore;
+import org.alphadelta.chaos.engine.SimStore;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;

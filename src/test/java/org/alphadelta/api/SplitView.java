@@ -5,7 +5,7 @@ import static org.alphadelta.ledger.SplitChains.CHAINS;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chain.HeadView;
-import org.alphadelta.chaos.sim.SimStore;
+import org.alphadelta.chaos.engine.SimStore;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.Genesis;

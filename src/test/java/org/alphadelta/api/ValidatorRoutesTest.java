@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.chain.ChainLedger;
-import org.alphadelta.chaos.sim.SimStore;
+import org.alphadelta.chaos.engine.SimStore;
 import org.alphadelta.client.ProvenEntry;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;

@@ -22,7 +22,7 @@ import java.util.function.BooleanSupplier;
 import org.alphadelta.Records;
 import org.alphadelta.bootstrap.GenesisFetcher.FindInheritance;
 import org.alphadelta.bootstrap.GenesisFetcher.InheritanceFound;
-import org.alphadelta.chaos.sim.SimStore;
+import org.alphadelta.chaos.engine.SimStore;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Signer;

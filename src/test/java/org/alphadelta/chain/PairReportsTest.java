@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.chaos.sim.SimStore;
+import org.alphadelta.chaos.engine.SimStore;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.GovernanceSnapshot;

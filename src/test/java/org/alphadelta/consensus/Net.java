@@ -2,7 +2,7 @@ package org.alphadelta.consensus;
 
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.alphadelta.chaos.sim.Engines;
+import org.alphadelta.chaos.engine.Engines;
 import org.alphadelta.chaos.twins.Trial;
 import org.alphadelta.consensus.engine.EditedProduct;
 

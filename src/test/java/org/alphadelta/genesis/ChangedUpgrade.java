@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
-import org.alphadelta.chaos.sim.SimStore;
+import org.alphadelta.chaos.engine.SimStore;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Anchor;

@@ -4,7 +4,7 @@ import static org.alphadelta.Records.with;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.chaos.sim.SimStore;
+import org.alphadelta.chaos.engine.SimStore;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.governance.Ballot;

@@ -1,7 +1,7 @@
 package org.alphadelta.ledger;
 
 import java.util.Optional;
-import org.alphadelta.chaos.sim.SimStore;
+import org.alphadelta.chaos.engine.SimStore;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 

@@ -11,7 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.alphadelta.Records;
-import org.alphadelta.chaos.sim.SimStore;
+import org.alphadelta.chaos.engine.SimStore;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteSignature;

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.chain.ChainSettings;
 import org.alphadelta.chain.MemberHeights;
-import org.alphadelta.chaos.sim.SimStore;
+import org.alphadelta.chaos.engine.SimStore;
 import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;

@@ -1,7 +1,7 @@
 package org.alphadelta.trust;
 
 import java.util.Optional;
-import org.alphadelta.chaos.sim.SimStore;
+import org.alphadelta.chaos.engine.SimStore;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.ChainHead;

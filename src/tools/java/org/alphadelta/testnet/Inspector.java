@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.chaos.check.Readings;
-import org.alphadelta.chaos.real.Scene;
+import org.alphadelta.chaos.nodes.Scene;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.ExitCode;

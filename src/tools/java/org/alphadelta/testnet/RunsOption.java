@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.chaos.real.RealRun;
+import org.alphadelta.chaos.nodes.RealRun;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.alphadelta.api.json.ChainApi.BlockJson;
 import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
-import org.alphadelta.chaos.real.Scene;
+import org.alphadelta.chaos.nodes.Scene;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;

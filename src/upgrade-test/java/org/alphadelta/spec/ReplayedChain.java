@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.chaos.sim.SimStore;
+import org.alphadelta.chaos.engine.SimStore;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.ledger.AlphaView;
 import org.alphadelta.ledger.Block;

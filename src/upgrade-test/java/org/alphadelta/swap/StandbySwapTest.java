@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.chaos.sim.FaultyDisk;
+import org.alphadelta.chaos.engine.FaultyDisk;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.runtime.Journaled;
 import org.alphadelta.runtime.NodeEnvironment;

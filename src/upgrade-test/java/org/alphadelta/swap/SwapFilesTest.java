@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.alphadelta.Records;
-import org.alphadelta.chaos.sim.FaultyDisk;
+import org.alphadelta.chaos.engine.FaultyDisk;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ValidatorId;

@@ -8,7 +8,7 @@ import org.alphadelta.api.json.ValidatorApi.KeyNeedJson;
 import org.alphadelta.bootstrap.ServedGenesis;
 import org.alphadelta.chain.ChainLedger;
 import org.alphadelta.chain.LedgerView;
-import org.alphadelta.chaos.sim.SimStore;
+import org.alphadelta.chaos.engine.SimStore;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.genesis.GenesisPair;

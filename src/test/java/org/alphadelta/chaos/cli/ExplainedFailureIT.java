@@ -24,7 +24,7 @@ class ExplainedFailureIT {
   private static final String OPERATION =
       """
       import java.util.List;
-      import org.alphadelta.chaos.real.*;
+      import org.alphadelta.chaos.nodes.*;
       import org.alphadelta.chaos.scenario.*;
       public final class Doubt implements CustomOperation {
         public List<Parameter> parameters() {

@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.alphadelta.chaos.behavior.Behaviors;
+import org.alphadelta.chaos.engine.Engines;
+import org.alphadelta.chaos.engine.Parallel;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.chaos.sim.Engines;
-import org.alphadelta.chaos.sim.Parallel;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
 

@@ -13,7 +13,7 @@ import org.alphadelta.ShortRun;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
-import org.alphadelta.chaos.real.RealRun;
+import org.alphadelta.chaos.nodes.RealRun;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.scenario.Catalog;

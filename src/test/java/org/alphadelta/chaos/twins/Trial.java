@@ -1,7 +1,7 @@
 package org.alphadelta.chaos.twins;
 
 import java.util.Optional;
-import org.alphadelta.chaos.sim.Engines;
+import org.alphadelta.chaos.engine.Engines;
 
 /** Runs the Twins test, also on the edited code of a seeded bug. */
 public final class Trial {

@@ -2,7 +2,7 @@ package org.alphadelta.chaos.twins;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.alphadelta.chaos.sim.Engines;
+import org.alphadelta.chaos.engine.Engines;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

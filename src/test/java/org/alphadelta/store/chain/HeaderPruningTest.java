@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
-import org.alphadelta.chaos.sim.SimStore;
+import org.alphadelta.chaos.engine.SimStore;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.AncestorProof;

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.Records;
-import org.alphadelta.chaos.sim.FaultyDisk;
+import org.alphadelta.chaos.engine.FaultyDisk;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Rejection;

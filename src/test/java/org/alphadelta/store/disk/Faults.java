@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
-import org.alphadelta.chaos.sim.FaultyDisk;
-import org.alphadelta.chaos.sim.FaultyDisk.Fault;
+import org.alphadelta.chaos.engine.FaultyDisk;
+import org.alphadelta.chaos.engine.FaultyDisk.Fault;
 
 /**
  * Runs work on a fresh disk for every write operation and every kind of crash, then checks what the

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.alphadelta.ShortRun;
-import org.alphadelta.chaos.sim.FaultyDisk;
+import org.alphadelta.chaos.engine.FaultyDisk;
 import org.alphadelta.consensus.engine.ConsensusLog;
 import org.alphadelta.consensus.engine.LogEntry;
 import org.alphadelta.consensus.message.ConsensusMessage;

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.alphadelta.chaos.sim.FaultyDisk;
+import org.alphadelta.chaos.engine.FaultyDisk;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.Position;

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.chaos.real.OwnValidator;
+import org.alphadelta.chaos.nodes.OwnValidator;
 import org.alphadelta.chaos.run.Interruption;
 import org.alphadelta.chaos.run.JoinPlan;
 import org.alphadelta.chaos.run.Outcome;

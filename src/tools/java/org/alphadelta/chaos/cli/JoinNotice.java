@@ -3,7 +3,7 @@ package org.alphadelta.chaos.cli;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.chaos.history.Roster;
-import org.alphadelta.chaos.real.OwnValidator;
+import org.alphadelta.chaos.nodes.OwnValidator;
 import org.alphadelta.chaos.run.JoinPlan;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;

@@ -20,7 +20,7 @@ import org.alphadelta.chaos.history.HistoryJson;
 import org.alphadelta.chaos.history.MergedLog;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
-import org.alphadelta.chaos.real.Breakpoint;
+import org.alphadelta.chaos.nodes.Breakpoint;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.Interruption;
 import org.alphadelta.chaos.run.JoinPlan;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.chaos.sim.SimStore;
+import org.alphadelta.chaos.engine.SimStore;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.round.Proposers;
 import org.alphadelta.core.Bytes;

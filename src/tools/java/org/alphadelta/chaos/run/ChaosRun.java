@@ -14,7 +14,7 @@ import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.check.Property;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
-import org.alphadelta.chaos.real.CustomOperation;
+import org.alphadelta.chaos.nodes.CustomOperation;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.OperatorError;

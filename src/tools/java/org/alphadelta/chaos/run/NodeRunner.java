@@ -15,7 +15,7 @@ import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.MergedLog;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
-import org.alphadelta.chaos.real.RealRun;
+import org.alphadelta.chaos.nodes.RealRun;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Scenario;

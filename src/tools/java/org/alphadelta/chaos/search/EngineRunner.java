@@ -9,6 +9,9 @@ import java.util.stream.Stream;
 import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.check.Checker;
 import org.alphadelta.chaos.check.Property;
+import org.alphadelta.chaos.engine.Engines;
+import org.alphadelta.chaos.engine.Simulator;
+import org.alphadelta.chaos.engine.VerificationCache;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.Entry;
@@ -20,9 +23,6 @@ import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
-import org.alphadelta.chaos.sim.Engines;
-import org.alphadelta.chaos.sim.Simulator;
-import org.alphadelta.chaos.sim.VerificationCache;
 import org.alphadelta.core.OperatorError;
 
 /**

@@ -12,9 +12,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.engine.Parallel;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioDraft;
-import org.alphadelta.chaos.sim.Parallel;
 
 /**
  * Makes a failing scenario as small as it can while the same property still fails.

@@ -1,0 +1,61 @@
+package org.alphadelta.chaos.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import org.alphadelta.chaos.run.ChaosCatalog;
+import org.alphadelta.chaos.run.ScenarioSource;
+import org.alphadelta.chaos.scenario.ClusterFault;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ClusterFaultsTest {
+  @Test
+  void theCampaignHasEveryFault() throws IOException {
+    Path file = Path.of(System.getProperty("adn.basedir", "."), ".ci/cluster-faults.conf");
+    Scenario campaign =
+        ChaosCatalog.builtIn()
+            .read(new ScenarioSource("test", Files.readString(file)), Set.of(Mode.REAL));
+
+    assertThat(campaign.life())
+        .flatMap(one -> one.fault().stream().toList())
+        .containsExactlyInAnyOrder(ClusterFault.values());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "life = [{ does = fail-over, node = v1, fault = peers-cut }] | network.relays",
+        "faults = [{ does = database-restart, node = v2 }] | network.clustered",
+        "faults = [{ does = kill, node = v2, machine = holder }] | network.clustered",
+        "faults = [{ does = signer-kill, node = v1 }] | network.remote-signers"
+      })
+  void refusesAFaultOfAPartThatTheNetworkLacks(String line, String setting) {
+    var source =
+        new ScenarioSource(
+            "test",
+            "network { clustered = [v1], relays = false }, life = [{ does = wait }]\n" + line);
+
+    assertThatThrownBy(() -> ChaosCatalog.builtIn().read(source, Set.of(Mode.REAL)))
+        .hasMessageContaining(setting);
+  }
+
+  @Test
+  void withoutALifeAFaultImpliesItsClusterAndAimsAtTheHolder() {
+    Scenario read =
+        ChaosCatalog.builtIn()
+            .read(
+                new ScenarioSource("test", "faults = [{ does = database-write-error, node = v2 }]"),
+                Set.of(Mode.SIM));
+    assertThat(read.network().clustered()).containsExactly("v2");
+    assertThat(read.aim(read.faults().getFirst())).contains("holder");
+  }
+}

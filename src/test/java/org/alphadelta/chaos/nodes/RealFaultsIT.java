@@ -1,0 +1,37 @@
+package org.alphadelta.chaos.nodes;
+
+import java.util.stream.Stream;
+import org.alphadelta.ShortRun;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.NetworkFault;
+import org.alphadelta.chaos.run.ChaosRun;
+import org.alphadelta.chaos.scenario.Mode;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Every fault fires on real processes, and leaves the network valid. */
+@Tag("full")
+class RealFaultsIT {
+  static Stream<String> faults() {
+    return Stream.concat(
+            Stream.of(NetworkFault.values())
+                .map(
+                    fault ->
+                        fault.label()
+                            + (fault == NetworkFault.PARTITION ? ", sides = [[v2]]" : "")),
+            Stream.of(HostFault.values())
+                .filter(fault -> fault.entry().runsOn().contains(Mode.REAL))
+                .filter(fault -> !fault.needsCluster() && !fault.needsSigner())
+                .map(fault -> fault.label() + ", node = v2"))
+        .limit(ShortRun.size(Long.MAX_VALUE, 1L));
+  }
+
+  @ParameterizedTest
+  @MethodSource("faults")
+  void firesAlone(String fault) {
+    ChaosRun.text("faults = [{ does = " + fault + ", at.height = 5, for = 3s }]")
+        .on(Mode.REAL)
+        .assertValid();
+  }
+}

@@ -1,0 +1,92 @@
+package org.alphadelta.chaos.nodes.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.alphadelta.chaos.behavior.Forger;
+import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.consensus.signing.SigningVerdict;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.store.signing.SigningOrigin;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A home whose node has last signed a prevote for nil at height 10, round 0. */
+class RecordingSignerTest {
+  private static final KeyPair KEY = Actors.pair(1);
+  private static final Optional<Hash> BLOCK = Optional.of(Forger.wrongHash());
+  private static final ChainId CHAIN =
+      new ChainId(NetworkId.DEVNET, 0, ChainKind.ALPHA, Forger.wrongHash());
+
+  private HomeLayout home;
+  private Watermarks watermarks;
+  private Forger forger;
+  private SigningOrigin origin;
+
+  @BeforeEach
+  void sign(@TempDir Path directory) {
+    home = new HomeLayout(directory);
+    origin = new SigningOrigin(new FileDisk(), home, new ValidatorId(KEY.publicKey()));
+    origin.declareNew();
+    SignedVote own = new Forger(CHAIN, KEY).vote(VoteType.PREVOTE, 10, 0, Optional.empty()).vote();
+    SignRecord record =
+        SignRecord.fresh(CHAIN, new ValidatorId(KEY.publicKey()))
+            .signed(new OwnMessage.OfVote(own));
+    FileSignState.overwrite(new FileDisk(), home, record);
+    watermarks = new Watermarks(home);
+    RecordingSigner signer = new RecordingSigner(KEY, watermarks);
+    signer.reached(CHAIN, 10);
+    forger = new Forger(CHAIN, signer);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PREVOTE, 10, 0", "PRECOMMIT, 10, 0", "PREVOTE, 10, 1000000", "PREVOTE, 12, 3"})
+  void theHomeNeitherStopsAtAForgedVoteNorSignsItsStepAgain(VoteType type, long height, int round) {
+    OwnMessage forged = new OwnMessage.OfVote(forger.vote(type, height, round, BLOCK).vote());
+    assertThat(origin.isKnown()).as("if the command is killed now").isFalse();
+
+    SignRecord raised = watermarks.release().getFirst();
+
+    assertThat(origin.isKnown()).isTrue();
+    assertThat(raised.contradicts(forged)).isFalse();
+    assertThat(raised.judge(forged)).isInstanceOf(SigningVerdict.Refused.class);
+    assertThat(raised.watermark().height()).isEqualTo(height);
+    try (var file = new FileDisk().open(home.signState(CHAIN, new ValidatorId(KEY.publicKey())))) {
+      assertThat(FileSignState.read(home.signing(), file)).isEqualTo(raised);
+    }
+  }
+
+  @Test
+  void leavesASigningStateThatIsPastTheForgedVotes() {
+    forger.vote(VoteType.PRECOMMIT, 9, 4, BLOCK);
+    assertThat(watermarks.release()).isEmpty();
+    assertThat(origin.isKnown()).isTrue();
+  }
+
+  @Test
+  void doesNotReallySignForAFarHeight() {
+    SignedVote far = forger.vote(VoteType.PREVOTE, 13, 0, BLOCK).vote();
+    assertThat(
+            Ed25519.verifier()
+                .verify(KEY.publicKey(), far.vote().signingBytes(CHAIN), far.signature()))
+        .isFalse();
+    assertThat(watermarks.isHeld()).isFalse();
+  }
+}

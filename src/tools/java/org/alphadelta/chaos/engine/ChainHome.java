@@ -1,0 +1,70 @@
+package org.alphadelta.chaos.engine;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.store.signing.FileConsensusLog;
+import org.alphadelta.store.signing.FileSignState;
+
+/**
+ * The files that a simulated node keeps for one chain: blocks, write-ahead log and signing state.
+ */
+final class ChainHome {
+  private final SimNode node;
+  private final ChainName name;
+  private final ChainId chain;
+  private final Path directory;
+  private final Path blocksFile;
+  private long height;
+
+  ChainHome(SimNode node, ChainName name, ChainId chain) {
+    this.node = node;
+    this.name = name;
+    this.chain = chain;
+    this.directory = SimulatedHome.LAYOUT.chains().resolve(name.kind().label());
+    this.blocksFile = directory.resolve("blocks");
+  }
+
+  ChainName name() {
+    return name;
+  }
+
+  /** Returns the height up to which the history says that the node has stored this chain. */
+  long height() {
+    return height;
+  }
+
+  void stored(long newest) {
+    height = newest;
+  }
+
+  FileSignState signState() {
+    return new FileSignState(
+        node.home().disk(), SimulatedHome.LAYOUT, chain, new ValidatorId(node.key()));
+  }
+
+  /**
+   * Creates and syncs the signing state, the file that prevents double signing. Call it before
+   * creating any other file of the chain. It is safe to repeat after a crash.
+   */
+  void place() throws IOException {
+    signState().ensure();
+    node.home().disk().syncDirectory(SimulatedHome.LAYOUT.signing());
+  }
+
+  FileConsensusLog log() throws IOException {
+    return FileConsensusLog.open(node.home().disk(), directory.resolve("consensus.log"));
+  }
+
+  List<StoredBlock> blocks() {
+    return StoredBlock.load(node.home().disk(), blocksFile);
+  }
+
+  void append(CertifiedBlock block) {
+    StoredBlock.append(node.home().disk(), blocksFile, StoredBlock.of(block));
+  }
+}

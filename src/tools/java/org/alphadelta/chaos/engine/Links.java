@@ -1,0 +1,185 @@
+package org.alphadelta.chaos.engine;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
+import java.util.Optional;
+import org.alphadelta.chaos.fault.MessageKeys;
+import org.alphadelta.chaos.fault.Route;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.chaos.scenario.Draws;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.wire.Envelope;
+import org.alphadelta.wire.FrameKind;
+import org.alphadelta.wire.PeerMessage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The connections between simulated nodes. Each delivers messages in order unless a fault delays
+ * them, and is dialed again after it was closed.
+ */
+final class Links {
+  private static final int MAX_LATENCY_MILLIS = 20;
+
+  /** A real node dials again after this backoff, at the next of its periodic checks. */
+  private static final int REDIAL_MILLIS = 250;
+
+  private static final int DIAL_EVERY_MILLIS = 200;
+
+  /** These frames cannot exceed a limit, and their constructors check all that a decoder does. */
+  private static final ImmutableSet<FrameKind> FIXED_SIZE =
+      Sets.immutableEnumSet(FrameKind.VOTE, FrameKind.HEIGHT_QUERY, FrameKind.CHAIN_STATUS);
+
+  /** One node's end of a connection. The other node learns of a close only after a delay. */
+  static final class End {
+    final SimNode node;
+    final SimNode peer;
+    private End other = this;
+    private boolean open = true;
+    private long lastArrivalMillis;
+
+    private End(SimNode node, SimNode peer) {
+      this.node = node;
+      this.peer = peer;
+    }
+  }
+
+  private final World world;
+  private final Draws latencies;
+  private final MessageKeys keys = new MessageKeys();
+  private long count;
+  private @Nullable PeerMessage lastDecoded;
+
+  Links(World world) {
+    this.world = world;
+    this.latencies = world.draws.of("latency");
+  }
+
+  /** Connects a node that has started to the other nodes. */
+  void dialAll(SimNode node) {
+    for (SimNode peer : world.nodes()) {
+      if (!peer.key().equals(node.key())) {
+        dial(node, peer, 1 + draws(node, peer).below(MAX_LATENCY_MILLIS));
+      }
+    }
+  }
+
+  private Draws draws(SimNode node, SimNode peer) {
+    return latencies.of(node.name()).of(peer.name());
+  }
+
+  private void dial(SimNode node, SimNode peer, long millis) {
+    world.time.after(millis, () -> connect(node, peer));
+  }
+
+  private void connect(SimNode node, SimNode peer) {
+    Optional<End> mine = node.connection(peer.name());
+    Optional<End> theirs = peer.connection(node.name());
+    if (!node.serves() || !peer.serves() || (mine.isPresent() && theirs.isPresent())) {
+      return;
+    }
+    if (node.process().isFrozen()
+        || peer.process().isFrozen()
+        || mine.isPresent()
+        || theirs.isPresent()) {
+      dial(node, peer, MAX_LATENCY_MILLIS);
+      return;
+    }
+    End near = new End(node, peer);
+    End far = new End(peer, node);
+    near.other = far;
+    far.other = near;
+    node.add(near);
+    peer.add(far);
+    node.process().execute(() -> node.connected(near));
+    peer.process().execute(() -> peer.connected(far));
+  }
+
+  /** Closes a connection because of something that the peer sent. */
+  void refuse(End end, String reason) {
+    if (end.open) {
+      world.record(new Event.PeerDisconnected(end.node.name(), end.peer.name(), reason));
+      close(end);
+      int check = draws(end.node, end.peer).of("redial").below(DIAL_EVERY_MILLIS);
+      dial(end.node, end.peer, REDIAL_MILLIS + check);
+    }
+  }
+
+  /** Closes one end. The other end closes after the messages on their way have arrived. */
+  void close(End end) {
+    if (!end.open) {
+      return;
+    }
+    end.open = false;
+    end.node.remove(end);
+    long millis = Math.max(1, end.lastArrivalMillis - world.time.now());
+    world.time.after(millis, () -> end.peer.process().whenAwake(() -> close(end.other)));
+  }
+
+  /** Records a message that its sender has no connection for. */
+  void lose(Transmission transmission) {
+    world.record(new Event.MessageLost(sent(transmission), Optional.empty()));
+  }
+
+  private Event.MessageSent sent(Transmission transmission) {
+    Event.MessageSent sent = new Event.MessageSent(count++, transmission);
+    world.record(sent);
+    return sent;
+  }
+
+  /** Puts a message on the wire, where the scenario's faults act on it. */
+  void transmit(End end, Transmission transmission) {
+    if (!isDecodable(transmission.message())) {
+      if (!end.node.isByzantine()) {
+        throw new SimProcess.Exit(
+            "it sent a message that cannot be decoded: " + transmission.message());
+      }
+      world.time.after(1, () -> reject(end.other, "a message cannot be decoded"));
+      return;
+    }
+    Event.MessageSent sent = sent(transmission);
+    long key = keys.next(transmission);
+    Route route = world.plan.route(transmission, key);
+    long now = world.time.now();
+    end.lastArrivalMillis =
+        Math.max(end.lastArrivalMillis, now + 1 + latencies.of(key).below(MAX_LATENCY_MILLIS));
+    long latency = end.lastArrivalMillis - now;
+    if (route.lostTo().isPresent()) {
+      world.record(new Event.MessageLost(sent, route.lostTo()));
+    }
+    if (route.corrupted()) {
+      world.time.after(latency, () -> reject(end.other, "a message was damaged on the wire"));
+    }
+    for (long delay : route.delaysMillis()) {
+      world.time.after(latency + delay, () -> arrive(end.other, sent));
+    }
+  }
+
+  private void reject(End end, String reason) {
+    end.node.process().whenAwake(() -> refuse(end, reason));
+  }
+
+  private void arrive(End end, Event.MessageSent sent) {
+    if (!end.open) {
+      world.record(new Event.MessageLost(sent, Optional.empty()));
+    } else if (end.node.process().isFrozen()) {
+      end.node.process().whenAwake(() -> arrive(end, sent));
+    } else {
+      world.record(new Event.MessageDelivered(sent));
+      end.node.arrived(sent.transmission());
+    }
+  }
+
+  /** Passes a message through the real encoder and decoder, once for a whole broadcast. */
+  @SuppressWarnings("ReferenceEquality") // Comparing the contents would cost as much as decoding.
+  private boolean isDecodable(PeerMessage message) {
+    if (message != lastDecoded && !FIXED_SIZE.contains(message.frameKind())) {
+      Bytes bytes = new Envelope(message).canonical();
+      if (Envelope.decode(message.frameKind(), bytes).toOptional().isEmpty()) {
+        return false;
+      }
+      lastDecoded = message;
+    }
+    return true;
+  }
+}

@@ -1,0 +1,97 @@
+package org.alphadelta.chaos.engine;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.ledger.AlphaView;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockBatch;
+import org.alphadelta.ledger.BlockExecutor;
+import org.alphadelta.ledger.BuiltBlock;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.Ledger;
+import org.alphadelta.ledger.LedgerStep;
+import org.alphadelta.ledger.StoredAlphaView;
+
+/** One simulated node's ledger for one chain. It applies the real block rules. */
+final class SimLedger {
+  private final VerificationCache cache;
+  private final SimStore store = new SimStore();
+  private final AlphaView alpha;
+  private final BlockExecutor executor;
+  private ChainHead head;
+
+  /**
+   * Creates a ledger that has only the genesis.
+   *
+   * @param alpha for a Delta, the same node's Alpha ledger
+   */
+  SimLedger(ChainOrigin origin, Optional<SimLedger> alpha, VerificationCache cache) {
+    this.cache = cache;
+    store.initialize(origin);
+    this.head = ChainHead.genesis(origin);
+    this.alpha = alpha.isPresent() ? alpha.get().alpha : new StoredAlphaView(origin, store);
+    this.executor = new BlockExecutor(this.alpha, cache);
+  }
+
+  ChainHead head() {
+    return head;
+  }
+
+  SimStore store() {
+    return store;
+  }
+
+  BlockExecutor.Verdict judge(BlockExecutor.Candidate candidate, long nowMillis) {
+    return cache
+        .block(candidate.body())
+        .map(block -> executor.judge(candidate, block, head, nowMillis))
+        .orElseGet(() -> executor.judge(candidate, head, nowMillis));
+  }
+
+  /** Removes and returns the proposed blocks that could not be validated yet. */
+  List<BlockExecutor.Postponed> held() {
+    return executor.held();
+  }
+
+  /** Builds an empty block, or returns empty if none can be built yet. */
+  Optional<Block> build(PublicKey self, long nowMillis) {
+    return executor.build(head, self, List.of(), nowMillis) instanceof BuiltBlock.Built built
+        ? Optional.of(built.block())
+        : Optional.empty();
+  }
+
+  LedgerStep step(BlockBatch batch) {
+    return Ledger.apply(head, batch, alpha, cache);
+  }
+
+  /** Executes a block that this node decided, reusing the result of its validation. */
+  LedgerStep decided(Block block, CommitCertificate certificate) {
+    return executor
+        .known(head, certificate)
+        .<LedgerStep>map(applied -> applied)
+        .orElseGet(() -> step(BlockBatch.of(new CertifiedBlock(block, certificate))));
+  }
+
+  void advance(LedgerStep.Applied applied) {
+    head = applied.storeIn(store);
+    executor.advanced(head);
+    cache.remember(head);
+  }
+
+  /** Applies a block that was read from disk at startup. */
+  void restore(CertifiedBlock block) {
+    Optional<ChainHead> known = cache.head(block.block().hash());
+    if (known.isPresent()) {
+      store.append(block, known.get().committee(), known.get().state());
+      head = known.get();
+    } else if (step(BlockBatch.of(block)) instanceof LedgerStep.Applied applied) {
+      advance(applied);
+    } else {
+      throw new SimProcess.Exit("it cannot replay its block " + block.block().height());
+    }
+  }
+}

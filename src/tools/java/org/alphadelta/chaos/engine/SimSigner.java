@@ -1,0 +1,171 @@
+package org.alphadelta.chaos.engine;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.signer.SignerChannels;
+import org.alphadelta.signer.SignerMessage;
+import org.alphadelta.signer.serve.ChainGuard;
+import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.store.signing.FollowedCommittee;
+
+/**
+ * A validator's remote signer: the real {@link ChainGuard} of each chain, on a machine of its own.
+ * It lets the consensus search erase a node between a signature and its arrival.
+ */
+final class SimSigner {
+  private final World world;
+  private final SimNode node;
+  private final SimulatedHome home;
+  private final Map<ChainName, ChainGuard> guards = new EnumMap<>(ChainName.class);
+  private final List<Connection> connections = new ArrayList<>();
+
+  SimSigner(World world, SimNode node) {
+    this.world = world;
+    this.node = node;
+    this.home = new SimulatedHome(world.draws.of(node.name()).of("signer"));
+  }
+
+  SimulatedHome home() {
+    return home;
+  }
+
+  /**
+   * Returns a link for one chain of one process. Its requests can arrive after that process has
+   * ended.
+   */
+  SignerChannels link(ChainName chain) {
+    return new SignerChannels(
+        new Link(chain)::session, () -> TimeUnit.MILLISECONDS.toNanos(world.time.now()));
+  }
+
+  /** Ends the signer's process. It starts again as soon as no fault holds its machine down. */
+  void die(Event.StopCause cause) {
+    guards.clear();
+    home.crash(cause == Event.StopCause.POWER_LOSS);
+    connections.forEach(Connection::close);
+    connections.clear();
+  }
+
+  private ChainGuard guard(ChainName name) throws IOException {
+    ChainGuard guard = guards.get(name);
+    if (guard == null) {
+      ChainId chain = world.genesis.origin(name).chain();
+      FileSignState state =
+          new FileSignState(home.disk(), SimulatedHome.LAYOUT, chain, new ValidatorId(node.key()));
+      state.ensure();
+      guard =
+          new ChainGuard(
+              state,
+              new FollowedCommittee(home.disk(), SimulatedHome.LAYOUT, chain),
+              new ChainGuard.Keys(node::holds, key -> false),
+              world.cache,
+              this::suspend);
+      guards.put(name, guard);
+      guard
+          .record()
+          .last()
+          .ifPresent(last -> world.record(new Event.SignerSigned(node.name(), name, last)));
+    }
+    return guard;
+  }
+
+  /**
+   * No fault rolls this signer back, so only a Byzantine node's own behaviours can sign past it.
+   */
+  private void suspend(Rejection proof) {
+    if (!node.isByzantine()) {
+      throw new IllegalStateException(proof.message());
+    }
+  }
+
+  private SignerMessage answer(ChainName chain, SignerMessage request) throws IOException {
+    if (!(request instanceof SignerMessage.SignConsensus asked)) {
+      return guard(chain).recall((SignerMessage.Recall) request);
+    }
+
+    SignerMessage answer = guard(chain).sign(asked, node.signer());
+    if (answer instanceof SignerMessage.Signed signed) {
+      world.record(
+          new Event.SignerSigned(node.name(), chain, asked.request().signed(signed.signature())));
+    }
+
+    return answer;
+  }
+
+  private final class Link {
+    private final ChainName chain;
+    private Optional<Connection> current = Optional.empty();
+
+    Link(ChainName chain) {
+      this.chain = chain;
+    }
+
+    Optional<Connection> session() {
+      current = current.filter(connection -> connection.open);
+      if (current.isEmpty() && !home.isHeld()) {
+        current = Optional.of(new Connection(chain));
+        connections.add(current.get());
+      }
+      return current;
+    }
+  }
+
+  private final class Connection implements SignerChannels.Session {
+    private final ChainName chain;
+    private final Deque<CompletableFuture<SignerMessage>> awaited = new ArrayDeque<>();
+    private boolean open = true;
+
+    Connection(ChainName chain) {
+      this.chain = chain;
+    }
+
+    @Override
+    public CompletableFuture<SignerMessage> ask(SignerMessage request) {
+      CompletableFuture<SignerMessage> answer = new CompletableFuture<>();
+      awaited.add(answer);
+      transmit(() -> serve(request));
+      return answer;
+    }
+
+    private void serve(SignerMessage request) {
+      try {
+        SignerMessage answer = answer(chain, request);
+        transmit(() -> awaited.remove().complete(answer));
+      } catch (FaultyDisk.Crash crash) {
+        die(home.takeCause().orElseThrow());
+      } catch (IOException | RuntimeException bug) {
+        node.die(Event.StopCause.CRASHED, "its signer has stopped: " + bug);
+        die(Event.StopCause.CRASHED);
+      }
+    }
+
+    private void transmit(Runnable arrival) {
+      world.time.after(
+          world.scenario.network().signers().distance().toMillis(),
+          () -> {
+            if (open) {
+              arrival.run();
+            }
+          });
+    }
+
+    void close() {
+      open = false;
+      awaited.forEach(
+          answer -> answer.completeExceptionally(new IOException("the connection has closed")));
+    }
+  }
+}

@@ -1,0 +1,349 @@
+package org.alphadelta.chaos.nodes;
+
+import com.google.common.base.Splitter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.alphadelta.api.json.NodeApi.SeatJson;
+import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.ClusterFault;
+import org.alphadelta.cluster.PositionText;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.harness.ClusterDatabase;
+import org.alphadelta.harness.Ports;
+import org.alphadelta.harness.Postgres;
+import org.alphadelta.harness.Relay;
+import org.alphadelta.harness.SimulatedDatabase;
+import org.alphadelta.harness.SimulatedDatabase.Fate;
+import org.alphadelta.harness.SimulatedDatabase.Mishap;
+import org.alphadelta.harness.SmallDisk;
+import org.alphadelta.harness.Terminal;
+
+/**
+ * The machines and the PostgreSQL server of one clustered validator. It follows
+ * docs/tasks/run-a-clustered-validator.md. All methods block.
+ */
+final class Cluster implements AutoCloseable {
+
+  /** The faults that cut or redirect a machine's connections to the database. */
+  private static final Set<ClusterFault> REROUTING =
+      Set.of(
+          ClusterFault.DATABASE_CUT,
+          ClusterFault.FAILOVER,
+          ClusterFault.HOLDER_AND_PRIMARY,
+          ClusterFault.TWO_PRIMARIES,
+          ClusterFault.POOLER);
+
+  /** How long a late write takes. Another machine may have the seat by then. */
+  private static final Duration LATE = Duration.ofSeconds(20);
+
+  private static final String SEAT =
+      "SELECT holder, adn.seat_connected(epoch)::int, (doubt <> '')::int, trusted, (SELECT coalesce(string_agg(name || '=' || position, ' ' ORDER BY name), '') FROM adn.file) FROM adn.seat WHERE halted = ''";
+  private static final String RECOVERING =
+      "SELECT 1 FROM adn.seat WHERE halted = '' AND (doubt <> '' OR server <> adn.server_id())";
+  private static final Pattern SIGNING_STATE =
+      Pattern.compile("signing/(\\w+)-\\w+\\.state=(\\S+)");
+
+  /** The ways in which a database returns to its past. */
+  enum Copy implements Labeled {
+    DUMP,
+    SNAPSHOT,
+    PROMOTION
+  }
+
+  private final RunContext run;
+  private final List<NodeHome> machines;
+  private final Optional<SignerHost> signer;
+  private final List<Integer> ports;
+  private final List<Relay> toDatabase = new ArrayList<>();
+  private final List<Relay> fromMachines = new ArrayList<>();
+  private volatile ClusterDatabase database;
+  private final Set<NodeHome> isolated = new LinkedHashSet<>();
+  private Optional<ClusterDatabase> standby = Optional.empty();
+  private boolean isDown;
+  private int restores;
+  private Optional<SmallDisk> disk = Optional.empty();
+
+  Cluster(RunContext run, List<NodeHome> machines, Optional<SignerHost> signer) throws IOException {
+    this.run = run;
+    this.machines = machines;
+    this.signer = signer;
+    this.database = ClusterDatabase.start();
+    this.ports = Ports.free(machines.size(), database.port());
+    String node = machines.getFirst().name();
+    for (int port : ports) {
+      if (REROUTING.stream().anyMatch(fault -> fault.strikes(run.scenario(), node))
+          || suffers(fault -> fault == HostFault.DATABASE_CUT || fault.losesCommits())) {
+        toDatabase.add(Relay.to(port(machines.get(toDatabase.size()))));
+      }
+      if (ClusterFault.MACHINES_CUT.strikes(run.scenario(), node)
+          || suffers(HostFault.MACHINES_CUT::equals)) {
+        // A relay tells the machines apart by their addresses.
+        fromMachines.add(Relay.to("127.0.1." + (fromMachines.size() + 1), port));
+      }
+    }
+  }
+
+  private boolean suffers(Predicate<HostFault> kind) {
+    return run.scenario().faults().stream()
+        .anyMatch(
+            rule ->
+                HostFault.of(rule).filter(kind).isPresent()
+                    && rule.node().map(run.scenario()::nodeOf).equals(Optional.of(name())));
+  }
+
+  private String name() {
+    return machines.getFirst().name();
+  }
+
+  /** Returns the port of the present database server for a machine. */
+  int port(NodeHome machine) {
+    return database.port(machine.name());
+  }
+
+  /** Turns the first machine, which has not started yet, into a cluster. */
+  void form() {
+    NodeHome first = machines.getFirst();
+    run.terminal()
+        .configure(
+            first.path(), List.of("adn.cluster.machines=" + machines.size(), advertised(first)));
+    run.terminal()
+        .on(first.build())
+        .adn(
+            "cluster init --home %s --machine %s --no-tls --database %s --listen %s",
+            first.path(), first.name(), server(first), address(first));
+    machines.stream().skip(1).forEach(machine -> add(machine, first).orThrow());
+  }
+
+  /** Creates a machine's home from that of another one. */
+  Terminal.Outcome add(NodeHome machine, NodeHome from) {
+    List<String> settings = new ArrayList<>(run.homes().advertised(machine.name()));
+    settings.add("adn.p2p.port=" + machine.member().p2pPort());
+    settings.add("adn.rest.port=" + machine.member().restPort());
+    if (run.scenario().deployment().relays()
+        || run.scenario().deployment().sentries().containsKey(name())) {
+      // The default would include the other machine, past its relay.
+      settings.add("adn.p2p.peers=" + String.join(",", run.homes().peers(machine.name())));
+    }
+    settings.addAll(
+        List.of("adn.cluster.database.servers=" + server(machine), advertised(machine)));
+    signer.ifPresent(
+        host -> settings.addAll(List.of("adn.signer.host=127.0.0.1", host.port(machine))));
+    return run.terminal()
+        .on(from.build())
+        .type(
+            "cluster add %s --home %s --out %s --listen %s %s",
+            machine.name(),
+            from.path(),
+            machine.path(),
+            address(machine),
+            settings.stream().flatMap(one -> Stream.of("--set", one)).toList());
+  }
+
+  synchronized void restartDatabase() {
+    database.restart();
+  }
+
+  synchronized void killDatabase() {
+    isDown = true;
+    database.kill();
+  }
+
+  synchronized void startDatabase() {
+    database.begin();
+    isDown = false;
+  }
+
+  synchronized void save(Copy copy) {
+    switch (copy) {
+      case DUMP -> database.saveDump();
+      case SNAPSHOT -> database.save();
+      case PROMOTION -> {
+        try (Relay replication = Relay.to(database.port())) {
+          standby = Optional.of(database.standby(replication.port()));
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
+      }
+    }
+  }
+
+  /** Returns to the saved copy. A promotion first kills the old server for good. */
+  synchronized void restore(Copy copy) {
+    switch (copy) {
+      case DUMP -> database.restoreDump();
+      case SNAPSHOT -> database.restore();
+      case PROMOTION -> {
+        database.close();
+        database = standby.orElseThrow();
+        standby = Optional.empty();
+        database.promote();
+        machines.forEach(one -> toDatabase(one).redirect(port(one)));
+      }
+    }
+    restores++;
+  }
+
+  /**
+   * Reads the seat, unless the server is down or the validator has left it. That takes no simulated
+   * time.
+   */
+  synchronized Optional<Event.SeatRead> read() {
+    List<String> row = Splitter.on('|').splitToList(isDown ? "" : database.query(SEAT).strip());
+    if (row.size() == 1) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Event.SeatRead(
+            name(),
+            Optional.of(row.get(0)).filter(any -> row.get(1).equals("1")),
+            row.get(2).equals("1"),
+            Long.parseLong(row.get(3)),
+            restores,
+            SIGNING_STATE
+                .matcher(row.get(4))
+                .results()
+                .flatMap(
+                    file ->
+                        run
+                            .homes()
+                            .chain(Hash.ofHex(file.group(1)))
+                            .map(
+                                chain ->
+                                    new Event.SeatRead.Watermark(
+                                        chain, PositionText.parse(file.group(2))))
+                            .stream())
+                .toList()));
+  }
+
+  /** Returns whether a timed fault has left the database unchecked, or signing paused. */
+  synchronized boolean isRecovering() {
+    return suffers(HostFault::strikesServer) && !isDown && !database.query(RECOVERING).isBlank();
+  }
+
+  /** Spoils one of a machine's next writes under the seat, and returns how to call that off. */
+  Runnable failWrite(NodeHome machine, String outcome, int spared, Runnable struck) {
+    Fate fate =
+        switch (outcome) {
+          case "lost" -> new Fate(Mishap.LOST_REQUEST, Duration.ZERO);
+          case "unanswered" -> new Fate(Mishap.LOST_ANSWER, Duration.ZERO);
+          default -> new Fate(Mishap.LATE_REQUEST, LATE);
+        };
+    AtomicInteger left = new AtomicInteger(spared);
+    return ((SimulatedDatabase) database)
+        .disturb(
+            request -> {
+              if (request.machine().equals(machine.name())
+                  && request.hasSeat()
+                  && request.commits()
+                  && left.getAndDecrement() == 0) {
+                struck.run();
+                return Optional.of(fate);
+              }
+              return Optional.empty();
+            });
+  }
+
+  /** Tells the simulated server nothing of the end of a machine's connections. */
+  void losePower(String machine) {
+    ((SimulatedDatabase) database).vanish(machine);
+  }
+
+  void cutDatabase(NodeHome machine, boolean cut) {
+    if (cut) {
+      toDatabase(machine).cut();
+    } else {
+      toDatabase(machine).heal();
+    }
+  }
+
+  void cutMachines(NodeHome machine, boolean cut) {
+    if (cut) {
+      isolated.add(machine);
+    } else {
+      isolated.remove(machine);
+    }
+    fromMachines.forEach(Relay::heal);
+    isolated.forEach(one -> fromMachines.forEach(relay -> relay.cutFrom(fromMachines(one).host())));
+    isolated.forEach(one -> fromMachines(one).cut());
+  }
+
+  ClusterDatabase database() {
+    return database;
+  }
+
+  Relay toDatabase(NodeHome machine) {
+    return toDatabase.get(machines.indexOf(machine));
+  }
+
+  private Relay fromMachines(NodeHome machine) {
+    return fromMachines.get(machines.indexOf(machine));
+  }
+
+  /**
+   * Moves a stopped machine's home to a small disk, until {@link #unmount} or the end of the run.
+   */
+  synchronized SmallDisk mount(NodeHome machine) {
+    run.terminal().configure(machine.path(), List.of("adn.disk.warn-below-mib=64"));
+    disk = Optional.of(SmallDisk.under(machine.path()));
+    return disk.get();
+  }
+
+  synchronized void unmount() {
+    disk.ifPresent(SmallDisk::close);
+    disk = Optional.empty();
+  }
+
+  private String server(NodeHome machine) {
+    return "127.0.0.1:" + (toDatabase.isEmpty() ? port(machine) : toDatabase(machine).port());
+  }
+
+  private String advertised(NodeHome machine) {
+    return "adn.cluster.advertised-port="
+        + (fromMachines.isEmpty() ? 0 : fromMachines(machine).port());
+  }
+
+  private String address(NodeHome machine) {
+    String host = fromMachines.isEmpty() ? "127.0.0.1" : fromMachines(machine).host();
+    return host + ":" + ports.get(machines.indexOf(machine));
+  }
+
+  /**
+   * Returns whether a machine reports that it has the seat, and runs its chains as the validator.
+   */
+  static boolean holdsSeat(NodeHome machine) {
+    return machine
+        .member()
+        .status()
+        .filter(status -> status.validator().isPresent() && !status.chains().isEmpty())
+        .flatMap(StatusJson::seat)
+        .filter(SeatJson::held)
+        .isPresent();
+  }
+
+  /** Returns the command of a process that owns the database from now on. */
+  List<String> keeper() {
+    return ((Postgres) database).keeper();
+  }
+
+  @Override
+  public void close() {
+    toDatabase.forEach(Relay::close);
+    fromMachines.forEach(Relay::close);
+    standby.ifPresent(ClusterDatabase::close);
+    database.close();
+    unmount();
+  }
+}

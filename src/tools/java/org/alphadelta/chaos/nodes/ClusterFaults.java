@@ -1,0 +1,290 @@
+package org.alphadelta.chaos.nodes;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.alphadelta.api.json.NodeApi.SeatJson;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.Machines;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.Draws;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.harness.simulator.Simulation;
+
+/**
+ * The timed faults of clusters. It also records what their simulated databases hold. Only the
+ * loop's thread may call it.
+ */
+final class ClusterFaults implements Machines {
+  private static final long READ_MILLIS = 500;
+
+  /** A vote takes a few writes, to the log and to the signing state. */
+  private static final int SPARED_WRITES = 4;
+
+  /** The time in which a stale machine could take the seat of a restored database, and sign. */
+  private static final long STALE_MILLIS = 8_000;
+
+  private final RunContext run;
+  private final Function<String, SupervisedNode> nodes;
+  private final Services services;
+  private final Map<Rule, Runnable> endings = new LinkedHashMap<>();
+
+  /** The clusters whose server has a fault. It suffers one at a time. */
+  private final Set<Cluster> occupied = new HashSet<>();
+
+  private int unfinished;
+  private boolean over;
+
+  ClusterFaults(RunContext run, Function<String, SupervisedNode> nodes, Services services) {
+    this.run = run;
+    this.nodes = nodes;
+    this.services = services;
+  }
+
+  /** Starts the standbys, unless a life's operators do that. */
+  void begin() {
+    for (String node : run.scenario().network().clustered()) {
+      if (!run.scenario().isLife()) {
+        machines(node).forEach(one -> one.release(Nodes.UNBORN));
+      }
+      if (Simulation.isActive()) {
+        watch(services.cluster(node));
+      }
+    }
+  }
+
+  private void watch(Cluster cluster) {
+    if (!over) {
+      cluster.read().ifPresent(run::record);
+      run.loop().after(READ_MILLIS, () -> watch(cluster));
+    }
+  }
+
+  /** Ends all faults, because the audit needs the databases. */
+  void end() {
+    over = true;
+    List.copyOf(endings.keySet()).forEach(this::end);
+  }
+
+  private void end(Rule rule) {
+    Optional.ofNullable(endings.remove(rule)).ifPresent(Runnable::run);
+  }
+
+  boolean isBusy() {
+    return unfinished > 0;
+  }
+
+  /** Returns a fault with the machine that it strikes now, or empty if no machine has its role. */
+  Optional<Rule> aim(HostFault fault, Rule rule, Draws draws) {
+    Optional<String> role = run.scenario().aim(rule);
+    if (role.isEmpty() || fault.needsSigner()) {
+      return Optional.of(rule);
+    }
+    String node = run.scenario().nodeOf(rule.node().orElseThrow());
+    return role.get().equals("holder")
+        ? Optional.of(rule.on(holder(node)))
+        : Optional.of(standbys(node))
+            .filter(some -> !some.isEmpty())
+            .map(some -> rule.on(draws.of("machine").among(some).home().name()));
+  }
+
+  private List<SupervisedNode> machines(String node) {
+    return run.scenario().deployment().machinesOf(node, run.scenario().network()).stream()
+        .map(nodes)
+        .toList();
+  }
+
+  private List<SupervisedNode> standbys(String node) {
+    String holder = holder(node);
+    return machines(node).stream()
+        .filter(one -> one.isRunning() && !one.home().name().equals(holder))
+        .toList();
+  }
+
+  /** A real database would block the loop, so there the newest status decides. */
+  private String holder(String node) {
+    return Optional.of(services.cluster(node))
+        .filter(any -> Simulation.isActive())
+        .flatMap(Cluster::read)
+        .flatMap(Event.SeatRead::holder)
+        .or(
+            () ->
+                machines(node).stream()
+                    .filter(SupervisedNode::isRunning)
+                    .flatMap(
+                        one -> Stream.ofNullable(run.logbook().statuses().get(one.home().name())))
+                    .flatMap(status -> status.seat().stream())
+                    .max(Comparator.comparingLong(SeatJson::epoch))
+                    .flatMap(SeatJson::holder))
+        .orElse(node);
+  }
+
+  @Override
+  public void inject(HostFault fault, Rule rule, Draws draws) {
+    SupervisedNode process = nodes.apply(rule.node().orElseThrow());
+    NodeHome machine = process.home();
+    Cluster cluster = cluster(rule);
+    UnaryOperator<String> word =
+        name ->
+            rule.arguments().text(name).orElseGet(() -> draws.of(name).among(fault.choices(name)));
+    if (fault.strikesServer() && !occupied.add(cluster)) {
+      return;
+    }
+    switch (fault) {
+      case DATABASE_RESTART -> {
+        fired(rule, "restarts the database");
+        work(cluster::restartDatabase, () -> occupied.remove(cluster));
+      }
+      case DATABASE_KILL -> {
+        fired(rule, "kills the database");
+        work(cluster::killDatabase, () -> {});
+        endings.put(rule, () -> work(cluster::startDatabase, () -> occupied.remove(cluster)));
+      }
+      case DATABASE_ROLLBACK, DATABASE_RESTORE ->
+          rollBack(
+              rule,
+              Labeled.of(Cluster.Copy.class, word.apply("by")).orElseThrow(),
+              fault == HostFault.DATABASE_RESTORE);
+      case DATABASE_WRITE_ERROR -> {
+        String outcome = word.apply("outcome");
+        endings.put(
+            rule,
+            cluster.failWrite(
+                machine,
+                outcome,
+                draws.of("write").below(SPARED_WRITES),
+                () ->
+                    run.loop().execute(() -> fired(rule, "breaks a write, which is " + outcome))));
+      }
+      case DATABASE_CLOCK_JUMP -> {
+        Duration by = rule.arguments().duration("by").orElse(Duration.ofHours(1));
+        hold(
+            rule,
+            "shifts the database's clock",
+            on -> work(() -> cluster.database().setClock(on ? by : Duration.ZERO), () -> {}));
+      }
+      case DATABASE_CUT ->
+          hold(rule, "cuts the link to the database", on -> cluster.cutDatabase(machine, on));
+      case MACHINES_CUT ->
+          hold(
+              rule, "cuts the links to the other machines", on -> cluster.cutMachines(machine, on));
+      case PEERS_CUT -> hold(rule, "cuts the links to the peers", process::cutOff);
+      case SEAT_MOVE -> move(rule, machine);
+      default -> throw new IllegalArgumentException(fault.label() + " is no fault of a cluster");
+    }
+  }
+
+  @Override
+  public void lift(HostFault fault, Rule rule) {
+    end(rule);
+  }
+
+  private Cluster cluster(Rule rule) {
+    return services.cluster(run.scenario().nodeOf(rule.node().orElseThrow()));
+  }
+
+  /** Switches a fault on, and off when its last rule on that machine ends. */
+  private void hold(Rule rule, String action, Consumer<Boolean> fault) {
+    BooleanSupplier isAlone =
+        () ->
+            endings.keySet().stream()
+                .noneMatch(
+                    other -> other.does().equals(rule.does()) && other.node().equals(rule.node()));
+    if (isAlone.getAsBoolean()) {
+      fault.accept(true);
+    }
+    endings.put(
+        rule,
+        () -> {
+          if (isAlone.getAsBoolean()) {
+            fault.accept(false);
+          }
+        });
+    fired(rule, action);
+  }
+
+  private void move(Rule rule, NodeHome machine) {
+    unfinished++;
+    fired(rule, "asks for the seat");
+    run.loop()
+        .inBackground(
+            "move of the seat",
+            () -> {
+              run.terminal()
+                  .on(machine.build())
+                  .type("cluster seat move %s --home %s", machine.name(), machine.path());
+              run.loop().execute(() -> unfinished--);
+            });
+  }
+
+  private void rollBack(Rule rule, Cluster.Copy copy, boolean staleFirst) {
+    Cluster cluster = cluster(rule);
+    String node = run.scenario().nodeOf(rule.node().orElseThrow());
+    String reason = "the restore of " + rule.id();
+    Consumer<SupervisedNode> kill =
+        one -> {
+          one.holdDown(reason);
+          one.kill();
+        };
+    List<SupervisedNode> stale = staleFirst ? standbys(node) : List.of();
+    List<SupervisedNode> all = staleFirst ? machines(node) : List.of();
+    stale.forEach(kill);
+    fired(rule, "copies the database for a " + copy.label());
+    work(() -> cluster.save(copy), () -> {});
+    Runnable restored =
+        () -> {
+          if (Simulation.isActive()) {
+            cluster.read().ifPresent(run::record);
+          }
+          stale.forEach(one -> one.release(reason));
+          unfinished++;
+          run.loop()
+              .after(
+                  staleFirst ? STALE_MILLIS : 0,
+                  () -> {
+                    all.forEach(one -> one.release(reason));
+                    occupied.remove(cluster);
+                    unfinished--;
+                  });
+        };
+    endings.put(
+        rule,
+        () -> {
+          if (!over) {
+            all.forEach(kill);
+            work(() -> cluster.restore(copy), restored);
+          }
+        });
+  }
+
+  /** Does blocking work on another thread, and {@code then} on this one. */
+  private void work(Runnable work, Runnable then) {
+    unfinished++;
+    services.inBackground(
+        () -> {
+          work.run();
+          run.loop()
+              .execute(
+                  () -> {
+                    unfinished--;
+                    then.run();
+                  });
+        });
+  }
+
+  private void fired(Rule rule, String action) {
+    run.terminal().comment(rule.node().orElseThrow() + ": " + rule.id() + " " + action);
+    run.record(new Event.RuleFired(rule.id(), rule.node().orElseThrow(), action, Optional.empty()));
+  }
+}

@@ -1,0 +1,154 @@
+package org.alphadelta.chaos.nodes;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.scenario.Draws;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.harness.SystemCommand;
+import org.alphadelta.harness.Terminal;
+import org.alphadelta.harness.simulator.Computer;
+
+/**
+ * The simulated computers whose power a scenario may cut: one for a node, and one for its signer. A
+ * command runs on the computer of its {@code --home}, and the operator repeats it after a cut.
+ */
+final class Computers implements Terminal.Host {
+  private static final Duration BOOT = Duration.ofSeconds(2);
+
+  /** Names the computer of a node or of its signer. */
+  record Place(String node, boolean isSigner) {}
+
+  /** Decides when the power fails. It is called on the threads of processes and operators. */
+  interface Listener {
+    /** Returns whether the power fails at this sync. */
+    boolean syncing(Place place, Computer.Sync sync);
+
+    void succeeded(Place place, List<String> command);
+  }
+
+  private final Path directory;
+  private final Map<Place, Computer> computers = new LinkedHashMap<>();
+  private final Set<Path> restoredTwice = new HashSet<>();
+  private Optional<Listener> listener = Optional.empty();
+
+  /** {@code directory} is that of the run. */
+  Computers(Scenario scenario, Path directory) {
+    this.directory = directory.normalize();
+    for (Rule rule : scenario.faults()) {
+      Labeled.of(HostFault.class, rule.does()).filter(HostFault::cutsPower).stream()
+          .flatMap(
+              fault ->
+                  fault == HostFault.TOTAL_POWER_LOSS
+                      ? Homes.names(scenario).stream()
+                      : scenario.targets(rule).stream())
+          .flatMap(node -> Stream.of(new Place(node, false), new Place(node, true)))
+          .forEach(place -> computers.computeIfAbsent(place, this::create));
+    }
+  }
+
+  private Computer create(Place place) {
+    return new Computer(
+        directory, sync -> listener.isPresent() && listener.get().syncing(place, sync));
+  }
+
+  void listen(Listener next) {
+    listener = Optional.of(next);
+  }
+
+  boolean hasRepeatedRestore(Path home) {
+    return restoredTwice.contains(home);
+  }
+
+  List<Place> places() {
+    return List.copyOf(computers.keySet());
+  }
+
+  /**
+   * Puts a process that has just been started on the computer of a home, if that can lose power.
+   */
+  void plugIn(Path home, Process process) {
+    place(home).map(computers::get).ifPresent(computer -> computer.plugIn(process));
+  }
+
+  /** Returns the files that have lost a change. */
+  List<String> cutPower(Place place, Draws draws) {
+    return computer(place).cutPower(draws.state()).stream().map(this::name).distinct().toList();
+  }
+
+  /** Names a file alike in every replay, without hashes and the digits of temporary names. */
+  String name(Path file) {
+    return directory
+        .resolve("homes")
+        .relativize(file.normalize())
+        .toString()
+        .replaceAll("[0-9a-f]{12,}", "*")
+        .replaceAll("^$", "homes");
+  }
+
+  private Computer computer(Place place) {
+    return Objects.requireNonNull(computers.get(place));
+  }
+
+  private Optional<Place> place(Path home) {
+    String folder =
+        directory
+            .resolve("homes")
+            .relativize(home.toAbsolutePath().normalize())
+            .getName(0)
+            .toString();
+    return Optional.of(new Place(folder.replaceFirst("\\..*", ""), folder.endsWith(".signer")))
+        .filter(computers::containsKey);
+  }
+
+  /** Returns the files and directories of the run that a command names. */
+  Stream<Path> paths(List<String> command) {
+    return command.stream()
+        .filter(word -> word.startsWith("/"))
+        .map(Path::of)
+        .filter(path -> path.normalize().startsWith(directory));
+  }
+
+  @Override
+  public Terminal.Outcome run(
+      Terminal terminal, List<String> words, Function<List<String>, Terminal.Outcome> command) {
+    int home = words.indexOf("--home") + 1;
+    Optional<Place> place = home == 0 ? Optional.empty() : place(Path.of(words.get(home)));
+    if (place.isEmpty()) {
+      return command.apply(words);
+    }
+    List<Path> outputs = paths(words).filter(Files::notExists).toList();
+    Optional<Terminal.Outcome> outcome =
+        computer(place.get()).run(words, () -> command.apply(words));
+    if (outcome.isPresent()) {
+      if (outcome.get().exitCode() == ExitCode.DONE) {
+        listener.ifPresent(one -> one.succeeded(place.get(), words));
+      }
+      return outcome.get();
+    }
+    // From here on, the operator follows "After a power cut" in docs/runbooks/README.md.
+    terminal.comment("The power fails during: adn " + SystemCommand.quoted(words));
+    Uninterruptibles.sleepUninterruptibly(BOOT);
+    if (words.subList(0, 2).equals(List.of("backup", "restore"))) {
+      restoredTwice.add(Path.of(words.get(home)));
+      return run(
+          terminal, words.contains("--yes") ? words : Terminal.words("%s --yes", words), command);
+    }
+    outputs.stream().filter(Files::exists).forEach(path -> terminal.shell("rm -r %s", path));
+    return run(terminal, words, command);
+  }
+}

@@ -1,0 +1,596 @@
+package org.alphadelta.chaos.nodes;
+
+import com.google.common.collect.Maps;
+import com.google.common.collect.ObjectArrays;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.alphadelta.api.json.NodeApi.ConditionJson;
+import org.alphadelta.chaos.check.NoFalseAlarm;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.OperationOutcome;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Draws;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.harness.MissionFailed;
+import org.alphadelta.harness.SignerSetup;
+import org.alphadelta.harness.Terminal;
+import org.alphadelta.harness.Waiting;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.Transaction;
+
+/**
+ * The hands and eyes of a life's operators: they start and stop machines, type commands until a
+ * node takes them, and wait for the result. All methods block, and throw {@link MissionFailed} when
+ * the patience is used up.
+ */
+final class Crew {
+
+  /** How long a wait may last after the last start of a node and the last timed fault. */
+  private static final Duration PATIENCE = Duration.ofSeconds(90);
+
+  /** On slow chains, a wait may last this many block intervals instead. */
+  private static final long PATIENCE_BLOCKS = 20;
+
+  private static final Duration POLL = Duration.ofMillis(150);
+  private static final long RETYPE_MILLIS = 1_500;
+
+  /**
+   * A transaction that a node has taken may be lost with that node, and is sent again after this
+   * time.
+   */
+  private static final long RESEND_MILLIS = 30_000;
+
+  private static final long MAX_LAG_BLOCKS = 2;
+  private static final Duration REPORT_DELAY = Duration.ofSeconds(1);
+  private static final long STALL_MILLIS = 5_000;
+  static final String OPERATOR = "(operator)";
+
+  private final RunContext run;
+  private final Nodes nodes;
+  private final Services services;
+  private final ChainWatch chains;
+
+  private volatile long excusedMillis;
+  private String lastRefusal = "";
+  private long nextTryMillis;
+  private int refusals;
+  private volatile int operation;
+  private long stallMillis = Long.MAX_VALUE;
+  private Optional<String> awaited = Optional.empty();
+
+  Crew(RunContext run, Nodes nodes, Services services) {
+    this.run = run;
+    this.nodes = nodes;
+    this.services = services;
+    this.chains = new ChainWatch(run);
+    run.subscribe(
+        event -> {
+          if (event instanceof Event.OperationStarted(int number)) {
+            operation = number;
+          }
+        });
+  }
+
+  ChainWatch chains() {
+    return chains;
+  }
+
+  Services services() {
+    return services;
+  }
+
+  Stage stage() {
+    return chains.stage();
+  }
+
+  ChainParameters inForce() {
+    return chains
+        .committee()
+        .parameters()
+        .orElseGet(
+            () ->
+                Objects.requireNonNull(run.homes().pairs().get(stage().pair()))
+                    .alpha()
+                    .parameters()
+                    .chain());
+  }
+
+  /** Returns the name for the chains of another upgrade or restart. */
+  PairName nextPair() {
+    return stage()
+        .pair()
+        .next()
+        .orElseThrow(
+            () ->
+                NotDone.mistake(
+                    "A life has at most three upgrades and restarts that succeed. Remove this one."));
+  }
+
+  /** Returns the address that a node has in the newest committee, or else that of its first key. */
+  Address addressOf(String node, NetworkId network) {
+    return new Address(
+        network, run.homes().roster().find(node).orElseThrow().keyIn(chains.committee()));
+  }
+
+  /** Returns the node on which the last wait has depended, if it was a single one. */
+  Optional<String> awaited() {
+    return awaited;
+  }
+
+  /**
+   * Does work that needs new blocks. It is tried without a running quorum too, but then soon ends
+   * as stalled.
+   */
+  void onChain(PairName pair, Runnable work) {
+    stallMillis = stage().hasQuorum(pair) ? Long.MAX_VALUE : run.loop().nowMillis() + STALL_MILLIS;
+    try {
+      work.run();
+    } finally {
+      stallMillis = Long.MAX_VALUE;
+    }
+  }
+
+  /** Lets the present wait begin anew. Any thread may call this. */
+  void excuse() {
+    excusedMillis = run.loop().nowMillis();
+  }
+
+  /** Adds an event to the history, and returns when all readers have seen it. */
+  void record(Event event) {
+    onLoop(() -> run.record(event));
+  }
+
+  private void onLoop(Runnable action) {
+    run.loop()
+        .ask(
+            () -> {
+              action.run();
+              return true;
+            });
+  }
+
+  /** Waits for a condition. {@code what} completes "waiting for". */
+  void await(String what, BooleanSupplier condition) {
+    excuse();
+    lastRefusal = "";
+    nextTryMillis = 0;
+    refusals = 0;
+    awaited = Optional.empty();
+    long patienceMillis = 0;
+    while (!Waiting.until(POLL, POLL, condition)) {
+      if (Thread.interrupted()) {
+        throw new CancellationException();
+      }
+      if (run.loop().nowMillis() > stallMillis) {
+        throw NotDone.stalled();
+      }
+      patienceMillis = Math.max(patienceMillis, patienceMillis());
+      if (run.loop().nowMillis() - excusedMillis > patienceMillis) {
+        throw new MissionFailed(
+            "gave up waiting for "
+                + what
+                + " after "
+                + patienceMillis / 1_000
+                + " s"
+                + lastRefusal);
+      }
+    }
+  }
+
+  /** A Delta chain has no block until its Alpha chain has reached the gate. */
+  private long patienceMillis() {
+    long gate =
+        chains.height(ChainName.of(stage().pair(), ChainKind.DELTA)) == 0
+            ? run.scenario().network().deltaGate().orElse(0)
+            : 0;
+    return Math.max(
+        PATIENCE.toMillis(), (PATIENCE_BLOCKS + 2 * gate) * inForce().blockIntervalMillis());
+  }
+
+  /** Waits for something that one node must do. */
+  void await(String node, String what, BooleanSupplier condition) {
+    await(
+        what,
+        () -> {
+          awaited = Optional.of(node);
+          return condition.getAsBoolean();
+        });
+  }
+
+  /**
+   * Types a command that a node may refuse for good, which ends the operation. The refusal of a
+   * node that is behind counts for nothing, because that node judges by an outdated state.
+   */
+  Terminal.Outcome ask(
+      String node, Predicate<Terminal.Outcome> isFinal, Supplier<Terminal.Outcome> command) {
+    awaited = Optional.of(node);
+    ChainName alpha = ChainName.of(place(node), ChainKind.ALPHA);
+    long height = Math.max(chains.lastChange(alpha), chains.height(alpha) - MAX_LAG_BLOCKS);
+    boolean isCurrent =
+        Stream.of(holder(node), desk(node))
+            .distinct()
+            .allMatch(
+                machine ->
+                    machine.member().status().stream()
+                        .flatMap(status -> status.chains().stream())
+                        .anyMatch(
+                            chain ->
+                                chain.genesisHash().equals(run.homes().id(alpha).genesis())
+                                    && chain.height() >= height));
+    Terminal.Outcome outcome = command.get();
+    if (isCurrent
+        && (outcome.exitCode() == ExitCode.NO || outcome.exitCode() == ExitCode.USAGE)
+        && isFinal.test(outcome)) {
+      // The history must have the blocks by which the node has judged.
+      Waiting.until(REPORT_DELAY, () -> false);
+      throw new NotDone(
+          OperationOutcome.REFUSED,
+          node + ": " + outcome.lastLine().replaceFirst("^adn: (refused by the node: )?", ""));
+    }
+    return outcome;
+  }
+
+  /** Tests for the stable codes with which a node begins its reasons. */
+  static Predicate<Terminal.Outcome> hasCode(String... codes) {
+    return outcome -> Stream.of(codes).anyMatch(code -> outcome.err().contains(" " + code + ": "));
+  }
+
+  /** Types a command until it succeeds. A fault may take its node or its peers away for a while. */
+  void insist(String what, Supplier<Terminal.Outcome> command) {
+    await(what, () -> attempt(command));
+  }
+
+  private boolean attempt(Supplier<Terminal.Outcome> command) {
+    if (run.loop().nowMillis() < nextTryMillis) {
+      return false;
+    }
+    Terminal.Outcome outcome = command.get();
+    if (outcome.exitCode() == ExitCode.FAILURE && outcome.err().contains("\tat ")) {
+      // A second try would hide the bug.
+      throw new MissionFailed(
+          "'"
+              + outcome.line()
+              + "' crashed: "
+              + outcome
+                  .err()
+                  .lines()
+                  .filter(line -> !line.startsWith("\t"))
+                  .collect(Collectors.joining(" ")));
+    }
+    boolean done = outcome.exitCode() == ExitCode.DONE;
+    String refusal = done ? "" : "; " + outcome.complaint();
+    if (!done && !refusal.equals(lastRefusal)) {
+      run.terminal().comment(outcome.complaint());
+    }
+    lastRefusal = refusal;
+    refusals += done ? 0 : 1;
+    nextTryMillis = run.loop().nowMillis() + (done ? RESEND_MILLIS : RETYPE_MILLIS);
+    return done;
+  }
+
+  /** Types a command whenever it is due again, until it has had its effect. */
+  void bringAbout(String what, BooleanSupplier effect, Supplier<Terminal.Outcome> command) {
+    await(what, () -> effect.getAsBoolean() || (attempt(command) && effect.getAsBoolean()));
+  }
+
+  /** Types a command of a validator until a block holds its transaction, and returns that. */
+  Transaction send(String node, Class<? extends Payload> kind, Supplier<Terminal.Outcome> command) {
+    bringAbout(
+        "a block with the transaction of " + node,
+        () -> chains.included(node, kind).isPresent(),
+        command);
+    return chains.included(node, kind).orElseThrow();
+  }
+
+  /**
+   * Types a command on any machine of a node. Its signer's operator approves each request that the
+   * command names.
+   */
+  Terminal.Outcome type(String node, String line, Object... values) {
+    return type(desk(node), line, values);
+  }
+
+  Terminal.Outcome type(NodeHome machine, String line, Object... values) {
+    String node = run.scenario().nodeOf(machine.name());
+    awaited = Optional.of(node);
+    Object[] all = ObjectArrays.concat(values, (Object) machine.path());
+    Set<String> approved = new HashSet<>();
+    while (true) {
+      Terminal.Outcome outcome = run.terminal().type(line + " --home %s", all);
+      Optional<String> request =
+          SignerSetup.request(outcome.out() + outcome.err()).filter(approved::add);
+      if (outcome.exitCode() == ExitCode.DONE || request.isEmpty()) {
+        return outcome;
+      }
+      services.signer(node).orElseThrow().approve(request.get());
+    }
+  }
+
+  List<NodeHome> machines(String node) {
+    return stage().deployment().machinesOf(node, stage().committee()).stream()
+        .map(run.homes()::node)
+        .toList();
+  }
+
+  /** Returns the machine that has a cluster's seat, or else the first that responds. */
+  NodeHome holder(String node) {
+    List<NodeHome> some = responsive(node);
+    return some.stream().skip(1).filter(Cluster::holdsSeat).findFirst().orElse(some.getFirst());
+  }
+
+  /** Returns the machines of a node that would not keep an operator waiting, or else the first. */
+  List<NodeHome> responsive(String node) {
+    List<NodeHome> all = machines(node);
+    List<NodeHome> some =
+        all.size() == 1
+            ? all
+            : run.loop().ask(() -> all.stream().filter(one -> nodes.responds(one.name())).toList());
+    return some.isEmpty() ? all.subList(0, 1) : some;
+  }
+
+  /**
+   * Returns the machine at which a node's operator sits during this operation. A refusal is no
+   * reason to try another, because all must take every command.
+   */
+  NodeHome desk(String node) {
+    return new Draws(run.scenario().seed()).of(node).of(operation).among(responsive(node));
+  }
+
+  /**
+   * Waits out the timed faults of clusters whose last operation this is, because the runbooks of
+   * the next one need the database and the other machines. A recovery in turn needs every machine.
+   */
+  void awaitClusters() {
+    if (!run.scenario().network().clustered().isEmpty()) {
+      await(
+          "the end of a cluster's fault",
+          () -> run.loop().ask(() -> !nodes.strikesCluster(operation)));
+    }
+    for (String node : stage().running().stream().filter(stage()::isClustered).toList()) {
+      await(
+          node,
+          "the machines of " + node + " to check their database",
+          () -> !services.cluster(node).isRecovering());
+    }
+  }
+
+  /** Passes the seat to a machine, if it belongs to a cluster. */
+  void seat(NodeHome machine) {
+    String node = run.scenario().nodeOf(machine.name());
+    if (stage().isClustered(node)) {
+      bringAbout(
+          "the seat on " + machine.name(),
+          () -> Cluster.holdsSeat(machine),
+          () -> moveSeat(node, machine));
+    }
+  }
+
+  /** Restarts the machine if the refusal says so, as it does after a disk fault in a takeover. */
+  private Terminal.Outcome moveSeat(String node, NodeHome machine) {
+    Terminal.Outcome outcome =
+        run.terminal()
+            .type(
+                "cluster seat move %s --home %s %s",
+                machine.name(),
+                desk(node).path(),
+                canDecide(place(node), "") ? List.of() : List.of("--force"));
+    if (outcome.err().contains("a disk failed in its last takeover")
+        && run.scenario().faults().stream()
+            .anyMatch(
+                rule ->
+                    LogAudit.breaksDisk(rule)
+                        && run.scenario().targets(rule).contains(machine.name()))) {
+      tell(machine, SupervisedNode::stop);
+    }
+    return outcome;
+  }
+
+  /** Returns the honest running nodes of some chains that respond now, validators first. */
+  Stream<NodeHome> witnesses(PairName pair) {
+    return stage().running().stream()
+        .filter(node -> place(node) == pair && run.homes().roster().isHonest(node))
+        .sorted(Comparator.comparing(node -> !isMember(node)))
+        .map(this::holder)
+        .filter(node -> node.member().status().isPresent());
+  }
+
+  /** Chooses a node to name in a command. After a refusal, the operator tries the next one. */
+  Optional<NodeHome> choose(Stream<NodeHome> nodes) {
+    List<NodeHome> first = nodes.limit(refusals + 1L).toList();
+    return first.stream().skip(refusals % Math.max(1, first.size())).findFirst();
+  }
+
+  /** Returns the chains on which a node belongs now. */
+  PairName place(String node) {
+    return stage().place(node);
+  }
+
+  /** Returns whether a node is a validator of the chains on which it belongs. */
+  boolean isMember(String node) {
+    Stage now = stage();
+    return now.members(now.place(node)).contains(node);
+  }
+
+  /** Acts on a machine's process, on the loop's thread. */
+  void tell(NodeHome machine, Consumer<SupervisedNode> action) {
+    onLoop(() -> action.accept(nodes.get(machine.name())));
+  }
+
+  void start(NodeHome machine) {
+    tell(machine, process -> List.of(OPERATOR, Nodes.UNBORN).forEach(process::release));
+  }
+
+  void stop(NodeHome machine) {
+    end(machine, SupervisedNode::stop);
+  }
+
+  /** Restarts a machine, unless the life has stopped it. */
+  void restart(NodeHome machine) {
+    if (!stage().stopped().contains(machine.name())) {
+      stop(machine);
+      start(machine);
+    }
+  }
+
+  void kill(NodeHome machine) {
+    end(machine, SupervisedNode::kill);
+  }
+
+  /** Brings about the exit of a machine, which stays down until {@link #start}. */
+  void end(NodeHome machine, Consumer<SupervisedNode> signal) {
+    SupervisedNode process = nodes.get(machine.name());
+    onLoop(
+        () -> {
+          process.holdDown(OPERATOR);
+          signal.accept(process);
+        });
+    await("the exit of " + machine.name(), () -> run.loop().ask(process::isDown));
+    services.killArchive(machine.name());
+  }
+
+  /** Kills a machine and destroys its home. */
+  void wipe(NodeHome machine) {
+    kill(machine);
+    run.terminal().shell("rm -r %s", machine.path());
+    onLoop(nodes.get(machine.name()).record()::rebuilt);
+  }
+
+  /**
+   * Returns whether a machine got a new home while it was stopped, and has not run since. Call it
+   * on the loop's thread.
+   */
+  boolean hasUnusedHome(NodeHome machine) {
+    return stage().stopped().contains(machine.name())
+        && nodes.get(machine.name()).record().heights().isEmpty();
+  }
+
+  /** Returns the newest height at which a block or a relay has shown a validator's signature. */
+  long signed(ChainName chain, String node) {
+    return run.loop()
+        .ask(
+            () ->
+                machines(node).stream()
+                    .map(one -> nodes.get(one.name()).lastSigned(chain).height())
+                    .reduce(chains.signed(chain, node), Math::max));
+  }
+
+  /** Waits for a height, unless an upgrade leaves the chain without a quorum first. */
+  void awaitHeight(ChainName chain, long height) {
+    BooleanSupplier hasEnded =
+        () ->
+            chains.isUpgraded(chain.pair())
+                && chain.kind() == ChainKind.ALPHA
+                && !canDecide(chain.pair(), "");
+    while (chains.height(chain) < height && !hasEnded.getAsBoolean()) {
+      long next = chains.height(chain) + 1;
+      await(
+          chain.words() + " block " + next,
+          () -> chains.height(chain) >= next || hasEnded.getAsBoolean());
+    }
+  }
+
+  /**
+   * Waits until all machines of these nodes have new blocks of both their chains, and the
+   * validators among them have signed some. Chains whose honest running validators are too few need
+   * not advance.
+   */
+  void awaitWorking(List<String> some) {
+    Map<ChainName, Long> before = Maps.toMap(List.of(ChainName.values()), chains::height);
+    for (String node : some.stream().filter(run.homes().roster()::isHonest).toList()) {
+      for (ChainKind kind : ChainKind.values()) {
+        await(
+            node,
+            node
+                + (isMember(node) ? " to sign" : " to follow")
+                + " new blocks of "
+                + ChainName.of(place(node), kind).words(),
+            () -> {
+              ChainName chain = ChainName.of(place(node), kind);
+              return !canDecide(chain.pair(), "")
+                  || works(node, chain, before.getOrDefault(chain, 0L) + 2);
+            });
+      }
+    }
+  }
+
+  /**
+   * Returns whether the running validators of some chains are a quorum without one node. Liars
+   * count only on the newest chains.
+   */
+  boolean canDecide(PairName pair, String without) {
+    Stage now = stage();
+    long running =
+        now.signing(pair).stream()
+            .filter(
+                node ->
+                    !node.equals(without)
+                        && (pair == now.pair() || run.homes().roster().isHonest(node)))
+            .count();
+    return 3 * running > 2L * now.members(pair).size();
+  }
+
+  private boolean works(String node, ChainName chain, long height) {
+    // A chain that has no block yet may be waiting for any member's signer.
+    for (String one : chains.height(chain) == 0 ? stage().signing(chain.pair()) : List.of(node)) {
+      services.signer(one).filter(any -> needsApproval(one)).ifPresent(SignerHost::approveAll);
+    }
+    return (!isMember(node) || chains.signed(chain, node) >= height)
+        && run.loop()
+            .ask(
+                () ->
+                    machines(node).stream()
+                        .map(machine -> nodes.get(machine.name()))
+                        .allMatch(
+                            one ->
+                                one.isUp()
+                                    && one.record().heights().getOrDefault(chain, 0L) >= height));
+  }
+
+  void awaitLeftBehind(String node) {
+    await(
+        node + " to reach the upgrade that it has missed",
+        () -> conditions(holder(node)).anyMatch(ConditionCode.LEFT_BEHIND.label()::equals));
+  }
+
+  /** The mainnet build opens no port before its signer has attested the genesis. */
+  private boolean needsApproval(String node) {
+    NodeHome machine = holder(node);
+    return conditions(machine).anyMatch(ConditionCode.APPROVAL_NEEDED.label()::equals)
+        || (machine.build() == NetworkId.MAINNET && machine.member().status().isEmpty());
+  }
+
+  /** Returns whether an honest node has a critical condition although its chains can decide. */
+  boolean hasAlarm() {
+    return stage().running().stream()
+        .filter(node -> run.homes().roster().isHonest(node) && canDecide(place(node), ""))
+        .flatMap(node -> machines(node).stream())
+        .flatMap(Crew::conditions)
+        .anyMatch(code -> NoFalseAlarm.mustClear(code, run.scenario()));
+  }
+
+  static Stream<String> conditions(NodeHome machine) {
+    return machine.member().status().stream()
+        .flatMap(status -> status.conditions().stream())
+        .map(ConditionJson::code);
+  }
+}

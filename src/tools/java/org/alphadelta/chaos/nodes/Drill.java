@@ -1,0 +1,229 @@
+package org.alphadelta.chaos.nodes;
+
+import static org.alphadelta.chaos.nodes.NodeAudit.expect;
+
+import com.google.common.collect.Sets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.alphadelta.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.api.json.NodeApi.ConditionJson;
+import org.alphadelta.api.json.NodeApi.MissingJson;
+import org.alphadelta.api.json.NodeApi.NumberJson;
+import org.alphadelta.api.json.NodeApi.ReadyJson;
+import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.scenario.Draws;
+import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.MissionFailed;
+import org.alphadelta.harness.Waiting;
+
+/**
+ * The operation {@code drill}. It stops validators until the margin is lost, and then the quorum.
+ * The other nodes must raise the alarms of docs/reference/conditions.md, with the right validators.
+ */
+final class Drill {
+  private static final Duration POLL = Duration.ofSeconds(1);
+  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final int PATIENCE_BLOCKS = 30;
+
+  private final RunContext run;
+  private final Crew crew;
+  private final Stage stage;
+  private final List<String> members;
+  private final int quorum;
+
+  /** The nodes of the newest chains that still run. */
+  private final List<String> running;
+
+  private final List<String> stopped = new ArrayList<>();
+
+  Drill(RunContext run, Crew crew) {
+    this.run = run;
+    this.crew = crew;
+    this.stage = crew.stage();
+    this.members = stage.committee().members();
+    this.quorum = 2 * members.size() / 3 + 1;
+    this.running =
+        new ArrayList<>(
+            stage.running().stream().filter(node -> stage.place(node) == stage.pair()).toList());
+  }
+
+  void perform(Draws draws) {
+    List<String> honest =
+        new ArrayList<>(stage.signing().stream().filter(run.homes().roster()::isHonest).toList());
+    if (honest.size() < quorum) {
+      throw NotDone.stalled();
+    }
+    crew.awaitWorking(honest);
+    Collections.rotate(honest, draws.of("first").below(honest.size()));
+    List<String> kept = honest.subList(0, quorum);
+    stop(node -> members.contains(node) && !kept.contains(node));
+    if (members.size() > quorum) {
+      kept.forEach(node -> demand(node, this::marginLost));
+    }
+    String last = kept.getLast();
+    List<String> witnesses = kept.subList(0, quorum - 1);
+    Optional<SignerHost> signer = crew.services().signer(last);
+    if (signer.isPresent()) {
+      signer.get().holdDown(Crew.OPERATOR);
+      demand(last, status -> raised(status, "signer-away", ""));
+    }
+    stop(last::equals);
+    witnesses.forEach(node -> demand(node, status -> stalled(node, status)));
+    // The standbys of a stalled validator must raise the alarm too.
+    witnesses.stream()
+        .filter(stage::isClustered)
+        .flatMap(node -> crew.machines(node).stream())
+        .forEach(
+            one ->
+                crew.await(
+                    "the alarm of " + one.name(),
+                    () -> Crew.conditions(one).anyMatch("chain-stalled"::equals)));
+    // No operator can stop an outsider, which stays a peer.
+    if (quorum > 1 && !hasOutsiders() && draws.of("alone").below(running.size()) == 0) {
+
+      String alone = kept.getFirst();
+      stop(node -> !node.equals(alone));
+      NodeHome holder = crew.holder(alone);
+      crew.machines(alone).stream().filter(one -> !one.equals(holder)).forEach(crew::stop);
+      demand(alone, Drill::isolated);
+      crew.machines(alone).forEach(crew::start);
+    }
+    signer.ifPresent(host -> host.release(Crew.OPERATOR));
+    stopped.forEach(node -> crew.machines(node).forEach(crew::start));
+  }
+
+  private boolean hasOutsiders() {
+    return run.homes().roster().nodes().stream()
+        .anyMatch(node -> node.part() == Roster.Part.OUTSIDER);
+  }
+
+  private void stop(Predicate<String> which) {
+    for (String node : running.stream().filter(which).toList()) {
+      crew.machines(node).reversed().forEach(crew::stop);
+      running.remove(node);
+      stopped.add(node);
+    }
+  }
+
+  private void demand(String node, Consumer<StatusJson> check) {
+    Runnable ask =
+        () ->
+            check.accept(
+                crew.holder(node).member().node().get("/v1/node/status", StatusJson.class));
+    Duration patience = PATIENCE.plusMillis(PATIENCE_BLOCKS * crew.inForce().blockIntervalMillis());
+    if (!Waiting.until(patience, POLL, () -> NodeAudit.flaw(ask).isEmpty())) {
+      NodeAudit.flaw(ask)
+          .ifPresent(
+              why -> {
+                throw new MissionFailed(
+                    node + " misreported the absence of " + absent() + ": " + why);
+              });
+    }
+  }
+
+  private Set<String> absent() {
+    return new TreeSet<>(members.stream().filter(node -> !running.contains(node)).toList());
+  }
+
+  private Set<String> names(List<Address> validators) {
+    return new TreeSet<>(
+        validators.stream().map(one -> run.homes().roster().nameOf(one.key())).toList());
+  }
+
+  /** Returns a condition that the status must have. {@code subject} may be only the beginning. */
+  static ConditionJson raised(StatusJson status, String codes, String subject) {
+    return status.conditions().stream()
+        .filter(one -> one.code().matches(codes) && one.subject().startsWith(subject))
+        .findFirst()
+        .orElseThrow(
+            () -> new MissionFailed(("it lacks the condition " + codes + " " + subject).strip()));
+  }
+
+  private static void expectNone(StatusJson status, String codes) {
+    expect(
+        "its conditions without a cause of their own",
+        status.conditions().stream()
+            .map(ConditionJson::code)
+            .filter(code -> code.matches(codes))
+            .toList(),
+        List.of());
+  }
+
+  private void expectCounts(ConditionJson condition, String present) {
+    for (NumberJson number :
+        List.of(
+            new NumberJson(present, (long) members.size() - absent().size()),
+            new NumberJson("needed", quorum),
+            new NumberJson("committee", members.size()))) {
+      expect(
+          "a number of " + condition.code(),
+          condition.numbers().stream().filter(one -> one.name().equals(number.name())).toList(),
+          List.of(number));
+    }
+    expect(
+        "the absent validators that " + condition.code() + " leaves out",
+        Sets.difference(absent(), names(condition.validators())),
+        Set.of());
+  }
+
+  private static ChainStatusJson chain(StatusJson status, ChainKind kind) {
+    return status.chain(kind).orElseThrow(() -> new MissionFailed("its status lacks " + kind));
+  }
+
+  private void marginLost(StatusJson status) {
+    expectCounts(raised(status, "margin-lost", ""), "signing");
+    expectNone(status, "no-committee-peers|too-few-peers|not-signing");
+    for (ChainKind kind : ChainKind.values()) {
+      expect(
+          "the validators that do not sign " + kind,
+          names(chain(status, kind).liveness().notSigning()),
+          absent());
+    }
+  }
+
+  private void stalled(String node, StatusJson status) {
+    for (ChainKind kind : ChainKind.values()) {
+      ChainStatusJson chain = chain(status, kind);
+      expectCounts(raised(status, "chain-stalled", kind.label()), "online");
+      expect("its activity on " + kind, chain.activity(), "stalled");
+      expect(
+          "the missing validators of " + kind,
+          names(chain.liveness().missing().stream().map(MissingJson::validator).toList()),
+          absent());
+    }
+    expectNone(status, "margin-lost|node-behind|no-committee-peers");
+    LiveMember machine = crew.holder(node).member();
+    expect(
+        "whether it is ready",
+        machine.ask("/readyz", ReadyJson.class).filter(ReadyJson::ready).isPresent(),
+        false);
+    expect("whether its journal has a condition", machine.has("node", "condition-started"), true);
+    expect(
+        "whether its log has the stall",
+        !stage.deployment().settings().isEmpty()
+            || run.logged(machine.name()).contains("condition.started chain-stalled"),
+        true);
+    expect(
+        "the stall in its metrics", Scrape.of(machine).sum("adn_condition", "chain-stalled"), 1L);
+  }
+
+  private static void isolated(StatusJson status) {
+    String causes = "too-few-peers|other-network|sentry-down";
+    raised(status, causes, "");
+    expect(
+        "whether its stall names a cause",
+        raised(status, "chain-stalled", "").cause().orElse("").matches(causes),
+        true);
+  }
+}

@@ -1,0 +1,459 @@
+package org.alphadelta.chaos.nodes;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.chaos.attack.Attacks;
+import org.alphadelta.chaos.behavior.Adversary;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Deployment;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.crypto.Passphrase;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.harness.HomeSetup;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.Ports;
+import org.alphadelta.harness.Terminal;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.SigningOrigin;
+import org.alphadelta.wire.ListenAddress;
+
+/**
+ * The home directories and the genesis of a real run, created with the commands that operators use.
+ * With relays, each node knows its peers only by the addresses of their relays, and advertises its
+ * own relay.
+ */
+final class Homes {
+
+  /** A header goes only with its state, so a node that keeps few states also prunes headers. */
+  private static final List<String> PRUNING =
+      List.of("adn.ledger.keep-blocks=" + Deployment.KEPT_BLOCKS, "adn.state.keep-heights=100");
+
+  static final int SNAPSHOT_HEIGHTS = 25;
+  private static final List<String> SNAPSHOTS =
+      List.of("adn.state.snapshot-heights=" + SNAPSHOT_HEIGHTS);
+
+  /** A genesis that the operators have created after the first. */
+  private record Draft(GenesisPair genesis, Path folder) {}
+
+  private final Scenario scenario;
+  private final Path directory;
+  private final Relays relays;
+  private final Terminal terminal;
+  private final List<String> names;
+  private final List<Integer> ports;
+  private final Map<String, NodeHome> nodes = new ConcurrentHashMap<>();
+  private final Map<PairName, GenesisPair> pairs = new ConcurrentSkipListMap<>();
+  private final Set<String> rebuilt = ConcurrentHashMap.newKeySet();
+  private final Set<String> dialingSentries = ConcurrentHashMap.newKeySet();
+  private final Map<Hash, Draft> drafts = new ConcurrentHashMap<>();
+  private final ScenarioGenesisFiles genesis;
+  private final List<KeyPair> clients;
+  private volatile Roster roster;
+
+  /** Creates all homes in a directory, except those that a {@link Cluster} adds. */
+  Homes(Scenario scenario, Path directory, Relays relays, Terminal terminal) {
+    this.scenario = scenario;
+    this.directory = directory;
+    this.relays = relays;
+    this.terminal = terminal;
+    this.names = names(scenario);
+    this.ports = Ports.free(2 * names.size(), (int) (ProcessHandle.current().pid() * 16));
+    List<String> own = names.stream().filter(name -> scenario.nodeOf(name).equals(name)).toList();
+    own.parallelStream().forEach(this::create);
+    names.stream()
+        .filter(name -> !own.contains(name))
+        .forEach(name -> describe(name, node(scenario.nodeOf(name)).node().key()));
+    this.roster = new Roster(nodes().stream().map(NodeHome::node).toList());
+    this.genesis = new ScenarioGenesisFiles(scenario, directory, nodes(), terminal);
+    this.clients = genesis.clients();
+    pairs.put(PairName.SOURCE, genesis.create(scenario.deployment().startsAs()));
+    own.parallelStream()
+        .filter(name -> arrival(name).isEmpty() || isEarly(name))
+        .map(this::node)
+        .forEach(this::install);
+  }
+
+  /**
+   * Returns the names of all nodes of a scenario: members, their machines, sentries, outsiders,
+   * twins and joiners.
+   */
+  static List<String> names(Scenario scenario) {
+    return Stream.of(
+            scenario.validators().stream()
+                .flatMap(
+                    node -> scenario.deployment().machinesOf(node, scenario.network()).stream()),
+            scenario.deployment().allSentries().stream(),
+            scenario.byzantine().stream(),
+            scenario.rules().stream()
+                .filter(rule -> rule.does().equals(Adversary.TWIN))
+                .flatMap(rule -> rule.actor().stream())
+                .map(actor -> actor + Adversary.TWIN_SUFFIX),
+            scenario.joiners().stream().map(Scenario.Joiner::name),
+            scenario.life().stream()
+                .filter(one -> one.kind() == Operation.Kind.JOIN)
+                .map(Operation::node))
+        .flatMap(Function.identity())
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the node of which this one is the twin, or else the node itself. */
+  private static String original(String name) {
+    return name.endsWith(Adversary.TWIN_SUFFIX)
+        ? name.substring(0, name.length() - Adversary.TWIN_SUFFIX.length())
+        : name;
+  }
+
+  private Roster.Part part(String name) {
+    String node = scenario.nodeOf(original(name));
+    if (scenario.network().members().contains(node)) {
+      return scenario.network().governors().contains(node)
+          ? Roster.Part.GOVERNOR
+          : Roster.Part.VALIDATOR;
+    }
+    if (scenario.validators().contains(node)) {
+      return Roster.Part.NEWCOMER;
+    }
+    return scenario.byzantine().contains(node) ? Roster.Part.OUTSIDER : Roster.Part.JOINER;
+  }
+
+  /** Returns the operation of the life that first starts a node. */
+  private Optional<Operation> arrival(String name) {
+    return scenario.life().stream().filter(one -> one.arrivals().contains(name)).findFirst();
+  }
+
+  /** Returns whether a node starts with the run. */
+  boolean isFirst(String name) {
+    return hasGenesis(name)
+        && scenario.nodeOf(name).equals(name)
+        && (part(name) != Roster.Part.NEWCOMER || isEarly(name));
+  }
+
+  private boolean hasGenesis(String name) {
+    return part(name) != Roster.Part.JOINER || scenario.deployment().allSentries().contains(name);
+  }
+
+  private boolean isEarly(String name) {
+    return arrival(name).filter(add -> add.arguments().flag("early")).isPresent();
+  }
+
+  /** Prepares a new node's home for the network as it is now. */
+  void prepare(String name, NetworkId network, Stage now) {
+    if (network != scenario.deployment().startsAs()) {
+      terminal.configure(node(name).path(), List.of("adn.network=" + network.label()));
+    }
+    if (!now.signing().isEmpty()
+        && now.deployment().sentries().keySet().containsAll(now.signing())) {
+      dialingSentries.add(name);
+      terminal.configure(node(name).path(), List.of("adn.p2p.peers=" + Json.tree(peers(name))));
+    }
+  }
+
+  /**
+   * A scenario that the simulator can run too has the simulator's keys, and so the same proposers.
+   */
+  private void create(String name) {
+    init(name, scenario.deployment().startsAs(), List.of());
+    HomeLayout home = new HomeLayout(directory.resolve(name));
+    KeyPair derived = Roster.keysOf(original(name));
+    if (part(name) != Roster.Part.JOINER
+        && (!scenario.isLife() || scenario.byzantine().contains(original(name)))) {
+      replaceValidatorKey(home, derived);
+    }
+    describe(name, KeyFile.publicKey(home.validatorKey()).orElse(derived.publicKey()));
+  }
+
+  private void describe(String name, PublicKey key) {
+    Address address = new Address(scenario.deployment().startsAs(), key);
+    nodes.put(
+        name,
+        new NodeHome(
+            new Roster.Node(name, part(name), key, scenario.byzantine().contains(original(name))),
+            LiveMember.of(
+                name, directory.resolve(name), p2pPort(name), restPort(name), address.toString())));
+  }
+
+  private int p2pPort(String name) {
+    return ports.get(2 * names.indexOf(name));
+  }
+
+  private int restPort(String name) {
+    return ports.get(2 * names.indexOf(name) + 1);
+  }
+
+  /** Runs {@code adn init} for a node, with {@code more} options. */
+  void init(String name, NetworkId network, List<String> more) {
+    List<String> options = new ArrayList<>(more);
+    if (part(name) == Roster.Part.JOINER) {
+      options.add("--observer");
+    }
+    Stream.concat(advertised(name).stream(), settings(name).stream())
+        .forEach(one -> options.addAll(List.of("--set", one)));
+    peers(name).forEach(peer -> options.addAll(List.of("--peer", peer)));
+    terminal
+        .setup()
+        .init(
+            directory.resolve(name),
+            network,
+            HomeSetup.loopback(p2pPort(name)),
+            restPort(name),
+            List.of(),
+            options);
+  }
+
+  List<String> peers(String name) {
+    return names.stream()
+        .filter(other -> dials(name, other))
+        .map(other -> address(other).toString())
+        .toList();
+  }
+
+  Relays relays() {
+    return relays;
+  }
+
+  /** Returns the address at which peers dial a node. */
+  ListenAddress address(String name) {
+    return relays
+        .addresses()
+        .getOrDefault(name, ListenAddress.of(HomeSetup.loopback(p2pPort(name))));
+  }
+
+  /** Returns the settings with which a node advertises its relay, if it has one. */
+  List<String> advertised(String name) {
+    return scenario.deployment().relays()
+        ? List.of(
+            "adn.p2p.advertised-host=" + address(name).host(),
+            "adn.p2p.advertised-port=" + address(name).port())
+        : List.of();
+  }
+
+  /** Notes that a node has a new home, and tells its relay the new node key. */
+  void rebuilt(NodeHome node) {
+    rebuilt.add(node.name());
+    if (scenario.deployment().relays()) {
+      relays.admit(node.backend());
+    }
+  }
+
+  /**
+   * Everybody dials the members, or their sentries if all are private. Only a joiner also dials
+   * outsiders, and nobody dials a joiner.
+   */
+  private boolean dials(String from, String to) {
+    if (Stream.of(from, to)
+        .map(scenario::nodeOf)
+        .anyMatch(scenario.deployment().sentries()::containsKey)) {
+      return false;
+    }
+    if (scenario.deployment().sentries().keySet().containsAll(scenario.network().members())
+        && !comesWithRestart(to)) {
+      return !from.equals(to) && scenario.deployment().allSentries().contains(to);
+    }
+    List<String> given = arrival(from).map(one -> one.arguments().list("peers")).orElse(List.of());
+    if (!given.isEmpty()) {
+      return given.contains(to);
+    }
+    if (arrival(to).filter(join -> !join.arguments().list("peers").isEmpty()).isPresent()) {
+      return false; // It must find the others through those peers.
+    }
+    return switch (part(to)) {
+      case GOVERNOR, VALIDATOR, NEWCOMER -> !original(from).equals(original(to));
+      case OUTSIDER -> part(from) == Roster.Part.JOINER;
+      case JOINER ->
+          scenario.deployment().allSentries().contains(to) && dialingSentries.contains(from);
+    };
+  }
+
+  /** Returns whether a node arrives in a restart or after one. */
+  private boolean comesWithRestart(String name) {
+    return scenario.life().stream()
+        .dropWhile(one -> one.kind() != Operation.Kind.RESTART)
+        .anyMatch(one -> one.arrivals().contains(name));
+  }
+
+  private List<String> settings(String name) {
+    List<String> settings = new ArrayList<>();
+    if (scenario.rules().stream().anyMatch(rule -> rule.does().equals(Attacks.FORGED_SNAPSHOT))) {
+      // In a life, a snapshot of every second block is gone before a joiner has chosen it.
+      String often = scenario.isLife() ? SNAPSHOTS.getFirst() : "adn.state.snapshot-heights=2";
+      settings.add(
+          part(name) == Roster.Part.JOINER && !isPruned(name)
+              ? "adn.ledger.keep-blocks=1000000"
+              : often);
+    } else if (!scenario.deployment().pruned().isEmpty()) {
+      settings.addAll(SNAPSHOTS);
+    }
+    if (isPruned(name)) {
+      settings.addAll(PRUNING);
+    }
+    if (arrival(name).filter(join -> join.arguments().flag("stays")).isPresent()) {
+      settings.add("adn.genesis.follow=chain");
+    }
+    if (scenario.hasPayments()) {
+      settings.add("adn.ledger.account-index=true");
+    }
+    settings.addAll(scenario.deployment().settings());
+    return settings;
+  }
+
+  /**
+   * Returns whether a node's home has always held its signing state, which a signer or a database
+   * may hold instead.
+   */
+  boolean ownsSigningState(String name) {
+    Stage first = scenario.firstStage();
+    return !first.hasSigner(scenario.nodeOf(name)) && !first.isClustered(scenario.nodeOf(name));
+  }
+
+  boolean isPruned(String name) {
+    return scenario.deployment().pruned().contains(scenario.nodeOf(name));
+  }
+
+  /**
+   * Returns whether a node that keeps all blocks may still begin with a snapshot. A validator with
+   * a new home does so if the peers that it trusts have pruned the first blocks. No life has the
+   * 10,000 blocks after which it would do so by choice.
+   */
+  boolean mayBeginWithSnapshot(String name) {
+    return part(name) == Roster.Part.JOINER
+        || (!scenario.deployment().pruned().isEmpty()
+            && (part(name) == Roster.Part.NEWCOMER
+                || rebuilt.contains(name)
+                || !scenario.nodeOf(name).equals(name)));
+  }
+
+  private static void replaceValidatorKey(HomeLayout home, KeyPair keys) {
+    try {
+      Passphrase passphrase = Passphrase.read(home.validatorKey().resolveSibling("passphrase"));
+      Files.delete(home.validatorKey());
+      KeyFile.write(home.validatorKey(), keys, passphrase, new SecureRandom());
+      new SigningOrigin(new FileDisk(), home, new ValidatorId(keys.publicKey())).declareNew();
+    } catch (IOException | KeyFileException e) {
+      throw new IllegalStateException("cannot write " + home.validatorKey(), e);
+    }
+  }
+
+  private void install(NodeHome node) {
+    pin(node, pins(PairName.SOURCE));
+    if (hasGenesis(node.name())) {
+      terminal.on(node.build()).setup().importGenesis(genesis.folder(PairName.SOURCE), node.path());
+    }
+  }
+
+  void pin(NodeHome node, Path pins) {
+    terminal.shell("cp %s %s", pins, node.layout().pins());
+  }
+
+  Path pins(PairName pair) {
+    return Optional.ofNullable(drafts.get(pair(pair).alpha()))
+        .map(Draft::folder)
+        .orElse(genesis.folder(pair))
+        .resolve("pins.json");
+  }
+
+  /** Reads a new genesis, and remembers its folder. */
+  GenesisPair drafted(Path folder) {
+    GenesisPair read = ScenarioGenesisFiles.read(folder);
+    drafts.put(read.alpha().hash(), new Draft(read, folder));
+    return read;
+  }
+
+  Optional<GenesisPair> draft(Hash alpha) {
+    return Optional.ofNullable(drafts.get(alpha)).map(Draft::genesis);
+  }
+
+  /** Learns the keys and the chains that appear during the run. */
+  @SuppressWarnings("NonAtomicVolatileUpdate") // Only the loop's thread writes.
+  void follow(Event event) {
+    roster = roster.after(event);
+    if (event instanceof Event.GenesisCreated(PairName pair, GenesisPair created)) {
+      pairs.put(pair, created);
+    }
+  }
+
+  Path directory() {
+    return directory;
+  }
+
+  Terminal terminal() {
+    return terminal;
+  }
+
+  ScenarioGenesisFiles genesis() {
+    return genesis;
+  }
+
+  /** Returns the keys of the accounts that send transfers. */
+  List<KeyPair> clients() {
+    return clients;
+  }
+
+  Map<PairName, GenesisPair> pairs() {
+    return Collections.unmodifiableMap(pairs);
+  }
+
+  Roster roster() {
+    return roster;
+  }
+
+  List<NodeHome> nodes() {
+    return names.stream().map(this::node).toList();
+  }
+
+  NodeHome node(String name) {
+    return Objects.requireNonNull(nodes.get(name), name);
+  }
+
+  /** Returns the id of a chain. The run must have that chain. */
+  ChainId id(ChainName chain) {
+    return pair(chain.pair()).chain(chain.kind());
+  }
+
+  GenesisPairId pair(PairName pair) {
+    return Optional.ofNullable(pairs.get(pair)).orElseThrow().id();
+  }
+
+  /** Returns the chain with this genesis hash, or empty if it is not a chain of the run. */
+  Optional<ChainName> chain(Hash genesis) {
+    return Stream.of(ChainName.values())
+        .filter(chain -> pairs.containsKey(chain.pair()))
+        .filter(chain -> pair(chain.pair()).hash(chain.kind()).equals(genesis))
+        .findFirst();
+  }
+
+  /** Returns a folder for the run's temporary copies of a node's files. */
+  Path scratch(String purpose) {
+    return directory.resolve(".scratch").resolve(purpose);
+  }
+}

@@ -1,0 +1,77 @@
+package org.alphadelta.chaos.nodes;
+
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.api.json.JournalApi.EventJson;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.consensus.message.Offence;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.genesis.GenesisEvent;
+import org.alphadelta.governance.ChangeEvent;
+import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.governance.RatifierEvent;
+import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.journal.Streams;
+import org.alphadelta.runtime.UpgradeStep;
+
+/** Translates the records of a node's journal into events of the history. */
+record JournalFacts(Homes homes, NodeHome node) {
+  private static final Map<String, Codec<? extends Canonical>> CODECS =
+      Map.of(
+          "evidence.found.1",
+          Codec.forType(Offence.class),
+          "node.sign-state-ended.1",
+          Codec.forType(NodeEvent.SignStateEnded.class),
+          "ratifier.proposal-approved.2",
+          Codec.forType(RatifierEvent.ProposalApproved.class),
+          "ratifier.proposal-closed.2",
+          Codec.forType(RatifierEvent.ProposalClosed.class),
+          "validators.change-scheduled.1",
+          Codec.forType(ChangeEvent.ChangeScheduled.class),
+          "genesis.accepted.1",
+          Codec.forType(GenesisEvent.GenesisAccepted.class));
+
+  /** Returns the event for a record, or empty if the history has no use for it. */
+  Optional<Event> event(EventJson record) {
+    String manifest = record.manifest();
+    if (manifest.startsWith(Streams.SUCCESSION + ".")) {
+      String kind = EventCodecs.kind(manifest);
+      return (kind.equals("blocked")
+              ? Optional.of(UpgradeStep.ANNOUNCED)
+              : Labeled.of(UpgradeStep.class, kind))
+          .map(step -> new Event.UpgradeStepReached(node.name(), step));
+    }
+    return Optional.ofNullable(CODECS.get(manifest))
+        .flatMap(codec -> event(codec.decode(record.payload()).orThrow()));
+  }
+
+  private Optional<Event> event(Canonical journaled) {
+    String name = node.name();
+    return switch (journaled) {
+      case Offence offence ->
+          homes
+              .chain(offence.chain().genesis())
+              .map(chain -> new Event.EvidenceRecorded(name, chain, offence.evidence()));
+      case NodeEvent.SignStateEnded ended
+          when ended.lastHeight() > 0 -> // 0 is a stop for a restart
+          homes
+              .chain(ended.chain().genesis())
+              .map(chain -> new Event.ChainLeft(name, chain, ended.lastHeight()));
+      case ChangeEvent.ChangeScheduled scheduled ->
+          homes
+              .chain(scheduled.chain())
+              .map(chain -> new Event.ChangeScheduled(name, chain, scheduled.effectiveHeight()));
+      case RatifierEvent.ProposalApproved approved ->
+          Optional.of(new Event.ProposalDecided(name, approved.proposal(), true));
+      case RatifierEvent.ProposalClosed closed when closed.status() == ProposalStatus.REJECTED ->
+          Optional.of(new Event.ProposalDecided(name, closed.proposal(), false));
+      case GenesisEvent.GenesisAccepted accepted when node.node().part() == Roster.Part.JOINER ->
+          Optional.of(new Event.GenesisAccepted(name, accepted.pair()));
+      default -> Optional.empty();
+    };
+  }
+}

@@ -1,0 +1,494 @@
+package org.alphadelta.chaos.nodes;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CancellationException;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.attack.Attacks;
+import org.alphadelta.chaos.check.NoFalseAlarm;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.OperationOutcome;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Change;
+import org.alphadelta.chaos.scenario.Draws;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Span;
+import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.MissionFailed;
+import org.alphadelta.harness.Terminal;
+import org.alphadelta.harness.Waiting;
+import org.alphadelta.harness.simulator.Simulation;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.store.chain.SnapshotFiles;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+
+/**
+ * Carries out the operations of a scenario's life, one after the other, on a thread of its own. An
+ * operation is over when the nodes that it concerns work again.
+ */
+final class Life {
+
+  /**
+   * The Alpha blocks, and about the seconds, that each operation between a proposal and its
+   * activation gets.
+   */
+  private static final long BLOCKS_PER_OPERATION = 15;
+
+  private static final Duration ALARM_DELAY = Duration.ofSeconds(8);
+  private static final Duration ALARM_POLL = Duration.ofSeconds(1);
+  private static final int TRACE_FRAMES = 3;
+  private static final long WAIT_BLOCKS = 10;
+
+  /** The number of the operation is added, so that the fee differs from the one in force. */
+  private static final long RIVAL_FEE = 20;
+
+  private final RunContext run;
+  private final Crew crew;
+  private final GovernanceOperations governance;
+  private final Narrator narrator;
+  private final Scene scene;
+  private final Clients clients;
+  private final Trading trading;
+  private final Restart restart;
+  private final List<Operation> done = new ArrayList<>();
+
+  /** The stage for which the operators have last done the work that follows an upgrade. */
+  private Stage attended;
+
+  private volatile boolean cancelled;
+
+  Life(RunContext run, Crew crew, Clients clients, Narrator narrator) {
+    this.run = run;
+    this.crew = crew;
+    this.governance = new GovernanceOperations(run, crew, clients, narrator);
+    this.scene = new Scene(run, crew);
+    this.clients = clients;
+    this.trading = new Trading(run, crew);
+    this.restart = new Restart(run, crew, clients, trading.cashier());
+    this.narrator = narrator;
+    this.attended = crew.stage();
+  }
+
+  /**
+   * Returns whether no operation has failed, and all nodes have worked in the calm period, which
+   * {@code calm} begins.
+   */
+  boolean live(Runnable calm) {
+    try (trading) {
+      for (int number = 1; number <= run.scenario().life().size(); number++) {
+        Event.OperationEnded ended = operate(number);
+        crew.record(ended);
+        if (ended.failure().isPresent()) {
+          return false;
+        }
+      }
+    }
+    run.loop().execute(calm);
+    return attempt(0, this::watchCalm).failure().isEmpty();
+  }
+
+  /**
+   * Gives critical conditions the time to end. Where time is virtual, they also get some to begin.
+   */
+  private void watchCalm() {
+    crew.awaitWorking(crew.stage().running());
+    if (Simulation.isActive()) {
+      clients.pauseAlpha(true);
+      Waiting.until(ALARM_DELAY, ALARM_POLL, crew::hasAlarm);
+    }
+    Waiting.until(NoFalseAlarm.PATIENCE.plus(ALARM_DELAY), ALARM_POLL, () -> !crew.hasAlarm());
+  }
+
+  /** Only a {@link MissionFailed} of a command or a wait can be a node's fault. */
+  private Event.OperationEnded attempt(int number, Runnable work) {
+    OperationOutcome outcome = OperationOutcome.DONE;
+    String reason = "";
+    try {
+      work.run();
+    } catch (RuntimeException e) {
+      if (e instanceof CancellationException || cancelled) {
+        throw new CancellationException();
+      }
+      outcome =
+          switch (e) {
+            case NotDone end -> end.outcome();
+            case MissionFailed.InShell shell -> OperationOutcome.MISTAKEN;
+            case MissionFailed failed -> OperationOutcome.FAILED;
+            default -> OperationOutcome.MISTAKEN;
+          };
+      reason =
+          e instanceof NotDone || e instanceof MissionFailed
+              ? String.valueOf(e.getMessage())
+              : e + " at " + Stream.of(e.getStackTrace()).limit(TRACE_FRAMES).toList();
+      run.say(outcome.label() + ": " + reason);
+    }
+    return new Event.OperationEnded(
+        number, outcome, reason, crew.awaited(), governance.takeSubject());
+  }
+
+  /** Call this before interrupting the life, so that an interrupted command is not blamed. */
+  void cancel() {
+    cancelled = true;
+  }
+
+  /** Whatever the chains have decided, the nodes must work afterwards. */
+  private Event.OperationEnded operate(int number) {
+    Operation operation = run.scenario().life().get(number - 1);
+    Event.OperationEnded ended = attempt(number, () -> begin(operation, number));
+    if (ended.failure().isPresent()) {
+      return ended;
+    }
+    Event.OperationEnded checked = attempt(number, () -> attend(operation));
+    return checked.failure().isPresent() ? checked : ended;
+  }
+
+  private void begin(Operation operation, int number) {
+    if (number == 1) {
+      crew.stage().running().forEach(this::start);
+      crew.awaitWorking(crew.stage().running());
+    }
+    narrator.before(operation, scene);
+    run.say(number + "/" + run.scenario().life().size() + " " + operation.describe());
+    run.terminal().comment(operation.describe());
+    Optional<String> obstacle = crew.stage().obstacle(operation);
+    crew.record(new Event.OperationStarted(number));
+    if (obstacle.isPresent()) {
+      throw new NotDone(OperationOutcome.SKIPPED, obstacle.get());
+    }
+    if (operation.recoversReplacedKey(done)) {
+      throw NotDone.mistake(
+          "A replaced key must not be recovered. Name the node that has taken its place.");
+    }
+    switch (operation.kind()) {
+      case ADD,
+          REMOVE,
+          REPLACE,
+          ROLE,
+          ROTATE,
+          LEAVE,
+          SET_PARAMETERS,
+          UPGRADE,
+          PROPOSE,
+          ACTIVATE,
+          WAIT,
+          PAY,
+          EXCHANGE,
+          SETTLE ->
+          crew.onChain(crew.stage().pair(), () -> perform(operation, number));
+      default -> perform(operation, number);
+    }
+    done.add(operation);
+  }
+
+  /** An upgrade may activate or fail during any operation. */
+  private void attend(Operation operation) {
+    crew.awaitClusters();
+    governance.catchUp();
+    Stage before = attended;
+    attended = crew.stage();
+    if (attended.pair() != before.pair()) {
+      attended.signing().stream()
+          .filter(before.signing()::contains)
+          .forEach(
+              node ->
+                  maintenance(node)
+                      .recoverIfBarred(
+                          before.pair(),
+                          attended.pair(),
+                          before.committee().members().size() == 1));
+    }
+    new Sentries(run).handOver(crew);
+    new Sentries(run).holdBack(crew);
+    if (operation.kind() != Operation.Kind.PROPOSE
+        && operation.kind() != Operation.Kind.BACKUP
+        && !operation.kind().needsSettling()
+        && operation.kind() != Operation.Kind.SETTLE) {
+      crew.awaitWorking(
+          crew.stage().running().stream()
+              .filter(node -> !trading.lags(node))
+              .filter(
+                  node ->
+                      operation.node().isEmpty()
+                          || attended.pair() != before.pair()
+                          || operation.node().equals(node)
+                          || operation.newcomers().contains(node))
+              .toList());
+    }
+    new Sentries(run).inspect(crew).forEach(crew::record);
+    crew.awaitClusters(); // a late step of an upgrade may have started one
+    narrator.after(operation, scene);
+  }
+
+  private void perform(Operation operation, int number) {
+    String node = operation.node();
+    trading.prepareFor(operation);
+    switch (operation.kind()) {
+      case ADD, REMOVE, REPLACE, ROLE, ROTATE, LEAVE ->
+          change(
+              operation.change().orElseThrow(),
+              operation.races() ? OptionalLong.of(RIVAL_FEE + number) : OptionalLong.empty());
+      case SET_PARAMETERS -> governance.setParameters(operation.arguments());
+      case RESTART -> restart.perform(operation, number);
+      case UPGRADE -> governance.upgrade(operation);
+      case PROPOSE ->
+          governance.propose(
+              operation,
+              BLOCKS_PER_OPERATION
+                  * run.scenario().life().stream()
+                      .skip(number)
+                      .takeWhile(later -> later.kind() != Operation.Kind.ACTIVATE)
+                      .count());
+      case ACTIVATE -> {
+        operation
+            .arguments()
+            .text("fails-over")
+            .ifPresent(
+                cluster ->
+                    new SwapFailover(crew, governance, clients, cluster).run(maintenance(cluster)));
+        governance.activate();
+      }
+      case JOIN -> {
+        List<String> peers = operation.arguments().list("peers");
+        if (!peers.isEmpty()
+            && crew.stage().hasQuorum()
+            && crew.stage().stopped().containsAll(peers)) {
+          throw NotDone.mistake("All its 'peers' are stopped. Start one first.");
+        }
+        if (operation.arguments().flag("stays")) {
+          maintenance(node).listArchives();
+        }
+        boolean needsSnapshot = mustJoinFromSnapshot(operation, number);
+        join(node, crew.stage().pinned(operation), pins(operation));
+        if (needsSnapshot) {
+          crew.awaitWorking(List.of(node));
+          boolean hasOne = run.logged(node).contains(LogCode.GENESIS_SNAPSHOT_FETCHED.code());
+          crew.record(
+              new Event.Inspected(
+                  node,
+                  "join.snapshot",
+                  hasOne,
+                  hasOne ? "" : "it prunes, but took none of its peers' snapshots"));
+        }
+        if (crew.stage().joinsBehind(operation)) {
+          crew.awaitLeftBehind(node);
+          maintenance(node).cross();
+        }
+      }
+      case TRANSFER -> crew.onChain(crew.place(node), () -> transfer(operation));
+      case LAG -> trading.lag(node);
+      case PAY -> trading.pay(node, number);
+      case EXCHANGE -> trading.exchange(node, number);
+      case SETTLE -> trading.settle();
+      case DRILL -> {
+        clients.pauseAlpha(true);
+        try {
+          new Drill(run, crew).perform(new Draws(run.scenario().seed()).of(number));
+        } finally {
+          clients.pauseAlpha(false);
+        }
+      }
+      case BACKUP -> {
+        if (operation.isCopy()) {
+          maintenance(node).copy();
+        } else {
+          maintenance(node).backUp();
+        }
+      }
+      case RESTORE -> {
+        if (operation.isCopy()) {
+          maintenance(node).tryCopy();
+        } else {
+          maintenance(node).restore();
+        }
+      }
+      case LOSE_DISK -> maintenance(node).loseDisk();
+      case LOSE_SIGNER -> maintenance(node).loseSigner();
+      case FOLLOW -> maintenance(node).follow();
+      case HIJACK -> {
+        new HostileNode(run, crew, run.homes().node(node))
+            .attack(new Draws(run.scenario().seed()).of(number));
+        maintenance(node).rebuild();
+      }
+      case MOVE -> maintenance(node).move();
+      case DROP_CHAINS -> maintenance(node).drop();
+      case FAIL_OVER -> {
+        if (!crew.stage().hasQuorum(crew.place(node))) {
+          throw NotDone.stalled();
+        }
+        new FailOver(run, crew, node).perform(operation);
+      }
+      case STOP ->
+          crew.machines(node)
+              .reversed()
+              .forEach(operation.arguments().flag("kill") ? crew::kill : crew::stop);
+      case START -> {
+        if (operation.arguments().flag("without-parameters")) {
+          run.terminal().shell("rm -rf %s", run.homes().node(node).layout().parameters());
+        }
+        crew.machines(node).forEach(crew::start);
+      }
+      case CUSTOM -> new Operator(run, crew).perform(operation, run.jars());
+      case WAIT -> {
+        operation.arguments().number("before-activation").ifPresent(governance::approach);
+        ChainName alpha = ChainName.of(crew.stage().pair(), ChainKind.ALPHA);
+        crew.awaitHeight(
+            alpha,
+            crew.chains().height(alpha)
+                + operation.arguments().number("blocks").orElse(WAIT_BLOCKS));
+      }
+    }
+  }
+
+  /** An undisturbed observer that prunes takes a snapshot if all validators offer one. */
+  private boolean mustJoinFromSnapshot(Operation join, int number) {
+    Stage now = crew.stage();
+    return Simulation.isActive()
+        && run.homes().isPruned(join.node())
+        && !now.committee().members().contains(join.node())
+        && !join.arguments().flag("stays")
+        && join.arguments().list("peers").isEmpty()
+        && now.hasQuorum()
+        && now.open().isEmpty()
+        && now.deployment().settings().isEmpty()
+        && now.deployment().sentries().isEmpty()
+        && run.scenario().rules().stream()
+            .noneMatch(
+                rule ->
+                    rule.does().equals(Rule.RETIRED_KEYS)
+                        || (Attacks.aimsAtJoiners(rule.does())
+                            && rule.during().orElse(Span.ALL).contains(number)))
+        && run.scenario().faults().stream()
+            .noneMatch(rule -> rule.during().orElse(Span.ALL).contains(number))
+        && now.signing().stream().anyMatch(run.homes().roster()::isHonest)
+        && now.signing().stream()
+            .allMatch(node -> snapshots(node).offered(run.homes().pair(now.pair())).isPresent());
+  }
+
+  private SnapshotFiles snapshots(String node) {
+    return new SnapshotFiles(new FileDisk(), run.homes().node(node).layout());
+  }
+
+  private Maintenance maintenance(String node) {
+    return new Maintenance(run, crew, run.homes().node(node));
+  }
+
+  private void start(String node) {
+    maintenance(node).saveKeys();
+    crew.machines(node).forEach(crew::start);
+  }
+
+  private void change(Change change, OptionalLong rivalFee) {
+    change
+        .newcomer()
+        .ifPresent(
+            node -> {
+              join(node, crew.place(node), run.homes().pins(crew.place(node)));
+              if (!run.homes().isFirst(node)) {
+                crew.awaitWorking(List.of(node));
+              }
+            });
+    governance.change(change, rivalFee);
+  }
+
+  private void join(String node, PairName pinned, Path pins) {
+    run.homes().prepare(node, crew.stage().network(pinned), crew.stage());
+    run.homes().pin(run.homes().node(node), pins);
+    start(node);
+  }
+
+  private Path pins(Operation join) {
+    PairName pair = crew.stage().pair();
+    if (!join.pins().equals("recent")) {
+      return run.homes().pins(crew.stage().pinned(join));
+    }
+    if (crew.stage().running().stream()
+        .noneMatch(node -> !node.equals(join.node()) && crew.place(node) == pair)) {
+      throw NotDone.mistake("No node runs that could give a recent pin. Start one first.");
+    }
+    Path file = run.homes().node(join.node()).beside("pins.json");
+    crew.insist(
+        "a recent pin",
+        () ->
+            run.terminal()
+                .type(
+                    "genesis pin %s --pins %s --node %s",
+                    file,
+                    run.homes().pins(pair),
+                    crew.witnesses(crew.place(join.node())).limit(1).map(NodeHome::rest).toList()));
+    return file;
+  }
+
+  private void transfer(Operation transfer) {
+    String node = transfer.node();
+    NetworkId network = crew.stage().network(crew.place(node));
+    Address from = new Address(network, run.homes().node(node).node().key());
+    Address to =
+        transfer
+            .arguments()
+            .text("to")
+            .map(name -> crew.addressOf(name, network))
+            .orElse(new Address(network, Scene.payee(node)));
+    crew.send(
+        node,
+        Payload.TransferPublic.class,
+        () ->
+            crew.ask(
+                node,
+                Crew.hasCode("insufficient-balance")
+                    .or(any -> run.homes().node(node).node().part() == Roster.Part.JOINER),
+                () ->
+                    crew.type(
+                        node,
+                        "tx transfer --after-split --chain alpha --from %s --to %s --amount %s",
+                        from,
+                        to,
+                        Operation.TRANSFER_CREDITS)));
+  }
+
+  /** Verifies the honest nodes' homes and archives, on the loop's thread and after the life. */
+  void verifyJournals() {
+    for (String node :
+        crew.stage().places().keySet().stream().filter(run.homes().roster()::isHonest).toList()) {
+      for (NodeHome machine : crew.machines(node)) {
+        if (!crew.hasUnusedHome(machine)) {
+          Optional<String> flaw = journalFlaw(machine);
+          String detail = flaw.orElse("the journal is verified");
+          run.record(
+              new Event.Inspected(machine.name(), "journals.verified", flaw.isEmpty(), detail));
+        }
+      }
+    }
+  }
+
+  private Optional<String> journalFlaw(NodeHome machine) {
+    HomeLayout archive = machine.layout().archive();
+    List<Path> homes =
+        Files.exists(archive.current())
+            ? List.of(machine.path(), archive.root())
+            : List.of(machine.path());
+    for (Path home : homes) {
+      Terminal.Outcome outcome = run.terminal().type("journal verify --home %s", home);
+      if (outcome.exitCode() != ExitCode.DONE) {
+        Stream<String> findings =
+            outcome.out().lines().filter(line -> !line.startsWith("unchecked"));
+        return Optional.of(outcome.complaint() + "; " + findings.findFirst().orElse(""));
+      }
+    }
+    return Optional.of("its archive has made a safety stop")
+        .filter(any -> crew.services().hasArchiveFailed(machine.name()));
+  }
+}

@@ -1,0 +1,110 @@
+package org.alphadelta.chaos.nodes;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.chaos.behavior.ProcessHost;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.nodes.agent.ChaosNodeSetup;
+import org.alphadelta.chaos.nodes.agent.NodeAgent;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.Launch;
+import org.alphadelta.harness.Processes;
+import org.alphadelta.harness.Terminal;
+import org.alphadelta.harness.simulator.Simulation;
+
+/**
+ * Starts the processes of nodes. An honest node is the unchanged jar. A Byzantine node, and a node
+ * with a fault that acts inside the process, start through a {@link NodeAgent}.
+ */
+final class NodeLauncher implements AutoCloseable {
+  /** These faults can end a start early, which would leave an archive of too few classes. */
+  private static final Set<HostFault> DAMAGING =
+      Set.of(HostFault.FLIPPED_BIT, HostFault.RESTORED_DISK);
+
+  private final Launch launch = Launch.ofBuiltJar();
+
+  private final Map<String, NodeAgent> agents = new HashMap<>();
+  private final RunContext run;
+
+  /** The node that writes the class-data archive when it exits, which speeds up later runs. */
+  private final Optional<NodeHome> archiveWriter;
+
+  NodeLauncher(RunContext run) {
+    this.run = run;
+    List<NodeHome> nodes = run.homes().nodes();
+    List<ProcessHost.Contact> contacts = nodes.stream().map(NodeHome::contact).toList();
+    for (NodeHome node : nodes) {
+      if (node.node().byzantine() || suffers(run.scenario(), node.name(), NodeAgent.FAULTS)) {
+        NodeAgent agent =
+            NodeAgent.open(
+                new ChaosNodeSetup(
+                    node.name(), node.member().home(), run.scenario(), contacts, run.jars()),
+                event -> run.loop().execute(() -> run.record(event)));
+        agents.put(node.name(), agent);
+        run.subscribe(agent::follow);
+      }
+    }
+    archiveWriter =
+        nodes.stream()
+            .filter(node -> !agents.containsKey(node.name()))
+            .filter(node -> !suffers(run.scenario(), node.name(), DAMAGING))
+            .findFirst();
+  }
+
+  private static boolean suffers(Scenario scenario, String node, Set<HostFault> faults) {
+    return scenario.faults().stream()
+        .filter(rule -> scenario.targets(rule).contains(node))
+        .flatMap(rule -> Labeled.of(HostFault.class, rule.does()).stream())
+        .anyMatch(faults::contains);
+  }
+
+  Optional<NodeAgent> agent(String node) {
+    return Optional.ofNullable(agents.get(node));
+  }
+
+  Process start(NodeHome node) {
+    List<String> words = List.of("start", "--home", node.path().toString());
+    if (node.build() == NetworkId.MAINNET) {
+      // The real mainnet jar takes no tools, so only a simulated node can lie there.
+      Optional<NodeAgent> inside = agent(node.name()).filter(any -> Simulation.isActive());
+      if (inside.isPresent()) {
+        run.terminal().on(NetworkId.MAINNET).started(words, log(node));
+        return run.processes()
+            .start(
+                node.name(),
+                Terminal.words("env ADN_BUILD=mainnet %s", inside.get().command(launch)),
+                log(node));
+      }
+      return run.terminal()
+          .on(NetworkId.MAINNET)
+          .start(run.processes(), node.name(), log(node), "%s", words);
+    }
+    List<String> command =
+        agent(node.name())
+            .map(agent -> agent.command(launch))
+            .orElseGet(
+                () -> launch.node(node.member().home(), archiveWriter.equals(Optional.of(node))));
+    run.terminal().started(words, log(node));
+    return run.processes().start(node.name(), command, log(node));
+  }
+
+  private Path log(NodeHome node) {
+    return run.log(node.name());
+  }
+
+  /** Returns the node's reason for stopping, or else the last line of its log. */
+  String logTail(NodeHome node) {
+    return Processes.exitReason(log(node));
+  }
+
+  @Override
+  public void close() {
+    agents.values().forEach(NodeAgent::close);
+  }
+}

@@ -1,0 +1,242 @@
+package org.alphadelta.chaos.nodes;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.alphadelta.api.json.JournalApi.EventJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.api.json.NodeApi.ConditionJson;
+import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.client.EventReader;
+import org.alphadelta.client.NodeHttpClient;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.harness.simulator.Simulation;
+import org.alphadelta.ledger.CommittedBlock;
+
+/**
+ * Follows one process of a node through its public HTTP port: its chains, its blocks and its
+ * journal. The results are recorded on the loop's thread, unless the watcher is closed by then.
+ */
+final class NodeWatcher implements AutoCloseable {
+  private static final long POLL_MILLIS = 300;
+  private static final long PROBE_MILLIS = 2_000;
+
+  /** The time that a node usually needs to store a block after its precommit. */
+  private static final long STORE_MILLIS = 30;
+
+  /** A status is dear. The other polls only ask for the next blocks of the newest chains. */
+  private static final int POLLS_PER_STATUS = 3;
+
+  private final RunContext run;
+  private final NodeHome node;
+  private final NodeRecord record;
+  private final Runnable responds;
+  private final StatusAudit audit;
+  private final Map<ChainName, Long> fetched;
+  private final Set<ChainName> listed = EnumSet.noneOf(ChainName.class);
+  private final Map<ChainName, Long> expected = new ConcurrentHashMap<>();
+  private final Semaphore news = new Semaphore(0);
+  private final List<Thread> threads = new ArrayList<>();
+  private volatile boolean closed;
+  private long polls;
+
+  /** {@code responds} is called at each status that the node sends after it has started. */
+  NodeWatcher(RunContext run, NodeHome node, NodeRecord record, Runnable responds) {
+    this.run = run;
+    this.node = node;
+    this.record = record;
+    this.responds = responds;
+    this.audit = new StatusAudit(run, node.name());
+    this.fetched = record.heights();
+  }
+
+  /** Starts to follow the node. {@code onDisk} are the chains that it has at its start. */
+  void start(List<StoppedChain> onDisk) {
+    onDisk.forEach(stored -> fetched.put(stored.chain(), stored.height()));
+    threads.add(run.loop().inBackground("blocks of " + node.name(), this::followBlocks));
+    threads.add(run.loop().inBackground("journal of " + node.name(), this::followJournal));
+    if (Simulation.isActive() && run.scenario().isInCluster(node.name())) {
+      threads.add(run.loop().inBackground("liveness of " + node.name(), this::probeLiveness));
+    }
+  }
+
+  /** Reports that the node has this block, or will have it in a moment. */
+  void expect(ChainName chain, long height) {
+    Long before = expected.put(chain, height);
+    news.release(before == null || height >= before ? 1 : 0);
+  }
+
+  private void followBlocks() {
+    try {
+      for (long pollDue = System.nanoTime(); !closed; ) {
+        if (System.nanoTime() - pollDue >= 0) {
+          poll();
+          pollDue = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS);
+        }
+        if (news.tryAcquire(pollDue - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+          Thread.sleep(STORE_MILLIS);
+          news.drainPermits();
+          listed.forEach(chain -> fetch(chain, expected.getOrDefault(chain, 0L), false));
+        }
+      }
+    } catch (InterruptedException closing) {
+      // The process has ended.
+    }
+  }
+
+  private void poll() {
+    boolean isDue = polls++ % POLLS_PER_STATUS == 0;
+    if (isDue || listed.isEmpty()) {
+      node.member().status().ifPresent(status -> read(status, isDue));
+    } else {
+      PairName newest = Collections.max(listed.stream().map(ChainName::pair).toList());
+      listed.stream()
+          .filter(chain -> chain.pair() == newest)
+          .forEach(chain -> fetch(chain, Long.MAX_VALUE, false));
+    }
+  }
+
+  private void read(StatusJson status, boolean reportsHealth) {
+    run.logbook().answered(node.name(), status);
+    if (!status.chains().isEmpty()
+        || node.node().part() == Roster.Part.JOINER
+        || (run.scenario().isLife() && fetched.isEmpty())) {
+      post(responds);
+    }
+    if (reportsHealth) {
+      post(
+          () ->
+              run.record(
+                  new Event.HealthReported(
+                      node.name(),
+                      status.conditions().stream().map(ConditionJson::code).distinct().toList())));
+    }
+    for (ChainName chain : List.copyOf(listed)) {
+      if (status.chains().stream()
+          .noneMatch(json -> json.genesisHash().equals(run.homes().id(chain).genesis()))) {
+        fetch(chain, Long.MAX_VALUE, false); // the last blocks of a chain that the node has left
+        listed.remove(chain);
+      }
+    }
+    for (ChainStatusJson json : status.chains()) {
+      run.homes()
+          .chain(json.genesisHash())
+          .ifPresent(
+              chain -> {
+                if (listed.add(chain)) {
+                  post(() -> record.listed(chain));
+                }
+                fetch(chain, json.height(), true);
+              });
+    }
+    if (reportsHealth && Simulation.isActive()) {
+      post(() -> audit.accept(status));
+    }
+  }
+
+  /** Fetches blocks up to a height. {@code certain} says that the node has reached that height. */
+  private void fetch(ChainName chain, long last, boolean certain) {
+    ChainId id = run.homes().id(chain);
+    try {
+      for (long height = fetched.getOrDefault(chain, 0L) + 1; height <= last; height++) {
+        String path =
+            "/%s/%s/block/%s?canonical=true&generation=%s"
+                .formatted(id.network(), id.kind().label(), height, id.generation());
+        Optional<Bytes> bytes = node.member().node().findBytes(path);
+        if (bytes.isPresent()) {
+          CommittedBlock block = CommittedBlock.CODEC.decode(bytes.get()).orThrow();
+          fetched.put(chain, height);
+          post(() -> record.stored(chain, block));
+        } else if (!certain || !mayLackFirstBlocks(chain)) {
+          return;
+        }
+      }
+    } catch (OperatorError unreachable) {
+      // The next status shows whether the node is still there.
+    }
+  }
+
+  private boolean mayLackFirstBlocks(ChainName chain) {
+    return run.homes().isPruned(node.name())
+        || (run.homes().mayBeginWithSnapshot(node.name()) && fetched.getOrDefault(chain, 0L) == 0);
+  }
+
+  /** The port may be closed only while the process starts, and once it stops. */
+  private void probeLiveness() {
+    boolean hasOpened = false;
+    boolean hasClosed = false;
+    while (!closed) {
+      try {
+        node.member().node().get("/livez");
+        if (hasClosed) {
+          post(
+              () ->
+                  run.record(
+                      new Event.LivenessFailed(node.name(), "its port was closed for a while")));
+        }
+        hasOpened = true;
+        hasClosed = false;
+      } catch (OperatorError e) {
+        hasClosed |= hasOpened && e.lines().getFirst().contains("the connection failed");
+        if (e.exitCode() != ExitCode.UNREACHABLE || NodeHttpClient.isNotReady(e)) {
+          post(() -> run.record(new Event.LivenessFailed(node.name(), e.lines().getFirst())));
+        }
+      }
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PROBE_MILLIS));
+    }
+  }
+
+  private void followJournal() {
+    JournalFacts facts = new JournalFacts(run.homes(), node);
+    String cursor = "0";
+    while (!closed) {
+      try (EventReader events = node.member().node().events("/v1/events?topics=journal", cursor)) {
+        while (!closed) {
+          EventReader.Message message = events.next();
+          cursor = message.id().isEmpty() ? cursor : message.id();
+          if (message.type().equals("journal")) {
+            EventJson json = Json.read(message.data(), EventJson.class);
+            facts
+                .event(json)
+                .ifPresent(event -> post(() -> record.journaled(event, json.payload())));
+          }
+        }
+      } catch (IOException | OperatorError unreachable) {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
+      }
+    }
+  }
+
+  private void post(Runnable action) {
+    run.loop()
+        .execute(
+            () -> {
+              if (!closed) {
+                action.run();
+              }
+            });
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    threads.forEach(Thread::interrupt);
+  }
+}

@@ -1,0 +1,448 @@
+package org.alphadelta.chaos.nodes;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.Machines;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Event.StopCause;
+import org.alphadelta.chaos.nodes.agent.NodeAgent;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Draws;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Span;
+import org.alphadelta.chaos.scenario.Trigger;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.simulator.SimulatedProcess;
+
+/**
+ * All nodes of a real run, and the faults of their machines. It also does what a service manager
+ * and an operator would do when a node stops.
+ */
+final class Nodes implements Machines {
+  /** The hold on a node that has not had its first start yet. */
+  static final String UNBORN = "(unborn)";
+
+  /** The hold on a node that will not start again. */
+  private static final String GONE = "(gone)";
+
+  /** Higher exit codes come from signals. Ctrl-C in a terminal also reaches the nodes. */
+  private static final int SIGNALLED = 128;
+
+  private static final String REPAIR = "(repair)";
+  private static final Duration STORM_EVERY = Duration.ofSeconds(2);
+
+  /** A Byzantine node is started again after this many exits that nothing explains. */
+  private static final int MAX_BYZANTINE_CRASHES = 3;
+
+  private static final Set<HostFault> STOPPING =
+      Set.of(
+          HostFault.FULL_DISK,
+          HostFault.IO_ERROR,
+          HostFault.FAILED_FSYNC,
+          HostFault.TORN_WRITE,
+          HostFault.FAIL_AT_SYNC);
+
+  private final RunContext run;
+  private final NodeLauncher launcher;
+  private final Services services;
+  private final PowerCuts power;
+  private final ClusterFaults clusters;
+
+  /** Each fault that is on, and the same fault with the machine that it has chosen. */
+  private final Map<Rule, Rule> aimed = new LinkedHashMap<>();
+
+  /** The hung disks that have held a sync back. */
+  private final Set<Rule> hanging = new HashSet<>();
+
+  private final Map<String, SupervisedNode> nodes = new LinkedHashMap<>();
+  private final Map<Rule, HostFault> active = new LinkedHashMap<>();
+  private final Map<Rule, CompletableFuture<Path>> images = new HashMap<>();
+  private final Map<String, Integer> crashes = new HashMap<>();
+
+  /** For each node, the number of the last start during which its disk has refused a call. */
+  private final Map<String, Integer> troubledStart = new HashMap<>();
+
+  /** The nodes whose disk is damaged or rolled back, and has not been repaired. */
+  private final Set<String> damaged = new HashSet<>();
+
+  /** For each fault that waits for a sync, the number of syncs until it strikes. */
+  private final Map<Rule, Long> syncsLeft = new LinkedHashMap<>();
+
+  private boolean over;
+
+  Nodes(RunContext run, NodeLauncher launcher, Services services) {
+    this.services = services;
+    this.run = run;
+    this.launcher = launcher;
+    this.power = new PowerCuts(run, this::get, services);
+    this.clusters = new ClusterFaults(run, this::get, services);
+    for (NodeHome home : run.homes().nodes()) {
+      SupervisedNode node = new SupervisedNode(run, home, launcher, this::explain);
+      node.holdDown(UNBORN);
+      nodes.put(home.name(), node);
+    }
+    run.subscribe(this::follow);
+  }
+
+  SupervisedNode get(String name) {
+    return Optional.ofNullable(nodes.get(name)).orElseThrow();
+  }
+
+  PowerCuts power() {
+    return power;
+  }
+
+  ClusterFaults clusters() {
+    return clusters;
+  }
+
+  boolean responds(String machine) {
+    SupervisedNode node = get(machine);
+    return node.isUp() && !node.isFrozen() && faultsOf(node).stream().noneMatch(hanging::contains);
+  }
+
+  /**
+   * Returns whether a cluster still suffers from a timed fault of the operations up to this one.
+   */
+  boolean strikesCluster(int operation) {
+    return clusters.isBusy()
+        || aimed.keySet().stream()
+            .anyMatch(
+                rule ->
+                    rule.duration().isPresent()
+                        && rule.at().filter(Trigger::repeats).isEmpty()
+                        && rule.during().orElse(Span.ALL).last() <= operation
+                        && rule.node().filter(run.scenario()::isInCluster).isPresent());
+  }
+
+  List<SupervisedNode> all() {
+    return List.copyOf(nodes.values());
+  }
+
+  /** Returns the host faults that are on for a node. */
+  List<Rule> faultsOf(SupervisedNode node) {
+    return active.keySet().stream()
+        .filter(rule -> rule.node().equals(Optional.of(node.home().name())))
+        .toList();
+  }
+
+  boolean isGone(SupervisedNode node) {
+    return node.isHeldDownBy(GONE);
+  }
+
+  /** Keeps all nodes from starting again, and ignores the faults that start or end from now on. */
+  void endFaults() {
+    over = true;
+    syncsLeft.clear();
+    power.end();
+    clusters.end();
+    all().forEach(node -> node.holdDown(GONE));
+  }
+
+  private void follow(Event event) {
+    if (event instanceof Event.NodeStarted(String name)) {
+      get(name)
+          .simulated()
+          .ifPresent(
+              process -> {
+                process.onSync(file -> syncing(get(name), process, file));
+                process.hangDisk(file -> hangs(get(name), file));
+              });
+    }
+    if (event instanceof Event.RuleFired fired
+        && run.scenario().faults().stream()
+            .anyMatch(rule -> rule.id().equals(fired.rule()) && stops(rule))) {
+      troubledStart.put(fired.node(), get(fired.node()).starts());
+    }
+  }
+
+  private static boolean stops(Rule rule) {
+    return Labeled.of(HostFault.class, rule.does()).filter(STOPPING::contains).isPresent();
+  }
+
+  @Override
+  public void inject(HostFault fault, Rule rule, Draws draws) {
+    if (!over) {
+      clusters
+          .aim(fault, rule, draws)
+          .ifPresent(
+              own -> {
+                aimed.put(rule, own);
+                strike(fault, own, draws);
+              });
+    }
+  }
+
+  private void strike(HostFault fault, Rule rule, Draws draws) {
+    if (fault.cutsPower()) {
+      power.inject(fault, rule, draws);
+      return;
+    }
+    SupervisedNode node = get(rule.node().orElseThrow());
+    active.put(rule, fault);
+    switch (fault) {
+      case POWER_LOSS,
+          POWER_LOSS_AT_SYNC,
+          SIGNER_POWER_LOSS_AT_SYNC,
+          COMMAND_POWER_LOSS,
+          TOTAL_POWER_LOSS,
+          STANDBY_POWER_LOSS,
+          LOST_DISK,
+          SIGNER_POWER_LOSS ->
+          throw new IllegalStateException(fault.label() + " is no fault of a process");
+      case KILL -> {
+        node.holdDown(rule.id());
+        node.kill();
+        struck(node, rule, "kills the process");
+      }
+      case PAUSE -> {
+        node.freeze(rule.id());
+        struck(node, rule, "freezes the process");
+      }
+      case SIGNER_KILL -> {
+        services.inBackground(
+            () -> services.signer(node.home().name()).orElseThrow().holdDown(rule.id()));
+        fired(rule, "kills the signer");
+      }
+      case SIGNER_CUT -> {
+        services.inBackground(services.signer(node.home().name()).orElseThrow()::cut);
+        fired(rule, "cuts the link to the signer");
+      }
+      case DATABASE_RESTART,
+          DATABASE_KILL,
+          DATABASE_ROLLBACK,
+          DATABASE_RESTORE,
+          DATABASE_WRITE_ERROR,
+          DATABASE_CLOCK_JUMP,
+          DATABASE_CUT,
+          MACHINES_CUT,
+          PEERS_CUT,
+          SEAT_MOVE ->
+          clusters.inject(fault, rule, draws);
+      case HUNG_DISK -> {} // each sync asks for the active faults
+
+      case KILL_AT_SYNC, FAIL_AT_SYNC ->
+          syncsLeft.put(rule, rule.arguments().number("sync").orElse(1));
+      case RESTART_STORM -> storm(rule, node);
+      case FLIPPED_BIT -> flipBit(rule, node, draws);
+      case RESTORED_DISK -> copyDisk(rule, node);
+      case CLOCK_JUMP, FULL_DISK, IO_ERROR, FAILED_FSYNC, SLOW_FSYNC, TORN_WRITE ->
+          launcher.agent(node.home().name()).orElseThrow().inject(fault, rule);
+    }
+  }
+
+  @Override
+  public void lift(HostFault fault, Rule given) {
+    Rule rule = aimed.remove(given);
+    if (over || rule == null) {
+      return;
+    }
+    if (fault.cutsPower()) {
+      power.lift(fault, rule);
+      return;
+    }
+    SupervisedNode node = get(rule.node().orElseThrow());
+    active.remove(rule);
+    syncsLeft.remove(rule);
+    hanging.remove(rule);
+    if (fault.needsCluster()) {
+      clusters.lift(fault, rule);
+    } else if (NodeAgent.FAULTS.contains(fault)) {
+      launcher.agent(node.home().name()).orElseThrow().lift(fault, rule);
+    } else if (fault == HostFault.RESTORED_DISK) {
+      restoreDisk(rule, node);
+    } else if (fault == HostFault.SIGNER_CUT) {
+      services.inBackground(services.signer(node.home().name()).orElseThrow()::reconnect);
+    } else if (fault == HostFault.SIGNER_KILL) {
+      services.inBackground(
+          () -> services.signer(node.home().name()).orElseThrow().release(rule.id()));
+    }
+    node.thaw(rule.id());
+    node.release(rule.id());
+  }
+
+  /** A fault misses its operation if the operators do not run its node at that time. */
+  private void struck(SupervisedNode node, Rule rule, String action) {
+    if (rule.during().isEmpty() || Stream.of(UNBORN, Crew.OPERATOR).noneMatch(node::isHeldDownBy)) {
+      fired(rule, action);
+    }
+  }
+
+  private void fired(Rule rule, String action) {
+    run.record(new Event.RuleFired(rule.id(), rule.node().orElseThrow(), action, Optional.empty()));
+  }
+
+  /**
+   * Runs on a thread of the node. That is safe, because the simulator runs one thread at a time.
+   */
+  private void syncing(SupervisedNode node, SimulatedProcess process, Path file)
+      throws IOException {
+    for (Rule rule : faultsOf(node)) {
+      if (syncsLeft.containsKey(rule) && syncsLeft.merge(rule, -1L, Long::sum) <= 0) {
+        syncsLeft.remove(rule);
+        if (active.remove(rule) == HostFault.FAIL_AT_SYNC) {
+          run.loop().execute(() -> fired(rule, "fails to sync " + file.getFileName()));
+          throw new IOException("Input/output error");
+        }
+        run.loop()
+            .execute(
+                () -> {
+                  node.kill();
+                  fired(rule, "kills the process at a sync of " + file.getFileName());
+                });
+        process.pause(true);
+      }
+    }
+  }
+
+  /** Runs on a thread of the node, like {@link #syncing}. */
+  private boolean hangs(SupervisedNode node, Path file) {
+    for (Rule rule : faultsOf(node)) {
+      if (!over
+          && active.get(rule) == HostFault.HUNG_DISK
+          && file.normalize()
+              .startsWith(
+                  node.home()
+                      .path()
+                      .resolve(rule.arguments().text("directory").orElse(""))
+                      .normalize())) {
+        if (hanging.add(rule)) {
+          run.loop()
+              .execute(() -> fired(rule, "holds back a sync of " + run.computers().name(file)));
+        }
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void storm(Rule rule, SupervisedNode node) {
+    if (active.containsKey(rule) && !isGone(node)) {
+      if (node.isRunning()) {
+        node.kill();
+        fired(rule, "kills the process");
+      }
+      Duration every = rule.arguments().duration("every").orElse(STORM_EVERY);
+      run.loop().after(Math.max(1, every.toMillis()), () -> storm(rule, node));
+    }
+  }
+
+  private void flipBit(Rule rule, SupervisedNode node, Draws draws) {
+    ChainName chain = ChainName.of(node.record().newestPair(), ChainKind.ALPHA);
+    node.holdDown(rule.id());
+    node.kill();
+    node.whenDown(
+        () -> {
+          if (disk(node).flipBit(rule.window().chain().orElse(chain), draws)) {
+            run.loop().execute(() -> damaged(rule, "flips a bit in the signing state"));
+          }
+        });
+  }
+
+  private void copyDisk(Rule rule, SupervisedNode node) {
+    String copying = "copying for " + rule.id();
+    Path folder = run.homes().scratch("image " + run.loop().nowMillis() + " " + images.size());
+    CompletableFuture<Path> image = new CompletableFuture<>();
+    images.put(rule, image);
+    node.freeze(copying);
+    run.loop()
+        .inBackground(
+            "image of " + node.home().name(),
+            () -> {
+              disk(node).copyTo(folder);
+              image.complete(folder);
+              run.loop().execute(() -> node.thaw(copying));
+            });
+  }
+
+  private void restoreDisk(Rule rule, SupervisedNode node) {
+    CompletableFuture<Path> image = Optional.ofNullable(images.remove(rule)).orElseThrow();
+    node.kill();
+    node.whenDown(
+        () -> {
+          disk(node).restoreFrom(image.join());
+          run.loop().execute(() -> damaged(rule, "restores an old copy of the disk"));
+        });
+  }
+
+  private void damaged(Rule rule, String action) {
+    String name = rule.node().orElseThrow();
+    damaged.add(name);
+    fired(rule, action);
+    run.record(new Event.DiskDamaged(name));
+  }
+
+  private StopCause explain(SupervisedNode node, int exitCode) {
+    if (exitCode == ExitCode.OTHER_BUILD
+        && run.scenario().isLife()
+        && node.home().build() == NetworkId.MAINNET) {
+      return StopCause.PLANNED;
+    }
+    if (over && (exitCode == ExitCode.DONE || exitCode > SIGNALLED)) {
+      return StopCause.PLANNED;
+    }
+    String name = node.home().name();
+    List<Rule> faults =
+        faultsOf(node).stream()
+            .filter(rule -> stops(rule) || hanging.contains(rule))
+            .filter(rule -> !syncsLeft.containsKey(rule))
+            .toList();
+    if (!faults.isEmpty() || troubledStart.getOrDefault(name, 0) == node.starts()) {
+      faults.forEach(rule -> node.holdDown(rule.id()));
+      return StopCause.DISK_FAULT;
+    }
+    if (exitCode == ExitCode.SAFETY_STOP && damaged.contains(name)) {
+      repair(node);
+      return StopCause.DISK_FAULT;
+    }
+    if (!node.home().node().byzantine()
+        || crashes.merge(name, 1, Integer::sum) > MAX_BYZANTINE_CRASHES) {
+      node.holdDown(GONE);
+    }
+    return StopCause.CRASHED;
+  }
+
+  /** Follows the runbook after a safety stop. The node stays down if the runbook cannot help. */
+  private void repair(SupervisedNode node) {
+    String name = node.home().name();
+    List<NodeHome> others =
+        all().stream()
+            .filter(other -> other.isUp() && !other.home().node().byzantine())
+            .map(SupervisedNode::home)
+            .toList();
+    damaged.remove(name);
+    node.holdDown(REPAIR);
+    node.whenDown(
+        () -> {
+          Optional<String> refusal = disk(node).raiseWatermarks(others);
+          run.loop()
+              .execute(
+                  () -> {
+                    refusal.ifPresent(why -> node.holdDown(GONE));
+                    node.release(REPAIR);
+                    run.say(
+                        refusal
+                            .map(why -> name + " stays down: " + why)
+                            .orElse("the operator of " + name + " has raised its watermarks"));
+                  });
+        });
+  }
+
+  private DiskDamage disk(SupervisedNode node) {
+    return new DiskDamage(run.homes(), node.home());
+  }
+}

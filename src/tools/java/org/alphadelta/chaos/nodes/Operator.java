@@ -1,0 +1,121 @@
+package org.alphadelta.chaos.nodes;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.Extensions;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.MissionFailed;
+import org.alphadelta.harness.Terminal;
+
+/**
+ * The means of a {@link CustomOperation}. Every method blocks. A wait that runs out of patience
+ * fails the operation, which violates {@code operations-succeed} unless a fault excuses it.
+ */
+public final class Operator {
+  private final RunContext run;
+  private final Crew crew;
+
+  Operator(RunContext run, Crew crew) {
+    this.run = run;
+    this.crew = crew;
+  }
+
+  /** Finds the class of an operation in the user's jars, and runs it. */
+  void perform(Operation operation, List<Path> jars) {
+    CustomOperation code =
+        Extensions.of(jars).find(CustomOperation.class).stream()
+            .map(Supplier::get)
+            .filter(one -> one.name().equals(operation.entry().name()))
+            .findFirst()
+            .orElseThrow(() -> NotDone.mistake("Make the class of this operation public."));
+    try {
+      code.perform(this, operation.given());
+    } catch (MissionFailed | NotDone | CancellationException known) {
+      throw known;
+    } catch (Exception | AssertionError | LinkageError | StackOverflowError e) {
+      throw NotDone.mistake(
+          Extensions.failure("operation", code.getClass(), "in perform()", e).lines().getFirst());
+    }
+  }
+
+  /** Returns the committee and the running nodes, as the chains show them now. */
+  public Stage stage() {
+    return crew.stage();
+  }
+
+  /** Returns the home, ports and status of a node, or of the signing machine of a cluster. */
+  public LiveMember node(String node) {
+    return crew.holder(known(node)).member();
+  }
+
+  /** Returns the terminal for lines of shell, and for adn commands without a home. */
+  public Terminal terminal() {
+    return run.terminal();
+  }
+
+  /**
+   * Types an adn command once, with the node's {@code --home}. Each word {@code %s} stands for the
+   * next value.
+   */
+  public Terminal.Outcome type(String node, String line, Object... values) {
+    return crew.type(crew.holder(known(node)), line, values);
+  }
+
+  /**
+   * Types a command until it succeeds, and returns its output. Exit code 2 means that the command
+   * is wrong, and makes the verdict unknown.
+   */
+  public String insist(String node, String line, Object... values) {
+    List<String> outputs = new ArrayList<>();
+    crew.insist(
+        "'" + line + "' to succeed on " + node,
+        () -> {
+          Terminal.Outcome outcome = type(node, line, values);
+          if (outcome.exitCode() == ExitCode.USAGE) {
+            throw NotDone.mistake(outcome.complaint());
+          }
+          outputs.add(outcome.out());
+          return outcome;
+        });
+    return outputs.getLast();
+  }
+
+  /**
+   * Stops all machines of a node in good order, does some work, and starts them again. A node that
+   * the life has stopped stays down.
+   */
+  public void whileStopped(String node, Runnable work) {
+    List<NodeHome> machines =
+        stage().stopped().contains(node) ? List.of() : crew.machines(known(node));
+    machines.reversed().forEach(crew::stop);
+    work.run();
+    machines.forEach(crew::start);
+    crew.awaitWorking(machines.isEmpty() ? List.of() : List.of(node));
+  }
+
+  /** Waits for something that a node must do. {@code what} completes "waiting for". */
+  public void await(String node, String what, BooleanSupplier condition) {
+    crew.await(known(node), what, condition);
+  }
+
+  /** Hands a promise of a node to the checker. If it does not hold, the run is invalid. */
+  public void check(String node, String promise, boolean holds, String detail) {
+    crew.record(new Event.Inspected(known(node), promise, holds, detail));
+  }
+
+  private String known(String node) {
+    if (!stage().places().containsKey(node)) {
+      throw new IllegalArgumentException(
+          "'" + node + "' is none of the nodes " + stage().places().keySet());
+    }
+    return node;
+  }
+}

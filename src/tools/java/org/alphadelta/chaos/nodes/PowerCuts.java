@@ -1,0 +1,224 @@
+package org.alphadelta.chaos.nodes;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.Machines;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.nodes.Computers.Place;
+import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Draws;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.harness.Terminal;
+import org.alphadelta.harness.simulator.Computer;
+
+/**
+ * The faults that cut the power of simulated {@link Computers}. Several threads call this class,
+ * which is safe because the simulator runs one at a time.
+ */
+final class PowerCuts implements Machines, Computers.Listener {
+  private static final int NAMED_FILES = 6;
+
+  private record Cut(HostFault fault, Rule rule, Draws draws) {}
+
+  private final RunContext run;
+  private final Computers computers;
+  private final Function<String, SupervisedNode> nodes;
+  private final Services services;
+
+  /** The cuts that wait for their moment, each with the number of syncs that it has seen. */
+  private final Map<Cut, Long> waiting = new LinkedHashMap<>();
+
+  /** The faults that are on, and that keep their processes down once they have struck. */
+  private final Set<Rule> lasting = new HashSet<>();
+
+  PowerCuts(RunContext run, Function<String, SupervisedNode> nodes, Services services) {
+    this.run = run;
+    this.computers = run.computers();
+    this.nodes = nodes;
+    this.services = services;
+    computers.listen(this);
+  }
+
+  @Override
+  public void inject(HostFault fault, Rule rule, Draws draws) {
+    Cut cut = new Cut(fault, rule, draws);
+    if (fault.isMomentary()) {
+      waiting.put(cut, 0L);
+      return;
+    }
+    lasting.add(rule);
+    if (rule.arguments().flag("after-next-signature")) {
+      waiting.put(cut, 0L);
+    } else {
+      targets(fault, rule).forEach(place -> strike(cut, place, ""));
+    }
+  }
+
+  @Override
+  public void lift(HostFault fault, Rule rule) {
+    waiting.keySet().removeIf(cut -> cut.rule().equals(rule));
+    if (lasting.remove(rule)) {
+      targets(fault, rule).forEach(place -> release(rule, place));
+    }
+  }
+
+  void end() {
+    waiting.clear();
+  }
+
+  private List<Place> targets(HostFault fault, Rule rule) {
+    return fault == HostFault.TOTAL_POWER_LOSS
+        ? computers.places().stream()
+            .filter(place -> !place.isSigner() || services.signer(place.node()).isPresent())
+            .toList()
+        : List.of(new Place(rule.node().orElseThrow(), fault.needsSigner()));
+  }
+
+  private List<Cut> waitingAt(Place place) {
+    return waiting.keySet().stream()
+        .filter(cut -> cut.rule().node().equals(Optional.of(place.node())))
+        .toList();
+  }
+
+  @Override
+  public boolean syncing(Place place, Computer.Sync sync) {
+    for (Cut cut : waitingAt(place)) {
+      if (counts(cut, place, sync)
+          && waiting.merge(cut, 1L, Long::sum) >= cut.rule().arguments().number("sync").orElse(1)) {
+        waiting.remove(cut);
+        Place target = cut.fault() == HostFault.POWER_LOSS ? new Place(place.node(), false) : place;
+        String moment =
+            (sync.command().isEmpty() ? "" : " during " + title(sync.command()))
+                + (sync.isDone() ? " after" : " at")
+                + " a sync of "
+                + computers.name(sync.file());
+        run.loop().execute(() -> strike(cut, target, moment));
+        if (target.equals(place)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private boolean counts(Cut cut, Place place, Computer.Sync sync) {
+    String file = computers.name(sync.file());
+    if (cut.fault() == HostFault.POWER_LOSS) {
+      return sync.isDone() && file.endsWith(".state");
+    }
+    Arguments arguments = cut.rule().arguments();
+    return !sync.isDone()
+        && file.contains(arguments.text("file").orElse(""))
+        && (cut.fault().countsSyncs()
+            ? place.isSigner() == cut.fault().needsSigner()
+            : arguments.number("sync").isPresent() && awaits(cut, sync.command()));
+  }
+
+  private static boolean awaits(Cut cut, List<String> command) {
+    return cut.fault() == HostFault.COMMAND_POWER_LOSS
+        && !command.isEmpty()
+        && String.join(" ", command).startsWith(cut.rule().arguments().text("command").orElse(""));
+  }
+
+  private static String title(List<String> command) {
+    return command.stream()
+        .limit(2)
+        .takeWhile(word -> !word.startsWith("-"))
+        .collect(Collectors.joining(" ", "'adn ", "'"));
+  }
+
+  @Override
+  public void succeeded(Place place, List<String> command) {
+    for (Cut cut : waitingAt(place)) {
+      if (awaits(cut, command)) {
+        waiting.remove(cut);
+        run.loop()
+            .ask(
+                () -> {
+                  strikeAfter(cut, place, command);
+                  return true;
+                });
+      }
+    }
+  }
+
+  /** A command that has reported success must not lose its output. */
+  private void strikeAfter(Cut cut, Place place, List<String> command) {
+    List<Path> named = computers.paths(command).filter(Files::exists).toList();
+    strike(cut, place, " after " + title(command));
+    for (Path path : named) {
+      boolean isKept = Files.exists(path);
+      String detail =
+          "%s is %s after %s and a power cut"
+              .formatted(computers.name(path), isKept ? "there" : "gone", title(command));
+      run.record(new Event.Inspected(place.node(), "output.durable", isKept, detail));
+    }
+  }
+
+  private void strike(Cut cut, Place place, String moment) {
+    String id = cut.rule().id();
+    if (place.isSigner()) {
+      services.inBackground(() -> services.signer(place.node()).orElseThrow().holdDown(id));
+    } else {
+      if (run.scenario().isInCluster(place.node())) {
+        services.cluster(run.scenario().nodeOf(place.node())).losePower(place.node());
+      }
+      nodes.apply(place.node()).holdDown(id);
+      nodes.apply(place.node()).losePower();
+      services.archiveLostPower(place.node());
+    }
+    List<String> lost =
+        computers.cutPower(place, cut.draws().of(place.node()).of(place.isSigner() ? 1 : 0));
+    String action =
+        (place.isSigner() ? "cuts the signer's power" : "cuts the power") + moment + losses(lost);
+    run.terminal().comment(place.node() + ": " + id + " " + action);
+    run.record(new Event.RuleFired(id, place.node(), action, Optional.empty()));
+    if (!lasting.contains(cut.rule())) {
+      release(cut.rule(), place);
+    }
+  }
+
+  private static String losses(List<String> files) {
+    int more = files.size() - NAMED_FILES;
+    return files.isEmpty()
+        ? ""
+        : ", and loses changes to "
+            + files.stream().limit(NAMED_FILES).collect(Collectors.joining(", "))
+            + (more > 0 ? " and " + more + " more" : "");
+  }
+
+  private void release(Rule rule, Place place) {
+    if (place.isSigner()) {
+      services.inBackground(() -> services.signer(place.node()).orElseThrow().release(rule.id()));
+    } else {
+      nodes.apply(place.node()).release(rule.id());
+    }
+  }
+
+  /** Verifies the backups that were at risk, since the life may never have restored them. */
+  void verifyBackups() {
+    for (Place place : computers.places()) {
+      Path backup = run.homes().node(place.node()).beside("backup");
+      if (!place.isSigner() && Files.exists(backup)) {
+        Terminal.Outcome outcome = run.terminal().type("backup verify %s", backup);
+        boolean isKept = outcome.exitCode() == ExitCode.DONE;
+        run.record(
+            new Event.Inspected(
+                place.node(),
+                "backup.durable",
+                isKept,
+                isKept ? "the backup is verified" : outcome.complaint()));
+      }
+    }
+  }
+}

@@ -1,0 +1,247 @@
+package org.alphadelta.chaos.nodes;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.check.RunFacts;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.NetworkFault;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Event.EndCause;
+import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.RunHistory;
+import org.alphadelta.chaos.scenario.ClusterFault;
+import org.alphadelta.chaos.scenario.Deployment;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.chaos.workload.Workload;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.MissionFailed;
+import org.alphadelta.harness.OperatorCommands;
+import org.alphadelta.harness.OtherBuilds;
+import org.alphadelta.harness.Postgres;
+import org.alphadelta.harness.Processes;
+import org.alphadelta.harness.SignerSetup;
+import org.alphadelta.harness.Terminal;
+
+/**
+ * Runs a scenario on real node processes and records its history. Honest nodes are the unchanged
+ * jar. They reach each other only through {@link Relays}, and are observed from outside: through
+ * their messages, their public HTTP port and their disks.
+ *
+ * <p>The history's clock starts when the nodes are up. No process outlives the run.
+ */
+public final class RealRun {
+  /**
+   * How to run.
+   *
+   * @param directory receives {@code homes/} and {@code logs/}, which must not exist yet
+   * @param jars the users' jars with further behaviours, which each Byzantine process loads
+   * @param stop ends the run early when it becomes true, such as after a violation
+   * @param progress receives lines for the user
+   * @param facts those of the history's checker, from which the clients learn their accounts
+   */
+  public record Options(
+      Path directory,
+      List<Path> jars,
+      BooleanSupplier stop,
+      Consumer<String> progress,
+      Narrator narrator,
+      RunFacts facts,
+      Workload workload) {
+    public Options {
+      jars = List.copyOf(jars);
+    }
+  }
+
+  private RealRun() {}
+
+  /** Returns one sentence for each part of the scenario that real processes cannot run. */
+  public static List<String> refusals(Scenario scenario) {
+    List<String> refusals = new ArrayList<>();
+    refusals.addAll(ofDeployment(scenario));
+
+    ScenarioGenesisFiles.refusal(scenario).ifPresent(refusals::add);
+
+    for (Rule rule : scenario.faults()) {
+      Labeled.of(HostFault.class, rule.does())
+          .flatMap(fault -> ofFault(fault, rule, scenario))
+          .ifPresent(why -> refusals.add("'" + rule.id() + "' " + why));
+    }
+
+    return List.copyOf(refusals);
+  }
+
+  private static Optional<String> ofFault(HostFault fault, Rule rule, Scenario scenario) {
+    String node = rule.node().orElse("");
+    Stage first = scenario.firstStage();
+    if (!fault.entry().runsOn().contains(Mode.SIM)) {
+      return Optional.of("runs only in the engine simulator. Remove it, or use --on engine.");
+    }
+    if (fault.needsSigner() && !first.hasSigner(node)) {
+      return Optional.of("needs a signer. Add " + node + " to 'network.remote-signers'.");
+    }
+    return Optional.of("needs a cluster. Add " + node + " to 'network.clustered'.")
+        .filter(any -> rule.arguments().text("machine").isPresent() && !scenario.isInCluster(node));
+  }
+
+  private static List<String> ofDeployment(Scenario scenario) {
+    List<String> refusals = new ArrayList<>();
+    Stage first = scenario.firstStage();
+
+    if (!scenario.isLife()
+        && scenario.network().clustered().isEmpty()
+        && (scenario.validators().stream().anyMatch(first::hasSigner)
+            || !scenario.deployment().equals(Deployment.DEFAULT))) {
+      refusals.add(
+          "A signer or another deployment needs operators. Add 'life = [{ does = wait }]'.");
+    }
+    scenario.byzantine().stream()
+        .filter(first::isClustered)
+        .forEach(
+            node ->
+                refusals.add(
+                    node
+                        + " is a cluster, and only a single machine can lie. Let another node lie."));
+    scenario.rules().stream()
+        .filter(
+            rule ->
+                !scenario.deployment().relays()
+                    && (Labeled.of(NetworkFault.class, rule.does()).isPresent()
+                        || rule.does().equals(HostFault.PEERS_CUT.label())
+                        || rule.at()
+                            .filter(at -> at.signs().isPresent() || at.round().isPresent())
+                            .isPresent()))
+        .forEach(
+            rule ->
+                refusals.add(
+                    rule.id()
+                        + ": only relays see and disturb messages. Remove 'network.relays'."));
+    return refusals;
+  }
+
+  /** Returns one sentence for each thing that this machine or this build lacks for a scenario. */
+  public static List<String> lacks(Scenario scenario) {
+    List<String> lacks = new ArrayList<>();
+    if (!scenario.network().clustered().isEmpty() && Postgres.programs().isEmpty()) {
+      lacks.add(
+          "A cluster needs PostgreSQL in /usr/lib/postgresql. Install the Debian package postgresql.");
+    }
+    if (!scenario.deployment().tokens().isEmpty() && SignerSetup.softHsm().isEmpty()) {
+      lacks.add("A token needs SoftHSM. Install the Debian package softhsm2.");
+    }
+    if (networks(scenario).anyMatch(network -> network != NetworkId.DEVNET)
+        && OtherBuilds.isNeededFor(NetworkId.TESTNET)) {
+      lacks.add("This build cannot run the scenario's networks. Unset ADN_BUILD.");
+    }
+    String advice = "The fault %s needs %s. Choose another 'fault'.";
+    for (ClusterFault fault :
+        scenario.life().stream().flatMap(one -> one.fault().stream()).distinct().toList()) {
+      FailOver.lacks(fault).ifPresent(what -> lacks.add(advice.formatted(fault, what)));
+    }
+    return lacks;
+  }
+
+  private static Stream<NetworkId> networks(Scenario scenario) {
+    return Stream.concat(
+        Stream.of(scenario.deployment().startsAs()),
+        scenario.life().stream().flatMap(one -> one.target().stream()));
+  }
+
+  /**
+   * Runs the scenario on the calling thread, which also calls the history's readers.
+   *
+   * @return a function that adds a diagnosis to the checker's result
+   * @throws OperatorError if the scenario has {@link #refusals}, or a node does not start
+   */
+  public static UnaryOperator<Result> run(Scenario scenario, RunHistory history, Options options) {
+    List<String> reasons =
+        Stream.concat(refusals(scenario).stream(), lacks(scenario).stream()).toList();
+    if (!reasons.isEmpty()) {
+      throw new OperatorError(ExitCode.USAGE, reasons);
+    }
+    try {
+      return supervise(scenario, history, options)::explain;
+    } catch (MissionFailed e) {
+      throw new OperatorError(ExitCode.CANNOT_TELL, "Cannot set the network up: " + e.getMessage());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      history.record(new Event.RunEnded(EndCause.INTERRUPTED));
+      Thread.currentThread().interrupt();
+      return UnaryOperator.identity();
+    }
+  }
+
+  private static Logbook supervise(Scenario scenario, RunHistory history, Options options)
+      throws IOException, InterruptedException {
+    Path directory = options.directory().toAbsolutePath();
+    EventLoop loop = new EventLoop();
+    history.timeBy(loop);
+    Files.createDirectories(directory.resolve("logs"));
+    Computers computers = new Computers(scenario, directory);
+    Logbook logbook = new Logbook(scenario, directory, loop, options.narrator());
+    Terminal terminal = Terminal.open(directory.resolve("commands.sh"), logbook).through(computers);
+    if (networks(scenario).anyMatch(NetworkId.MAINNET::equals)) {
+      terminal.on(NetworkId.MAINNET).type("version").orThrow(); // builds it now, if need be
+    }
+    List<String> relayed = scenario.deployment().relays() ? Homes.names(scenario) : List.of();
+    try (Relays relays = new Relays(relayed);
+        Processes processes =
+            new Processes(directory.resolve("processes.json"), nodeEnvironment(), List.of())) {
+      Homes homes =
+          new Homes(
+              scenario, Files.createDirectories(directory.resolve("homes")), relays, terminal);
+      RunContext run =
+          new RunContext(
+              scenario,
+              homes,
+              loop,
+              history,
+              options.progress(),
+              processes,
+              logbook,
+              computers,
+              options.jars(),
+              options.facts());
+      history.subscribe(logbook::follow);
+      run.subscribe(homes::follow);
+
+      try (Services services = new Services(run)) {
+        services.deploy();
+        new Sentries(run).configure();
+        try (NodeLauncher launcher = new NodeLauncher(run);
+            Supervisor supervisor = new Supervisor(run, launcher, services, options)) {
+          relays.serve(
+              relayed.parallelStream().map(name -> homes.node(name).backend()).toList(),
+              supervisor.traffic());
+          supervisor.run(options.stop());
+          return logbook;
+        }
+      }
+    }
+  }
+
+  /** The audits read lines of level INFO, so the caller's {@code ADN_LOG} may only add detail. */
+  private static Map<String, String> nodeEnvironment() {
+    Map<String, String> environment = OperatorCommands.environment(System.getenv());
+    if (environment.getOrDefault("ADN_LOG", "").matches("(?i)WARN|ERROR|OFF")) {
+      environment.remove("ADN_LOG");
+    }
+    return environment;
+  }
+}

@@ -1,0 +1,160 @@
+package org.alphadelta.chaos.nodes;
+
+import com.google.common.collect.Streams;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.scenario.Defaults;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.cli.InputFile;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.harness.Generation;
+import org.alphadelta.harness.HomeSetup;
+import org.alphadelta.harness.Terminal;
+
+/** Creates the genesis that a scenario describes. */
+record ScenarioGenesisFiles(
+    Scenario scenario, Path directory, List<NodeHome> nodes, Terminal terminal) {
+
+  /** A Delta gate that no run reaches. */
+  private static final long NEVER = 900_000;
+
+  /** In a life, about as many seconds in which the operators must vote. */
+  private static final long LIFE_VOTING_PERIOD = 40;
+
+  static final long CREDITS = 1_000_000_000_000L;
+  private static final int MAX_CLIENTS = 2_000;
+
+  /** An account sends again after this many seconds, when its last transfer should be final. */
+  private static final int SECONDS_BETWEEN_TRANSFERS = 5;
+
+  Path folder(PairName pair) {
+    return directory.resolveSibling("genesis" + List.of(PairName.values()).indexOf(pair));
+  }
+
+  /** Returns an unused folder for a genesis that is to follow a pair. */
+  Path folderAfter(PairName pair) {
+    String name = "genesis" + (List.of(PairName.values()).indexOf(pair) + 1);
+    return Stream.iterate(1, n -> n + 1)
+        .map(n -> directory.resolveSibling(n == 1 ? name : name + "-" + n))
+        .filter(Files::notExists)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Returns the number of blocks between the end of voting and the activation. */
+  static long notice(Scenario scenario) {
+    return scenario.deployment().parameters().getOrDefault("freeze", Defaults.FREEZE)
+        + scenario.validators().size();
+  }
+
+  /** Returns a sentence if a life's genesis or its proposals cannot have the given periods. */
+  static Optional<String> refusal(Scenario life) {
+    Map<String, Long> given = life.deployment().parameters();
+    long leastNotice =
+        given.getOrDefault("freeze", Defaults.FREEZE) + life.network().members().size();
+    long notice = given.getOrDefault("notice", notice(life));
+    long leastHorizon =
+        given.getOrDefault("voting-period", LIFE_VOTING_PERIOD)
+            + notice
+            + GovernanceOperations.MARGIN_BLOCKS;
+    if (notice < leastNotice) {
+      return Optional.of(
+          "Raise 'network.parameters.notice' to at least "
+              + leastNotice
+              + ", the freeze plus one block for each validator.");
+    }
+    return Optional.of(
+            "Raise 'network.parameters.horizon' to at least "
+                + leastHorizon
+                + ", so that the voting period and the notice fit.")
+        .filter(any -> given.getOrDefault("horizon", NEVER) < leastHorizon);
+  }
+
+  /** Returns the keys of the clients' accounts. */
+  List<KeyPair> clients() {
+    long count =
+        Math.min(MAX_CLIENTS, (long) scenario.transfersPerSecond() * SECONDS_BETWEEN_TRANSFERS);
+    return LongStream.range(0, count).mapToObj(i -> Roster.keysOf("client " + i)).toList();
+  }
+
+  GenesisPair create(NetworkId network) {
+    terminal
+        .setup()
+        .genesis(
+            folder(PairName.SOURCE),
+            new Generation(network, 0),
+            Optional.empty(),
+            options(network));
+    return read(folder(PairName.SOURCE));
+  }
+
+  private List<String> options(NetworkId network) {
+    Scenario.Network committee = scenario.network();
+    List<String> options = new ArrayList<>(parameters(committee.deltaGate().orElse(NEVER)));
+    List<PublicKey> keys = new ArrayList<>();
+    for (NodeHome node : nodes) {
+      if (committee.members().contains(node.name())) {
+        keys.add(node.node().key());
+        options.add(committee.governors().contains(node.name()) ? "--governor" : "--public");
+        options.add(HomeSetup.named(node.name(), new Address(network, node.node().key())));
+      }
+    }
+    options.addAll(accounts(network, keys));
+    return options;
+  }
+
+  static GenesisPair read(Path folder) {
+    try {
+      return InputFile.read(folder.resolve("genesis.pair"), GenesisPair.CODEC);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns the options that fund these validators and the clients. */
+  List<String> accounts(NetworkId network, List<PublicKey> validators) {
+    Stream<PublicKey> traders =
+        Stream.of(Trader.values()).filter(any -> scenario.hasPayments()).map(Trader::key);
+    return Streams.concat(validators.stream(), clients().stream().map(KeyPair::publicKey), traders)
+        .flatMap(key -> Stream.of("--account", new Address(network, key) + "=" + CREDITS))
+        .toList();
+  }
+
+  private List<String> parameters(long gate) {
+    Scenario.Network network = scenario.network();
+
+    Map<String, Long> numbers = new TreeMap<>();
+    numbers.put("block-interval-ms", network.blockInterval().toMillis());
+    numbers.put("min-block-interval-ms", network.minBlockInterval().toMillis());
+    numbers.put("delta-min-alpha-blocks", gate);
+    numbers.put("voting-period", LIFE_VOTING_PERIOD);
+    numbers.put("notice", notice(scenario));
+    numbers.put("freeze", Defaults.FREEZE);
+    numbers.put("horizon", NEVER);
+    numbers.put("resubmission-pause", 0L);
+
+    numbers.putAll(scenario.deployment().parameters());
+    return numbers.entrySet().stream()
+        .flatMap(
+            one ->
+                Stream.of(
+                    "--" + one.getKey(),
+                    one.getValue() + (one.getKey().matches(".*-(ms|blocks)") ? "" : "blocks")))
+        .toList();
+  }
+}

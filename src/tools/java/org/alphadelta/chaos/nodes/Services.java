@@ -1,0 +1,194 @@
+package org.alphadelta.chaos.nodes;
+
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.Ports;
+import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+
+/**
+ * What runs beside the nodes: signers, the databases of clusters, and archives after a handover.
+ */
+final class Services implements AutoCloseable {
+
+  private final RunContext run;
+  private final Map<String, SignerHost> signers = new HashMap<>();
+  private final Map<String, Cluster> clusters = new HashMap<>();
+  private final Map<String, LiveMember> archives = new LinkedHashMap<>();
+  private final ListMultimap<String, Process> archiveProcesses = ArrayListMultimap.create();
+  private final Set<String> unpowered = new HashSet<>();
+  private Optional<Thread> lastWork = Optional.empty();
+
+  Services(RunContext run) {
+    this.run = run;
+  }
+
+  /** Gives the founders their signers and clusters, before any node starts. */
+  void deploy() throws IOException {
+    Stage first = run.scenario().firstStage();
+    for (String node : first.committee().members()) {
+      if (first.hasSigner(node)) {
+        signers.put(node, new SignerHost(run, run.homes().node(node)));
+      }
+      if (first.isClustered(node)) {
+        Cluster cluster =
+            new Cluster(
+                run,
+                first.deployment().machinesOf(node, first.committee()).stream()
+                    .map(run.homes()::node)
+                    .toList(),
+                signer(node));
+        clusters.put(node, cluster);
+        cluster.form();
+      }
+    }
+    signers.values().forEach(SignerHost::serve);
+  }
+
+  /** Does blocking work for the loop's thread, after all earlier such work. */
+  void inBackground(Runnable work) {
+    Optional<Thread> earlier = lastWork;
+    lastWork =
+        Optional.of(
+            run.loop()
+                .inBackground(
+                    "fault of a service",
+                    () -> {
+                      earlier.ifPresent(Uninterruptibles::joinUninterruptibly);
+                      work.run();
+                    }));
+  }
+
+  Optional<SignerHost> signer(String node) {
+    return Optional.ofNullable(signers.get(node));
+  }
+
+  Cluster cluster(String node) {
+    return Objects.requireNonNull(clusters.get(node), node);
+  }
+
+  /**
+   * Starts a node's archive once it is complete, as {@code adn-archive.path} does, unless enough
+   * archives with all chains run.
+   */
+  synchronized void serveArchive(NodeHome node) {
+    Path home = node.layout().archive().root();
+    if (archives.containsKey(node.name()) && unpowered.remove(node.name())) {
+      startArchive(node, Objects.requireNonNull(archives.get(node.name())));
+    }
+    if (archives.containsKey(node.name())
+        || !Files.exists(home.resolve("chains/current"))
+        || archives.keySet().stream().filter(this::hasFirstChains).count()
+            >= run.scenario().deployment().archives()
+        || isDropped(node.layout().archive())) {
+      return;
+    }
+    List<Integer> ports = Ports.free(2, node.member().p2pPort());
+    LiveMember archive =
+        LiveMember.of(node.name() + "-archive", home, ports.getFirst(), ports.getLast(), "");
+    archives.put(node.name(), archive);
+    unpowered.remove(node.name());
+    startArchive(node, archive);
+  }
+
+  /** Notes that a power cut has ended a node's archive, which comes back on the same ports. */
+  synchronized void archiveLostPower(String node) {
+    unpowered.add(node);
+  }
+
+  private void startArchive(NodeHome node, LiveMember archive) {
+    Path home = archive.home();
+    // All archives share one host, so late nodes cannot find them at the usual port.
+    String peers =
+        run.homes().nodes().stream()
+            .filter(
+                other ->
+                    !run.scenario()
+                        .deployment()
+                        .sentries()
+                        .containsKey(run.scenario().nodeOf(other.name())))
+            .map(other -> "127.0.0.1:" + other.member().p2pPort())
+            .collect(Collectors.joining(","));
+    Process process =
+        run.terminal()
+            .with("ADN_P2P_PORT", archive.p2pPort())
+            .with("ADN_REST_PORT", archive.restPort())
+            .with("ADN_P2P_PEERS", peers)
+            .start(
+                run.processes(),
+                archive.name(),
+                run.log(archive.name()),
+                "start --archive --home %s",
+                home);
+    run.computers().plugIn(home, process);
+    archiveProcesses.put(node.name(), process);
+  }
+
+  /** Returns whether any archive process of a machine has ever made a safety stop. */
+  synchronized boolean hasArchiveFailed(String machine) {
+    return archiveProcesses.get(machine).stream()
+        .anyMatch(process -> !process.isAlive() && process.exitValue() == ExitCode.SAFETY_STOP);
+  }
+
+  /** A node that has dropped its first chains, or joined later ones, cannot serve everybody. */
+  private boolean hasFirstChains(String machine) {
+    HomeLayout archive = run.homes().node(machine).layout().archive();
+    GenesisPairId first = run.homes().pair(PairName.SOURCE);
+    return Files.exists(archive.genesis(first)) && !Files.exists(archive.dropped(first));
+  }
+
+  private static boolean isDropped(HomeLayout archive) {
+    return new ChainPointer(new FileDisk(), archive)
+        .read()
+        .map(archive::dropped)
+        .filter(Files::exists)
+        .isPresent();
+  }
+
+  synchronized void killArchive(String node) {
+    Optional.ofNullable(archives.remove(node))
+        .map(LiveMember::name)
+        .ifPresent(run.processes()::kill);
+  }
+
+  @Override
+  public void close() {
+    lastWork.ifPresent(Uninterruptibles::joinUninterruptibly);
+    clusters.values().forEach(Cluster::close);
+    signers.values().forEach(SignerHost::closeRelays);
+  }
+
+  synchronized Map<String, LiveMember> archives() {
+    return new TreeMap<>(archives);
+  }
+
+  /** Lets all processes outlive the run, until those in {@code processes.json} are stopped. */
+  void leaveRunning() {
+    clusters.forEach(
+        (node, cluster) ->
+            run.processes()
+                .start(node + "-postgresql", cluster.keeper(), run.log(node + "-postgresql")));
+    clusters.clear();
+    run.processes().leaveRunning();
+  }
+}

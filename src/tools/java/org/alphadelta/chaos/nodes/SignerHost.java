@@ -1,0 +1,273 @@
+package org.alphadelta.chaos.nodes;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.crypto.TokenUri;
+import org.alphadelta.harness.Ports;
+import org.alphadelta.harness.Relay;
+import org.alphadelta.harness.SignerSetup;
+import org.alphadelta.harness.Terminal;
+import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.SigningOrigin;
+
+/**
+ * The signer of one validator, with its SoftHSM tokens if it has any. It follows
+ * docs/tasks/remote-signer.md. All methods block.
+ */
+final class SignerHost {
+
+  private static final String PIN = "123456";
+
+  private final RunContext run;
+  private final NodeHome validator;
+  private final Path home;
+  private final Path saved;
+  private final Path tokens;
+  private final boolean hasToken;
+
+  /** Sees the tokens. Only commands that use a key need it. */
+  private final Terminal terminal;
+
+  /** The port on which each machine listens for the signer. */
+  private final Map<String, Integer> ports = new LinkedHashMap<>();
+
+  /** The relay before each of those ports, if the scenario cuts or delays the link. */
+  private final Map<Integer, Relay> relays = new LinkedHashMap<>();
+
+  private final Set<String> heldDownBy = new HashSet<>();
+
+  /** Whether the operator wants the signer to run. */
+  private boolean serving;
+
+  /** The last value of {@code --node}. A fault may end while a node's home is wiped. */
+  private String nodes = "";
+
+  private int keys;
+
+  /** Moves the key of a validator that has not started yet to a new signer. */
+  SignerHost(RunContext run, NodeHome validator) {
+    this.run = run;
+    this.validator = validator;
+    this.home = validator.beside("signer");
+    this.saved = validator.beside("signer-keys");
+    this.tokens = validator.beside("tokens");
+    this.hasToken = run.scenario().deployment().tokens().contains(validator.name());
+    Terminal build = run.terminal().on(validator.build());
+    this.terminal = hasToken ? build.with("SOFTHSM2_CONF", tokens.resolve("softhsm2.conf")) : build;
+    run.terminal().shell("mkdir -m 700 %s", saved);
+    List<String> key = hasToken ? createToken() : List.of();
+    terminal.adn(
+        "signer init --home %s --network %s --from %s %s --yes",
+        home, validator.build(), validator.path(), key);
+    run.terminal()
+        .configure(
+            validator.path(),
+            List.of(
+                "adn.signer.link-key=\"" + linkKey() + "\"",
+                "adn.signer.host=127.0.0.1",
+                port(validator)));
+    saveKeys();
+  }
+
+  private List<String> createToken() {
+    HomeLayout node = new HomeLayout(validator.path());
+    run.terminal()
+        .shell(
+            "(umask 077; mkdir %s; cd %<s; echo %s >pin; echo directories.tokendir = \"$PWD\" >softhsm2.conf)",
+            tokens, PIN);
+    run.terminal().shell("cp -p %s %s %s", node.validatorKey(), node.passphrase(), saved);
+    return importKey(node.validatorKey());
+  }
+
+  /** Puts a key into a new token, and returns the option that names it. */
+  private List<String> importKey(Path file) {
+    String label = "adn" + ++keys;
+    terminal.shell(
+        "softhsm2-util --init-token --free --label %s --pin %s --so-pin %<s", label, PIN);
+    terminal.shell(
+        "softhsm2-util --import %s --file-pin \"$(cat %s)\" --token %s --label validator --id 01 --pin %s",
+        file, saved.resolve("passphrase"), label, PIN);
+    return List.of(
+        "--key",
+        new TokenUri(
+                Map.of("token", Bytes.utf8(label), "object", Bytes.utf8("validator")),
+                SignerSetup.softHsm().orElseThrow(),
+                Optional.of(tokens.resolve("pin")))
+            .text());
+  }
+
+  private void saveKeys() {
+    run.terminal()
+        .shell("cp -pR %s %s %s", home.resolve("keys"), home.resolve("signer.conf"), saved);
+  }
+
+  String linkKey() {
+    return run.terminal().adn("signer status --home %s", home).path("link_key").asText();
+  }
+
+  /** Returns the setting with which a machine listens for this signer. */
+  String port(NodeHome machine) {
+    return "adn.signer.port=" + portNumber(machine);
+  }
+
+  int portNumber(NodeHome machine) {
+    return ports.computeIfAbsent(
+        machine.name(), first -> Ports.free(1, machine.member().p2pPort()).getFirst());
+  }
+
+  /** Returns whether the signer runs on the validator's first machine, and shares its fate. */
+  boolean isLocal() {
+    return !run.scenario().network().hasSigner(validator.name());
+  }
+
+  /**
+   * Starts the signer for the present node keys of its machines. A running signer is stopped first.
+   */
+  synchronized void serve() {
+    serving = true;
+    nodes =
+        ports.entrySet().stream()
+            .map(
+                one ->
+                    run.homes().node(one.getKey()).nodeKey().hex()
+                        + "@127.0.0.1:"
+                        + route(one.getValue()))
+            .collect(Collectors.joining(","));
+    restart();
+  }
+
+  private void restart() {
+    kill();
+    if (heldDownBy.isEmpty()) {
+      Process process =
+          terminal.start(
+              run.processes(),
+              name(),
+              run.log(name()),
+              "signer serve --home %s --node %s",
+              home,
+              nodes);
+      run.computers().plugIn(home, process);
+    }
+  }
+
+  private int route(int port) {
+    Duration distance = run.scenario().network().signers().distance();
+    boolean isDirect =
+        distance.equals(Scenario.Signers.NONE.distance())
+            && run.scenario().faults().stream()
+                .noneMatch(rule -> rule.does().equals(HostFault.SIGNER_CUT.label()));
+    return isDirect
+        ? port
+        : relays.computeIfAbsent(port, any -> Relay.delaying(port, distance)).port();
+  }
+
+  synchronized void cut() {
+    relays.values().forEach(Relay::cut);
+  }
+
+  /** Ends a {@link #cut}. The old connections close, so nothing that they held back arrives. */
+  synchronized void reconnect() {
+    relays.forEach((port, relay) -> relay.redirect(port));
+    relays.values().forEach(Relay::heal);
+  }
+
+  synchronized void closeRelays() {
+    relays.values().forEach(Relay::close);
+  }
+
+  /** Kills the signer, and keeps it from starting until {@link #release}. */
+  synchronized void holdDown(String reason) {
+    heldDownBy.add(reason);
+    kill();
+  }
+
+  synchronized void release(String reason) {
+    if (heldDownBy.remove(reason) && serving) {
+      restart();
+    }
+  }
+
+  synchronized void kill() {
+    run.processes()
+        .pid(name())
+        .ifPresent(pid -> run.terminal().note("kill -9 " + pid + "   # " + name()));
+    run.processes().kill(name());
+  }
+
+  private String name() {
+    return validator.name() + "-signer";
+  }
+
+  void addKey() {
+    List<String> key = List.of();
+    if (hasToken) {
+      Path file = saved.resolve("validator-" + keys + ".key");
+      run.terminal()
+          .adn("keys generate %s --passphrase-file %s", file, saved.resolve("passphrase"));
+      key = importKey(file);
+    }
+    terminal.adn("signer add-key --home %s %s", home, key);
+    saveKeys();
+  }
+
+  void approve(String request) {
+    run.terminal().type("signer approve %s --home %s --yes", request, home);
+  }
+
+  void approveCertificate(Path file) {
+    run.terminal().type("signer approve --certificate %s --home %s --yes", file, home);
+  }
+
+  void dismiss(String request) {
+    run.terminal().type("signer withdraw %s --home %s", request, home);
+  }
+
+  void approveAll() {
+    run.terminal()
+        .adn("signer approvals --home %s", home)
+        .path("requests")
+        .forEach(request -> approve(request.path("id").asText()));
+  }
+
+  /** Destroys the signer's directory, and puts the saved keys into a new one. Tokens survive. */
+  synchronized void loseDisk() {
+    stop();
+    run.terminal()
+        .shell(
+            "rm -r %s; mkdir -m 700 %<s; cp -pR %s %s %s",
+            home, saved.resolve("keys"), saved.resolve("signer.conf"), home);
+  }
+
+  SigningOrigin origin() {
+    return SignerHome.of(home).origin();
+  }
+
+  /** Stops the signer until {@link #serve}. */
+  synchronized void stop() {
+    serving = false;
+    kill();
+  }
+
+  /** Stops signing for good, and writes the report. */
+  void stopSigning(Path report) {
+    stop();
+    terminal.adn("signer stop --home %s --out %s --yes", home, report);
+    serve();
+  }
+
+  Terminal.Outcome recover(Path pins, List<String> options) {
+    return terminal.type("signer recover --home %s --pins %s %s --yes", home, pins, options);
+  }
+}

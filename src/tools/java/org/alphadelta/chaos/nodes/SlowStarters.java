@@ -1,0 +1,59 @@
+package org.alphadelta.chaos.nodes;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.chaos.attack.Attacks;
+import org.alphadelta.chaos.fault.RuleSchedule;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Rule;
+
+/**
+ * Holds the chain at the start of an attack that must first sign messages or open connections. The
+ * attack then covers the heights that its rule names, however slow the machine is.
+ */
+final class SlowStarters {
+  /** A fault may keep the attack from ever beginning. */
+  private static final long PATIENCE_MILLIS = 20_000;
+
+  private final RunContext run;
+  private final Brake brake;
+  private final RuleSchedule schedule;
+  private final Map<String, Rule> waiting = new HashMap<>();
+
+  SlowStarters(RunContext run, Brake brake, RuleSchedule schedule) {
+    this.run = run;
+    this.brake = brake;
+    this.schedule = schedule;
+    run.scenario().rules().stream()
+        .filter(rule -> Attacks.needsTimeToBegin(rule.does()))
+        .forEach(rule -> waiting.put(rule.id(), rule));
+  }
+
+  void follow(Event event) {
+    if (event instanceof Event.RuleStarted e) {
+      Optional.ofNullable(waiting.remove(e.rule())).ifPresent(this::hold);
+    } else if (event instanceof Event.RuleFired e) {
+      release(e.rule());
+    } else if (event instanceof Event.DefenceTested e) {
+      release(e.rule());
+    } else if (event instanceof Event.RuleEnded e) {
+      release(e.rule());
+    }
+  }
+
+  private void hold(Rule rule) {
+    ChainName chain = rule.window().counted();
+    brake.hold(reason(rule.id()), new Brake.AtHeight(chain, schedule.height(chain) - 1));
+    run.loop().after(PATIENCE_MILLIS, () -> release(rule.id()));
+  }
+
+  private void release(String rule) {
+    brake.release(reason(rule));
+  }
+
+  private static String reason(String rule) {
+    return "the start of " + rule;
+  }
+}

@@ -1,0 +1,345 @@
+package org.alphadelta.chaos.nodes;
+
+import com.google.common.collect.Comparators;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Event.StopCause;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.harness.simulator.SimulatedProcess;
+
+/**
+ * The life of one node across its processes. It runs whenever nothing holds it down.
+ *
+ * <pre>
+ * DOWN      -> PREPARING  nothing holds the node down; its disk is changed, if due, and read
+ * PREPARING -> STARTING   the process is started (or back to DOWN, if it is held down again)
+ * STARTING  -> UP         the node greets a peer or responds to a request
+ * STARTING, UP -> DYING   the run kills or stops the process
+ * STARTING, UP, DYING -> DOWN   the process has exited
+ * </pre>
+ */
+final class SupervisedNode {
+  static final Duration START_PATIENCE = Duration.ofMinutes(5);
+
+  private enum State {
+    DOWN,
+    PREPARING,
+    STARTING,
+    UP,
+    DYING
+  }
+
+  /** Explains an exit that the run has not ordered, and may hold the node down. */
+  interface Coroner {
+    StopCause explain(SupervisedNode node, int exitCode);
+  }
+
+  private final RunContext run;
+  private final NodeHome home;
+  private final NodeLauncher launcher;
+  private final Coroner coroner;
+  private final NodeRecord record;
+  private final Set<String> heldDownBy = new HashSet<>();
+  private final Set<String> frozenBy = new HashSet<>();
+  private final Queue<Runnable> diskWork = new ArrayDeque<>();
+  private final Map<ChainName, Position> lastSigned = new EnumMap<>(ChainName.class);
+  private State state = State.DOWN;
+  private StopCause orderedCause = StopCause.PLANNED;
+  private Optional<Process> process = Optional.empty();
+  private Optional<NodeWatcher> watcher = Optional.empty();
+  private List<StoppedChain> onDisk = List.of();
+  private OptionalInt expectedExit = OptionalInt.empty();
+  private int cuts;
+  private int starts;
+  private long sinceMillis;
+
+  SupervisedNode(RunContext run, NodeHome home, NodeLauncher launcher, Coroner coroner) {
+    this.run = run;
+    this.home = home;
+    this.launcher = launcher;
+    this.coroner = coroner;
+    this.record = new NodeRecord(run, home.name());
+  }
+
+  NodeHome home() {
+    return home;
+  }
+
+  NodeRecord record() {
+    return record;
+  }
+
+  /** Returns the current process, if it runs in the simulator. */
+  Optional<SimulatedProcess> simulated() {
+    return process.filter(SimulatedProcess.class::isInstance).map(SimulatedProcess.class::cast);
+  }
+
+  boolean isRunning() {
+    return state == State.STARTING || state == State.UP;
+  }
+
+  boolean isUp() {
+    return state == State.UP;
+  }
+
+  boolean isDown() {
+    return state == State.DOWN;
+  }
+
+  boolean isFrozen() {
+    return !frozenBy.isEmpty();
+  }
+
+  boolean isHeldDownBy(String reason) {
+    return heldDownBy.contains(reason);
+  }
+
+  /** Returns whether the node is on its way up, and nothing holds it down. */
+  boolean isStarting() {
+    return heldDownBy.isEmpty() && state != State.UP && state != State.DOWN;
+  }
+
+  /** Returns whether the node is starting, and has not used up {@link #START_PATIENCE}. */
+  boolean isAwaited() {
+    return isStarting() && ageMillis() < START_PATIENCE.toMillis();
+  }
+
+  /** Returns whether the current process has sent a proposal or vote of its own. */
+  boolean hasSigned() {
+    return !lastSigned.isEmpty();
+  }
+
+  /** Returns the newest proposal or vote that the current process has sent on a chain. */
+  Position lastSigned(ChainName chain) {
+    return lastSigned.getOrDefault(chain, Position.NONE);
+  }
+
+  /** Returns the number of processes that were started. */
+  int starts() {
+    return starts;
+  }
+
+  /** Returns how long the node has been in its current state. */
+  long ageMillis() {
+    return run.loop().nowMillis() - sinceMillis;
+  }
+
+  /** Keeps the node from starting. A running process is not affected. */
+  void holdDown(String reason) {
+    heldDownBy.add(reason);
+  }
+
+  /** Ends a hold, and starts the node unless another hold remains. */
+  void release(String reason) {
+    heldDownBy.remove(reason);
+    proceed();
+  }
+
+  /** Sends SIGKILL, if the node runs. It starts again at once unless something holds it down. */
+  void kill() {
+    order(StopCause.KILLED, Process::destroyForcibly);
+  }
+
+  /** Like {@link #kill}. A start that is being prepared reads the disk again. */
+  void losePower() {
+    order(StopCause.POWER_LOSS, Process::destroyForcibly);
+    if (state == State.PREPARING) {
+      whenDown(() -> {});
+    }
+  }
+
+  /** Sends SIGTERM. A node that is still starting is killed, so it writes no class-data archive. */
+  void stop() {
+    List.copyOf(frozenBy).forEach(this::thaw);
+    order(StopCause.PLANNED, isUp() ? Process::destroy : Process::destroyForcibly);
+  }
+
+  private void order(StopCause cause, Consumer<Process> signal) {
+    if (isRunning()) {
+      orderedCause = cause;
+      enter(State.DYING);
+    }
+    process.ifPresent(
+        running ->
+            run.terminal()
+                .note(
+                    (cause != StopCause.PLANNED ? "kill -9 " : "kill ")
+                        + running.pid()
+                        + "   # "
+                        + home.name()));
+    process.ifPresent(signal);
+  }
+
+  /** Announces that the process will stop itself with this exit code. */
+  void expectExit(int exitCode) {
+    expectedExit = OptionalInt.of(exitCode);
+  }
+
+  /** Makes the relays lose all messages from and to this node, or ends that. */
+  void cutOff(boolean cut) {
+    cuts += cut ? 1 : -1;
+  }
+
+  boolean isCutOff() {
+    return cuts > 0;
+  }
+
+  void freeze(String reason) {
+    frozenBy.add(reason);
+    process.ifPresent(running -> run.processes().freeze(running, true));
+  }
+
+  void thaw(String reason) {
+    if (frozenBy.remove(reason) && frozenBy.isEmpty()) {
+      process.ifPresent(running -> run.processes().freeze(running, false));
+    }
+  }
+
+  /** Changes the node's files on another thread, as soon as no process of the node runs. */
+  void whenDown(Runnable work) {
+    diskWork.add(work);
+    proceed();
+  }
+
+  /** Reports that the process has begun a handshake, which it does only with open chains. */
+  void greets() {
+    if (state == State.STARTING) {
+      enter(State.UP);
+      onDisk.forEach(stored -> record.opened(stored.chain(), stored.height(), stored.lastSigned()));
+      if (starts > 1) {
+        run.say(home.name() + " is up again");
+      }
+    }
+  }
+
+  void signs(ChainName chain, Position position) {
+    lastSigned.merge(chain, position, Comparators::max);
+    long height = position.height() - (position.step() == SigningStep.PRECOMMIT ? 0 : 1);
+    watcher.ifPresent(current -> current.expect(chain, height));
+  }
+
+  private void proceed() {
+    if (state != State.DOWN || (diskWork.isEmpty() && !heldDownBy.isEmpty())) {
+      return;
+    }
+    enter(State.PREPARING);
+    List<Runnable> work = List.copyOf(diskWork);
+    diskWork.clear();
+    Map<ChainName, Long> from = record.heights();
+    from.replaceAll((chain, height) -> height + 1);
+    run.loop()
+        .inBackground(
+            "disk of " + home.name(),
+            () -> {
+              work.forEach(Runnable::run);
+              List<StoppedChain> chains = readDisk(from);
+              run.loop().execute(() -> prepared(chains));
+            });
+  }
+
+  /**
+   * Reads all blocks from the stopped node's disk, and records those that are new or differ. The
+   * chains are recorded as opened, so that the checker sees what a restart would find.
+   */
+  void audit() {
+    Map<ChainName, Long> from = record.heights();
+    from.replaceAll((chain, height) -> 1L);
+    List<StoppedChain> found = readDisk(from);
+    run.loop()
+        .execute(
+            () -> {
+              found.forEach(
+                  stored -> record.opened(stored.chain(), stored.height(), stored.lastSigned()));
+              from.keySet().forEach(lost -> record.opened(lost, 0, Optional.empty()));
+            });
+  }
+
+  /** Stops following the node, because the run is over. */
+  void abandon() {
+    watcher.ifPresent(NodeWatcher::close);
+    home.member().node().shutdown();
+  }
+
+  String logTail() {
+    return launcher.logTail(home);
+  }
+
+  /** Reads these chains from the node's disk, and records their blocks from these heights on. */
+  private List<StoppedChain> readDisk(Map<ChainName, Long> from) {
+    List<StoppedChain> chains = new ArrayList<>();
+    from.forEach(
+        (chain, height) ->
+            StoppedChain.read(
+                    run.homes(),
+                    home,
+                    chain,
+                    height,
+                    block -> run.loop().execute(() -> record.stored(chain, block)))
+                .ifPresent(chains::add));
+    return chains;
+  }
+
+  private void prepared(List<StoppedChain> chains) {
+    if (!heldDownBy.isEmpty() || !diskWork.isEmpty()) {
+      enter(State.DOWN);
+      proceed();
+      return;
+    }
+    onDisk = chains;
+    starts++;
+    lastSigned.clear();
+    Process started = launcher.start(home);
+    run.computers().plugIn(home.path(), started);
+    process = Optional.of(started);
+    enter(State.STARTING);
+    if (isFrozen()) {
+      run.processes().freeze(started, true);
+    }
+    var unused = started.onExit().thenRun(() -> run.loop().execute(() -> exited(started)));
+    watcher = Optional.of(new NodeWatcher(run, home, record, this::greets));
+    watcher.get().start(chains);
+    run.record(new Event.NodeStarted(home.name()));
+  }
+
+  private void exited(Process ended) {
+    boolean ordered = state == State.DYING;
+
+    process = Optional.empty();
+    watcher.ifPresent(NodeWatcher::close);
+    record.stopped();
+    enter(State.DYING);
+    StopCause cause = ordered ? orderedCause : explain(ended.exitValue());
+    expectedExit = OptionalInt.empty();
+    String detail = "exit code " + ended.exitValue() + (ordered ? "" : ": " + logTail());
+    run.record(new Event.NodeStopped(home.name(), cause, detail));
+    if (!ordered && cause != StopCause.PLANNED) {
+      run.say(home.name() + " has stopped with " + detail);
+    }
+    enter(State.DOWN);
+    proceed();
+  }
+
+  private StopCause explain(int exitCode) {
+    return expectedExit.equals(OptionalInt.of(exitCode))
+        ? StopCause.PLANNED
+        : coroner.explain(this, exitCode);
+  }
+
+  private void enter(State next) {
+    state = next;
+    sinceMillis = run.loop().nowMillis();
+  }
+}

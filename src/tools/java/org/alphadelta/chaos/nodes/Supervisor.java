@@ -1,0 +1,278 @@
+package org.alphadelta.chaos.nodes;
+
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.alphadelta.chaos.check.RunFacts;
+import org.alphadelta.chaos.fault.FaultPlan;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Event.EndCause;
+import org.alphadelta.chaos.history.MergedLog;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.harness.Directories;
+import org.alphadelta.harness.Processes;
+import org.alphadelta.harness.simulator.Simulation;
+
+/** Takes a real network through one run: the start, the scenario, the stop and the audit. */
+final class Supervisor implements AutoCloseable {
+  private static final Duration STOP_PATIENCE = Processes.PATIENCE;
+  private static final long TICK_MILLIS = 25;
+  private static final int TICKS_PER_ARCHIVE_CHECK = 8;
+
+  /** The time in which a node sends the newest records of its journal. */
+  private static final Duration JOURNAL_LAG = Duration.ofMillis(500);
+
+  private final RunContext run;
+  private final EventLoop loop;
+  private final Nodes nodes;
+  private final FaultPlan plan;
+  private final Brake brake = new Brake();
+  private final Traffic traffic;
+  private final Arrivals arrivals;
+  private final FinishLine finishLine;
+  private final Overload overload;
+  private final Clients clients;
+  private final Crew crew;
+  private final Life life;
+  private final Narrator narrator;
+  private final Scene scene;
+  private final RunFacts facts;
+
+  /**
+   * The time in which the chain was held, a node was starting or the machine was overloaded. It
+   * does not count as run time.
+   */
+  private long waitedMillis;
+
+  private long tickedMillis;
+  private long ticks;
+
+  /** Whether the scenario is over, and only the last transfers of the clients are left. */
+  private boolean isFinishing;
+
+  private Optional<EndCause> end = Optional.empty();
+
+  Supervisor(RunContext run, NodeLauncher launcher, Services services, RealRun.Options options) {
+    this.run = run;
+    this.loop = run.loop();
+    this.nodes = new Nodes(run, launcher, services);
+    this.plan = new FaultPlan(run.scenario(), loop, run.history(), nodes);
+    this.traffic = new Traffic(run, plan, brake, nodes);
+    this.arrivals = new Arrivals(run, nodes, brake, plan.schedule());
+    this.overload = new Overload(run);
+    this.clients = new Clients(run, nodes, options.facts(), options.workload());
+    this.crew = new Crew(run, nodes, services);
+    this.facts = options.facts();
+    this.narrator = options.narrator();
+    this.scene = new Scene(run, crew);
+    this.life = new Life(run, crew, clients, narrator);
+
+    this.finishLine = new FinishLine(run, nodes);
+    if (Simulation.isActive() && Pace.applies(run.scenario())) {
+      run.subscribe(new Pace(run)::follow);
+    }
+    run.subscribe(new SlowStarters(run, brake, plan.schedule())::follow);
+  }
+
+  Link.Listener traffic() {
+    return traffic;
+  }
+
+  /** Runs the scenario to its end, or until {@code stop} becomes true. */
+  void run(BooleanSupplier stop) throws InterruptedException {
+    narrator.prepared(scene);
+
+    run.record(
+        new Event.RunStarted(Simulation.isActive() ? Mode.SIM : Mode.REAL, run.homes().roster()));
+    run.homes()
+        .pairs()
+        .forEach((pair, genesis) -> run.record(new Event.GenesisCreated(pair, genesis)));
+    startNodes(stop);
+    if (stop.getAsBoolean()) {
+      run.logbook().end();
+    } else {
+      play(stop);
+    }
+    EndCause cause = end.orElse(EndCause.VIOLATION);
+    end = Optional.of(cause);
+    traffic.end();
+    nodes.endFaults();
+    List<Thread> readers =
+        nodes.all().stream()
+            .filter(node -> node.isUp() && !node.isFrozen() && !node.home().node().byzantine())
+            .map(clients::readBalances)
+            .toList();
+    loop.runUntil(JOURNAL_LAG, () -> false);
+    loop.runUntil(STOP_PATIENCE, () -> readers.stream().noneMatch(Thread::isAlive));
+    narrate(narrator::ending);
+    loop.stopClock();
+    if (narrator.keepsNetwork()) {
+      close();
+      crew.services().leaveRunning();
+    } else {
+      stopNodes();
+      audit();
+      nodes.power().verifyBackups();
+    }
+    if (cause == EndCause.FINISHED && run.scenario().isLife()) {
+      life.verifyJournals();
+      if (Simulation.isActive()) {
+        LogAudit.ofAll(run);
+        traffic.audit().report();
+      }
+      narrate(narrator::finished);
+    }
+    run.record(new Event.RunEnded(cause));
+  }
+
+  private void narrate(Consumer<Scene> part) throws InterruptedException {
+    AtomicBoolean told = new AtomicBoolean();
+    loop.inBackground(
+        "narrator",
+        () -> {
+          part.accept(scene);
+          told.set(true);
+        });
+    loop.runUntil(told::get);
+  }
+
+  private void play(BooleanSupplier stop) throws InterruptedException {
+    GovernanceAudit audit = new GovernanceAudit(run, facts);
+    try (clients;
+        audit) {
+      loop.startClock();
+      narrator.started(scene);
+      run.logbook().log(MergedLog.CLOCK_STARTED);
+      plan.begin(() -> waitedMillis);
+
+      traffic.begin();
+      overload.measure();
+      clients.begin();
+      nodes.clusters().begin();
+      tick();
+      Thread operators = loop.inBackground(Logbook.OPERATORS, this::operate);
+      try {
+        loop.runUntil(() -> end.isPresent() || stop.getAsBoolean());
+        run.logbook().end();
+      } finally {
+        life.cancel();
+        operators.interrupt();
+      }
+      loop.runUntil(STOP_PATIENCE, () -> !operators.isAlive());
+    }
+  }
+
+  private void operate() {
+    try {
+      if (run.scenario().isLife()) {
+        EndCause cause = life.live(plan::calm) ? EndCause.FINISHED : EndCause.TIME_LIMIT;
+        if (cause == EndCause.FINISHED && Simulation.isActive()) {
+          NodeAudit.ofAll(run, crew, facts);
+          Outsider.visitOne(run, crew, facts);
+        }
+        loop.execute(
+            cause == EndCause.FINISHED
+                ? () -> isFinishing = true
+                : () -> end = end.or(() -> Optional.of(cause)));
+      }
+    } catch (CancellationException runIsOver) {
+      // A violation, the time limit or the user has ended the life.
+    }
+  }
+
+  private void startNodes(BooleanSupplier cancelled) throws InterruptedException {
+    List<SupervisedNode> first =
+        nodes.all().stream().filter(node -> run.homes().isFirst(node.home().name())).toList();
+
+    first.forEach(node -> node.release(Nodes.UNBORN));
+    loop.runUntil(
+        SupervisedNode.START_PATIENCE,
+        () ->
+            cancelled.getAsBoolean()
+                || first.stream().anyMatch(nodes::isGone)
+                || first.stream().allMatch(Supervisor::isReady));
+    for (SupervisedNode node : first) {
+      if (!isReady(node)
+          && !cancelled.getAsBoolean()
+          && (nodes.isGone(node) || first.stream().noneMatch(nodes::isGone))) {
+        String name = node.home().name();
+        // A simulated machine is never too slow, and has no port in use.
+        if (!Simulation.isActive() || node.home().node().byzantine()) {
+          throw new OperatorError(ExitCode.CANNOT_TELL, name + " did not start: " + node.logTail());
+        }
+        run.record(
+            new Event.Inspected(
+                name, "node.starts", false, "it has opened no chain: " + node.logTail()));
+      }
+    }
+  }
+
+  private static boolean isReady(SupervisedNode node) {
+    return node.isUp() && node.record().heights().containsKey(ChainName.ALPHA);
+  }
+
+  private void tick() {
+    if (end.isPresent()) {
+      return;
+    }
+    long now = loop.nowMillis();
+    boolean starting =
+        nodes.all().stream().anyMatch(node -> node.isAwaited() && nodes.faultsOf(node).isEmpty());
+    waitedMillis +=
+        starting || brake.isHolding() ? now - tickedMillis : overload.excuse(now - tickedMillis);
+    tickedMillis = now;
+    arrivals.update();
+    if (starting
+        || run.scenario().rules().stream()
+            .anyMatch(rule -> rule.duration().isPresent() && plan.schedule().isOn(rule))) {
+      crew.excuse();
+    }
+    if (ticks++ % TICKS_PER_ARCHIVE_CHECK == 0) {
+      nodes.all().stream()
+          .filter(node -> node.isUp() && !node.home().node().byzantine())
+          .forEach(node -> crew.services().serveArchive(node.home()));
+    }
+    isFinishing = isFinishing || (!run.scenario().isLife() && finishLine.isReached());
+    if (isFinishing) {
+      end = Optional.of(EndCause.FINISHED).filter(any -> clients.finish());
+    } else if (now - waitedMillis >= run.scenario().end().atMost().toMillis()) {
+      end = Optional.of(EndCause.TIME_LIMIT);
+    }
+    loop.after(TICK_MILLIS, this::tick);
+  }
+
+  private void stopNodes() throws InterruptedException {
+    BooleanSupplier allDown = () -> nodes.all().stream().allMatch(SupervisedNode::isDown);
+    nodes.all().forEach(SupervisedNode::stop);
+    if (!loop.runUntil(STOP_PATIENCE, allDown)) {
+      nodes.all().forEach(SupervisedNode::kill);
+      loop.runUntil(STOP_PATIENCE, allDown);
+    }
+  }
+
+  /** Reads all blocks and signing states from the disks of the honest nodes. */
+  private void audit() throws InterruptedException {
+    nodes.all().stream()
+        .filter(node -> node.isDown() && !node.home().node().byzantine())
+        .filter(
+            node -> Files.exists(node.home().layout().config())) // else an operation was cut short
+        .forEach(SupervisedNode::audit);
+    AtomicBoolean recorded = new AtomicBoolean();
+    loop.execute(() -> recorded.set(true));
+    loop.runUntil(recorded::get);
+    Directories.delete(run.homes().scratch(""));
+  }
+
+  @Override
+  public void close() {
+    nodes.all().forEach(SupervisedNode::abandon);
+  }
+}

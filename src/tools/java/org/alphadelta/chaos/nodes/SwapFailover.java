@@ -1,0 +1,106 @@
+package org.alphadelta.chaos.nodes;
+
+import com.google.common.collect.Maps;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.runtime.UpgradeStep;
+
+/**
+ * Takes a cluster of three machines through an upgrade. The machine that has voted is killed before
+ * the activation height, and the next one while it switches to the new chains. The first returns
+ * with an empty disk.
+ */
+record SwapFailover(Crew crew, GovernanceOperations governance, Clients clients, String node) {
+  /** Alpha slows down this many blocks early, so that the swap lasts for seconds. */
+  private static final long SLOW_BLOCKS = 5;
+
+  void run(Maintenance first) {
+    Stage stage = crew.stage();
+    if (stage.pair() != PairName.SOURCE
+        || stage.proposed().stream()
+            .noneMatch(
+                one ->
+                    one.yes().contains(node)
+                        && stage.approves(one.yes())
+                        && one.terms().targetNetwork() != NetworkId.MAINNET)) {
+      throw NotDone.mistake(
+          "'fails-over' needs a cluster that moves in the first upgrade, which must not be a handover.");
+    }
+    NodeHome voter = first.node();
+    crew.seat(voter);
+    crew.kill(voter);
+    long height = crew.chains().height(ChainName.of(crew.stage().pair(), ChainKind.ALPHA));
+    record(
+        "cluster.killed.voted",
+        height < governance.activation(),
+        voter.name()
+            + " was killed at Alpha height "
+            + height
+            + ", with the activation at "
+            + governance.activation());
+
+    NodeHome swapper = holder();
+    governance.approach(SLOW_BLOCKS);
+    killWhileSwapping(swapper);
+    clients.pauseAlpha(false);
+    awaitSignatures("cluster.signs", holder());
+
+    crew.start(swapper);
+    first.rebuild();
+    awaitSignatures("cluster.signs.replaced", voter);
+    crew.seat(swapper);
+    awaitSignatures("cluster.signs.returned", swapper);
+  }
+
+  private NodeHome holder() {
+    crew.await(
+        "a machine of " + node + " to take the seat", () -> Cluster.holdsSeat(crew.holder(node)));
+    return crew.holder(node);
+  }
+
+  private void killWhileSwapping(NodeHome machine) {
+    List<UpgradeStep> seen = new ArrayList<>();
+    crew.await(
+        "the swap on " + machine.name(),
+        () ->
+            Labeled.of(UpgradeStep.class, machine.member().upgradeStep())
+                .filter(UpgradeStep::isActivated)
+                .map(seen::add)
+                .isPresent());
+    crew.kill(machine);
+    record(
+        "cluster.killed.swapping",
+        seen.getFirst() != UpgradeStep.COMPLETED,
+        machine.name() + " was killed at step " + seen.getFirst());
+  }
+
+  /** The machine before this one may still have signed the next height. */
+  private void awaitSignatures(String check, NodeHome machine) {
+    PairName target = PairName.TARGET;
+    Map<ChainName, Long> before =
+        Maps.toMap(
+            List.of(ChainName.of(target, ChainKind.ALPHA), ChainName.of(target, ChainKind.DELTA)),
+            crew.chains()::height);
+    before.forEach(
+        (chain, height) ->
+            crew.await(
+                machine.name() + " to sign " + chain.words(),
+                () -> crew.chains().signed(chain, node) > height + 1));
+    record(
+        check,
+        true,
+        node + " has signed both new chains since " + machine.name() + " took the seat");
+  }
+
+  private void record(String check, boolean ok, String detail) {
+    crew.record(new Event.Inspected(node, check, ok, detail));
+  }
+}

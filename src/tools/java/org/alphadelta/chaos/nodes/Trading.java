@@ -1,0 +1,259 @@
+package org.alphadelta.chaos.nodes;
+
+import com.google.common.collect.Iterables;
+import java.io.StringWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.nodes.Cashier.Bill;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.Waiting;
+
+/**
+ * The operations of payers and of an exchange. Their commands go on in the background until {@link
+ * #settle}. A lagging node holds its payments for that long, so they meet the operations in between
+ * on a machine of any speed.
+ */
+final class Trading implements AutoCloseable {
+  private static final long CREDITS = 250;
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  /** The timeout of a payment whose node may come to prove it. The operators give up sooner. */
+  private static final Duration PATIENT = Duration.ofHours(1);
+
+  /** The timeout of a payment whose node may never have the proof. */
+  private static final Duration BRIEF = Duration.ofSeconds(2);
+
+  /** How long the operators wait for commands to which no node owes a result. */
+  private static final Duration GRACE = Duration.ofSeconds(15);
+
+  /** Work in the background, which must come to its end while {@code isOwed} holds. */
+  private record Job(Thread thread, BooleanSupplier isOwed) {
+    boolean isOver() {
+      return !thread.isAlive();
+    }
+  }
+
+  private final RunContext run;
+  private final Crew crew;
+  private final Keepers keepers;
+  private final Cashier cashier;
+  private final ModelExchange exchange;
+  private final Set<String> lagging = ConcurrentHashMap.newKeySet();
+  private final List<Bill> keyed = new ArrayList<>();
+  private final List<Job> jobs = new CopyOnWriteArrayList<>();
+  private final Set<Trader> repeating = ConcurrentHashMap.newKeySet();
+
+  Trading(RunContext run, Crew crew) {
+    this.run = run;
+    this.crew = crew;
+    this.keepers = new Keepers(run, crew);
+    this.cashier = new Cashier(run, crew, keepers);
+    this.exchange = new ModelExchange(crew, cashier, keepers);
+  }
+
+  Cashier cashier() {
+    return cashier;
+  }
+
+  boolean lags(String node) {
+    return lagging.contains(node);
+  }
+
+  void lag(String node) {
+    if (lagging.add(node)) {
+      crew.awaitWorking(List.of(node));
+      crew.tell(run.homes().node(node), process -> process.cutOff(true));
+    }
+  }
+
+  private void reconnect(String node) {
+    if (lagging.remove(node)) {
+      crew.tell(run.homes().node(node), process -> process.cutOff(false));
+    }
+  }
+
+  /**
+   * Closes all business before a restart, as its runbook says. A lagging node gets its peers back
+   * if an operation needs them.
+   */
+  void prepareFor(Operation operation) {
+    Operation.Kind kind = operation.kind();
+    if (kind == Operation.Kind.RESTART && !(jobs.isEmpty() && lagging.isEmpty())) {
+      conclude();
+    } else if (!kind.needsSettling()
+        && kind != Operation.Kind.STOP
+        && kind != Operation.Kind.START) {
+      reconnect(operation.node());
+      operation.newcomers().forEach(this::reconnect);
+    }
+  }
+
+  /**
+   * Returns when each command has ended, or has sent its transfer to a lagging node. {@code number}
+   * is that of the operation.
+   */
+  void pay(String node, int number) {
+    paySteadily();
+    PairName pair = crew.place(node);
+    boolean isPatient =
+        pair == crew.stage().pair()
+            && run.homes().roster().isHonest(node)
+            && !run.homes().isPruned(node);
+    // A lagging node may still run older chains.
+    PairName first = lags(node) ? PairName.SOURCE : pair;
+    BooleanSupplier isOwed = () -> !lags(node) && keepers.since(first).contains(node);
+    Map<Job, StringWriter> commands = new LinkedHashMap<>();
+    for (Bill bill : bills(number)) {
+      StringWriter err = new StringWriter();
+      commands.put(
+          start(() -> cashier.pay(bill, node, isPatient ? PATIENT : BRIEF, err), isOwed), err);
+    }
+    if (crew.stage().stayers().contains(node)
+        && run.homes().roster().isHonest(node)
+        && crew.canDecide(pair, "")) {
+      Stream.of(ChainKind.values()).forEach(kind -> cashier.payAfterSplit(node, kind));
+    }
+    await("a payment through " + node, commands.keySet());
+    Waiting.until(
+        GRACE,
+        () ->
+            commands.entrySet().stream()
+                .allMatch(
+                    one ->
+                        one.getKey().isOver()
+                            || (lags(node)
+                                && one.getValue().toString().contains("sent transaction"))));
+    Stream.of(ChainName.values())
+        .forEach(chain -> crew.awaitHeight(chain, cashier.paidUpTo(chain)));
+  }
+
+  private List<Bill> bills(int number) {
+    List<Bill> bills = new ArrayList<>();
+    keyed.stream()
+        .findFirst()
+        .ifPresent(used -> bills.add(deposit(used.chain(), Trader.KEYED, CREDITS + 1, used.key())));
+    for (ChainKind kind : ChainKind.values()) {
+      keyed.add(
+          deposit(
+              kind, Trader.KEYED, CREDITS, Optional.of("order-" + number + "-" + kind.label())));
+      for (long credits : List.of(CREDITS, CREDITS, Cashier.TOO_MUCH)) {
+        bills.add(deposit(kind, Trader.PLAIN, credits, Optional.empty()));
+      }
+    }
+    bills.addAll(keyed);
+    return bills;
+  }
+
+  private static Bill deposit(ChainKind chain, Trader from, long credits, Optional<String> key) {
+    return new Bill(chain, from, Trader.EXCHANGE, credits, key);
+  }
+
+  private void paySteadily() {
+    Iterator<ChainKind> chains = Iterables.cycle(ChainKind.values()).iterator();
+    repeat(
+        Trader.STEADY,
+        () ->
+            keepers.current().stream()
+                .filter(crew::isMember)
+                .findFirst()
+                .ifPresent(
+                    node ->
+                        cashier.pay(
+                            deposit(chains.next(), Trader.STEADY, CREDITS, Optional.empty()),
+                            node,
+                            GRACE,
+                            new StringWriter())));
+  }
+
+  /** Returns when the exchange has read its feed once, and has begun its withdrawals. */
+  void exchange(String node, int number) {
+    exchange.use(node);
+    crew.await("the exchange's feed", () -> exchange.open() || !lagging.isEmpty());
+    repeat(Trader.EXCHANGE, exchange::creditDeposits);
+    String key = "withdrawal-" + number;
+    PairName pinned = keepers.pinned(crew.place(node));
+    BooleanSupplier isOwed = () -> !keepers.since(pinned).isEmpty();
+    start(() -> exchange.withdraw(ChainKind.ALPHA, CREDITS, key + "a", this::pause), isOwed);
+    start(() -> exchange.withdraw(ChainKind.DELTA, CREDITS, key + "b", this::pause), isOwed);
+    start(
+        () -> exchange.withdraw(ChainKind.ALPHA, Cashier.TOO_MUCH, key + "c", this::pause), isOwed);
+  }
+
+  void settle() {
+    if (!conclude()) {
+      throw NotDone.stalled();
+    }
+  }
+
+  /** Ends all business, and returns whether the chains have worked, so that it is reconciled. */
+  private boolean conclude() {
+    lagging.stream().sorted().toList().forEach(this::reconnect);
+    repeating.clear();
+    if (keepers.current().isEmpty()) {
+      abandon();
+      exchange.giveUp();
+      return false;
+    }
+    await("the end of all payments", jobs);
+    Waiting.until(GRACE, () -> jobs.stream().allMatch(Job::isOver));
+    abandon();
+    crew.await("the exchange's reconciliation", exchange::reconcile);
+    return true;
+  }
+
+  private void await(String what, Collection<Job> some) {
+    some.forEach(job -> crew.await(what, () -> job.isOver() || !job.isOwed().getAsBoolean()));
+  }
+
+  /** Interrupts the remaining commands, as a user would. Each may still pay, but only once. */
+  private void abandon() {
+    List<Job> left = List.copyOf(jobs);
+    close();
+    Waiting.until(GRACE, () -> left.stream().allMatch(Job::isOver));
+  }
+
+  /** Repeats a trader's step until {@link #settle}, unless that is being done already. */
+  private void repeat(Trader trader, Runnable step) {
+    if (repeating.add(trader)) {
+      start(
+          () -> {
+            while (pause() && repeating.contains(trader)) {
+              step.run();
+            }
+          },
+          () -> false);
+    }
+  }
+
+  /** Waits between two commands, and returns whether the calling job goes on. */
+  private boolean pause() {
+    Waiting.until(PAUSE, PAUSE.dividedBy(4), () -> false);
+    return jobs.stream().anyMatch(job -> job.thread().equals(Thread.currentThread()));
+  }
+
+  private Job start(Runnable work, BooleanSupplier isOwed) {
+    jobs.add(new Job(run.loop().inBackground("trader", work), isOwed));
+    return jobs.getLast();
+  }
+
+  @Override
+  public void close() {
+    List<Job> left = List.copyOf(jobs);
+    jobs.clear();
+    left.forEach(job -> job.thread().interrupt());
+  }
+}

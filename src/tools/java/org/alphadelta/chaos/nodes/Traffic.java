@@ -1,0 +1,204 @@
+package org.alphadelta.chaos.nodes;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.alphadelta.chaos.fault.FaultPlan;
+import org.alphadelta.chaos.fault.MessageKeys;
+import org.alphadelta.chaos.fault.Route;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.Hello;
+import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.TunnelMessage;
+import org.alphadelta.wire.WireMessage;
+
+/**
+ * Records the messages that the relays read, and applies the network faults to them. Handshakes and
+ * bytes that are not a valid frame pass undisturbed and unrecorded.
+ *
+ * <p>The connection inside a tunnel is relayed on its last hop, so that its messages are recorded
+ * and disturbed like those of a direct link. Only a run with sentries has tunnels.
+ */
+final class Traffic implements Link.Listener {
+  private static final Set<GoodbyeReason> COMPLAINTS =
+      Set.of(GoodbyeReason.MALFORMED, GoodbyeReason.MISBEHAVED);
+
+  private final RunContext run;
+  private final FaultPlan plan;
+  private final Brake brake;
+  private final Nodes nodes;
+
+  private final MessageKeys keys = new MessageKeys();
+  private final List<Runnable> early = new ArrayList<>();
+  private final HeadStart headStart;
+  private final WireAudit audit;
+  private boolean flowing;
+  private boolean over;
+  private long count;
+
+  Traffic(RunContext run, FaultPlan plan, Brake brake, Nodes nodes) {
+    this.run = run;
+    this.plan = plan;
+    this.brake = brake;
+    this.nodes = nodes;
+    this.headStart = new HeadStart(run, plan.schedule());
+    this.audit = new WireAudit(run, nodes);
+  }
+
+  WireAudit audit() {
+    return audit;
+  }
+
+  /** Lets messages flow. Until now, the nodes could only connect. */
+  void begin() {
+    flowing = true;
+    early.forEach(Runnable::run);
+    early.clear();
+    audit.begin();
+  }
+
+  /** Drops all further frames without a record. */
+  void end() {
+    over = true;
+    audit.end();
+  }
+
+  @Override
+  public Executor executor() {
+    return run.loop();
+  }
+
+  @Override
+  public void read(Link link, Link.Frame frame) {
+    frame.message().ifPresent(message -> audit.read(link, message));
+    route(link, frame);
+  }
+
+  private void route(Link link, Link.Frame frame) {
+    WireMessage message = frame.message().orElse(null);
+    if (over) {
+      link.release(frame);
+    } else if (message instanceof TunnelMessage tunnel) {
+      carry(tunnel, link, frame);
+    } else if (message instanceof PeerMessage.KeyProof
+        || message instanceof PeerMessage.Recognition) {
+      pass(link, frame); // they complete the handshake
+    } else if (message instanceof PeerMessage && !flowing && link.pair().isEmpty()) {
+      pass(link, frame); // a founder may poll its peers before it opens its chains
+    } else if (message instanceof PeerMessage && !flowing) {
+      early.add(() -> route(link, frame));
+    } else if (message instanceof PeerMessage content) {
+      send(transmission(link, content), link, frame);
+    } else if (message instanceof Hello hello) {
+      nodes.get(link.from()).greets();
+      headStart.pass(link, hello, () -> pass(link, frame));
+    } else {
+      pass(link, frame);
+    }
+  }
+
+  private Transmission transmission(Link link, PeerMessage content) {
+    PairName pair =
+        link.pair()
+            .flatMap(id -> run.homes().chain(id.alpha()))
+            .map(ChainName::pair)
+            .orElse(PairName.SOURCE);
+    return new Transmission(link.from(), link.to(), pair, content);
+  }
+
+  private void carry(TunnelMessage message, Link link, Link.Frame frame) {
+    if (run.scenario().deployment().sentries().isEmpty()) {
+      link.release(frame);
+    } else if (message instanceof TunnelMessage.TunnelData
+        && plan.strikes(transmission(link, message))) {
+      send(transmission(link, message), link, frame);
+    } else {
+      if (message instanceof TunnelMessage.TunnelOpen open
+          && link.isOpen()
+          && run.homes().roster().find(link.to()).orElseThrow().keys().contains(open.target())) {
+        run.homes().relays().relayTunnel(link, open.id(), this);
+      }
+      pass(link, frame);
+    }
+  }
+
+  private static void pass(Link link, Link.Frame frame) {
+    link.write(frame);
+    link.release(frame);
+  }
+
+  private void send(Transmission message, Link link, Link.Frame frame) {
+    observe(message);
+    Event.MessageSent sent = new Event.MessageSent(count++, message);
+    run.record(sent);
+    if (message.message() instanceof PeerMessage.Goodbye goodbye
+        && COMPLAINTS.contains(goodbye.reason())) {
+      run.record(
+          new Event.PeerDisconnected(
+              message.from(), message.to(), goodbye.reason() + ": " + goodbye.text()));
+    }
+    Route route = plan.route(message, keys.next(message));
+    if (route.lostTo().isPresent()) {
+      run.record(new Event.MessageLost(sent, route.lostTo()));
+      if (route.corrupted()) {
+        link.corrupt();
+      }
+      link.release(frame);
+      return;
+    }
+    route.delaysMillis().forEach(audit::delayed);
+    AtomicInteger copies = new AtomicInteger(route.delaysMillis().size());
+    Runnable delivery =
+        () -> {
+          deliver(sent, link, frame);
+          if (copies.decrementAndGet() == 0) {
+            link.release(frame);
+          }
+        };
+    route.delaysMillis().forEach(delay -> after(delay, () -> brake.pass(message, delivery)));
+  }
+
+  /** Learns from a node's own proposals and votes where it is, sooner than its blocks can tell. */
+  private void observe(Transmission message) {
+    Roster roster = run.homes().roster();
+    Optional<Position> position = message.position().filter(at -> roster.isSigner(message));
+    if (position.isPresent()) {
+      ChainName chain = message.chain().orElseThrow();
+      nodes.get(message.from()).signs(chain, position.get());
+      if (roster.isHonest(message.from())) {
+        plan.reached(chain, position.get().height());
+      }
+    }
+  }
+
+  /** The receiver's response reaches the loop later, so its record follows that of the delivery. */
+  private void deliver(Event.MessageSent sent, Link link, Link.Frame frame) {
+    if (over) {
+      return;
+    }
+    boolean cut = nodes.get(link.from()).isCutOff() || nodes.get(link.to()).isCutOff();
+    if (!cut && link.isOpen() && nodes.get(link.to()).isRunning()) {
+      link.write(frame);
+      run.record(new Event.MessageDelivered(sent));
+    } else {
+      run.record(new Event.MessageLost(sent, Optional.empty()));
+    }
+  }
+
+  private void after(long millis, Runnable action) {
+    if (millis <= 0) {
+      action.run();
+    } else {
+      run.loop().after(millis, action);
+    }
+  }
+}

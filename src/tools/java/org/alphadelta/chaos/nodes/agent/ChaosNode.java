@@ -1,0 +1,166 @@
+package org.alphadelta.chaos.nodes.agent;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.alphadelta.app.Main;
+import org.alphadelta.app.NodeWiring;
+import org.alphadelta.chaos.attack.Attacks;
+import org.alphadelta.chaos.attack.KeyFiles;
+import org.alphadelta.chaos.behavior.Behaviors;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.NetworkFault;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.HistoryJson;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.scenario.Catalog;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioReader;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.Shell;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Signer;
+import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.p2p.Dial;
+import org.alphadelta.p2p.PeerInterceptor;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.HomeLock;
+
+/**
+ * Runs {@code adn start} with behaviours and disk faults inside. A {@link NodeAgent} builds its
+ * command line and controls it. The last argument is the node's home.
+ */
+public final class ChaosNode {
+  /** The system property that names the agent's socket. */
+  static final String SOCKET = "adn.chaos.agent";
+
+  /** The exit code of a process that received SIGKILL. */
+  private static final int KILLED = 137;
+
+  private final CliContext context = Main.context(Shell.ofProcess());
+  private final List<Consumer<Event>> followers = new ArrayList<>();
+  private final AgentLink agent;
+  private final Signal.Setup setup;
+  private final HostThread thread;
+  private final InjectedFaults faults;
+
+  private ChaosNode(AgentLink agent, Signal.Setup setup) {
+    this.agent = agent;
+    this.setup = setup;
+    this.thread = new HostThread(this::fail);
+    this.faults = new InjectedFaults(this::fired, () -> Runtime.getRuntime().halt(KILLED));
+  }
+
+  public static void main(String[] arguments)
+      throws IOException, ConfigException, KeyFileException {
+    Dial.disableNameCache();
+    AgentLink agent = new AgentLink(Path.of(System.getProperty(SOCKET, "")));
+    List<Signal> briefing = agent.briefing();
+    System.exit(new ChaosNode(agent, (Signal.Setup) briefing.getFirst()).run(briefing, arguments));
+  }
+
+  private int run(List<Signal> briefing, String[] arguments)
+      throws ConfigException, KeyFileException {
+    HomeLayout home = new HomeLayout(Path.of(arguments[arguments.length - 1]));
+    PeerInterceptor peers = setup.scenario().isEmpty() ? PeerInterceptor.NONE : byzantine(home);
+    briefing.forEach(this::follow);
+    agent.follow(this::follow);
+    NodeWiring real = NodeWiring.standard();
+    return Main.start(
+        context,
+        new NodeWiring(
+            faults.disk(real.disk()),
+            real.verifier(),
+            faults.clock(real.clock()),
+            peers,
+            real.http()),
+        arguments);
+  }
+
+  private PeerInterceptor byzantine(HomeLayout home) throws ConfigException, KeyFileException {
+    OwnVoteFilter.install();
+    NodeConfig config = HomeFiles.config(home, context);
+    // A liar whose key is at a signer has kept a copy, because no signer would sign its lies.
+    Signer key =
+        Files.exists(home.validatorKey())
+            ? HomeFiles.readKeys(config).all().getFirst()
+            : KeyFiles.find(home.root(), Roster.keysOf(setup.name()).publicKey())
+                .orElse(HomeFiles.nodeKey(config));
+    Watermarks watermarks = new Watermarks(home);
+    Behaviors behaviors =
+        Behaviors.consensus()
+            .and(Attacks.behaviors())
+            .and(Behaviors.load(setup.jars().stream().map(Path::of).toList()));
+    if (setup.guest()) {
+      RecordingSigner signer = new RecordingSigner(key, watermarks);
+      NodeHost host = host(new NodeHost.Identity(config, signer));
+      Guest guest = new Guest(host, scenario(behaviors), behaviors, signer);
+      host.watch(guest::record);
+      followers.add(guest::follow);
+      return new Interception(host, guest);
+    }
+    try (HomeLock lock = HomeFiles.lock(home)) {
+      watermarks.coverStoredBlocks();
+    }
+    NodeHost host = host(new NodeHost.Identity(config, key));
+    ScheduledAdversary adversary =
+        new ScheduledAdversary(host, scenario(behaviors), behaviors, ScheduledAdversary.NOBODY);
+    followers.add(adversary::follow);
+    adversary.start();
+    return new Interception(host, adversary);
+  }
+
+  private NodeHost host(NodeHost.Identity identity) {
+    NodeHost host = new NodeHost(setup, identity, thread, agent::record);
+    followers.add(host::follow);
+    return host;
+  }
+
+  private Scenario scenario(Behaviors behaviors) {
+    Catalog catalog =
+        new Catalog(
+            Stream.of(
+                    behaviors.entries().stream(),
+                    Arrays.stream(NetworkFault.values()).map(NetworkFault::entry),
+                    Arrays.stream(HostFault.values()).map(HostFault::entry))
+                .flatMap(entries -> entries)
+                .toList());
+    return ScenarioReader.read("scenario", setup.scenario(), catalog);
+  }
+
+  private void follow(Signal signal) {
+    faults.follow(signal);
+    if (signal instanceof Signal.Happened(String line) && !followers.isEmpty()) {
+      thread.after(
+          0,
+          () -> {
+            Event event = HistoryJson.read(line);
+            followers.forEach(follower -> follower.accept(event));
+          });
+    }
+  }
+
+  private void fired(String rule, String action) {
+    agent.record(new Event.RuleFired(rule, setup.name(), action, Optional.empty()));
+    agent.flush();
+  }
+
+  private void fail(Throwable failure) {
+    if (!(failure instanceof OperatorError)) {
+      failure.printStackTrace();
+    }
+    agent.fail(
+        failure instanceof OperatorError told
+            ? String.join(" ", told.lines())
+            : "The behaviours of " + setup.name() + " failed: " + failure + ". See its log.");
+  }
+}

@@ -1,0 +1,195 @@
+package org.alphadelta.chaos.nodes.agent;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiConsumer;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.DiskFile;
+
+/**
+ * The faults that are switched on inside a node's process, with the disk and the clock that suffer
+ * them. LevelDB does its own file operations, which are not affected. Thread-safe.
+ */
+final class InjectedFaults {
+  private static final String IO_ERROR = "Input/output error";
+
+  private final Map<String, Signal.Inject> on = new ConcurrentSkipListMap<>();
+  private final Set<String> reportedJumps = ConcurrentHashMap.newKeySet();
+  private final BiConsumer<String, String> fired;
+  private final Runnable halt;
+
+  /**
+   * Creates the faults, all switched off.
+   *
+   * @param fired receives the rule and what it does, before the node sees the effect
+   * @param halt ends the process at once
+   */
+  InjectedFaults(BiConsumer<String, String> fired, Runnable halt) {
+    this.fired = fired;
+    this.halt = halt;
+  }
+
+  void follow(Signal signal) {
+    if (signal instanceof Signal.Inject inject) {
+      on.put(inject.rule(), inject);
+    } else if (signal instanceof Signal.Lift(String rule)) {
+      on.remove(rule);
+      reportedJumps.remove(rule);
+    }
+  }
+
+  InstantSource clock(InstantSource real) {
+    return () -> real.instant().plusMillis(jumpMillis());
+  }
+
+  private long jumpMillis() {
+    long millis = 0;
+    for (Signal.Inject jump : rulesOf(HostFault.CLOCK_JUMP)) {
+      if (reportedJumps.add(jump.rule())) {
+        fired.accept(jump.rule(), "shifts the clock by " + jump.byMillis() + " ms");
+      }
+      millis += jump.byMillis();
+    }
+    return millis;
+  }
+
+  Disk disk(Disk real) {
+    return new FaultedDisk(real);
+  }
+
+  private List<Signal.Inject> rulesOf(HostFault fault) {
+    return on.values().stream().filter(rule -> rule.fault() == fault).toList();
+  }
+
+  private void fail(HostFault fault, String operation, Path path, String reason) {
+    List<Signal.Inject> rules = rulesOf(fault);
+    if (!rules.isEmpty()) {
+      rules.forEach(
+          rule -> fired.accept(rule.rule(), "fails to " + operation + " " + path.getFileName()));
+      throw new DiskFailure(operation, path, reason);
+    }
+  }
+
+  private void beforeGrowth(String operation, Path path) {
+    fail(HostFault.FULL_DISK, operation, path, "No space left on device");
+    fail(HostFault.IO_ERROR, operation, path, IO_ERROR);
+  }
+
+  private void beforeSync(Path path) {
+    for (Signal.Inject slow : rulesOf(HostFault.SLOW_FSYNC)) {
+      fired.accept(slow.rule(), "delays the sync of " + path.getFileName());
+      Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(slow.byMillis()));
+    }
+    fail(HostFault.FAILED_FSYNC, "sync", path, IO_ERROR);
+  }
+
+  private final class FaultedDisk implements Disk {
+    private final Disk real;
+
+    FaultedDisk(Disk real) {
+      this.real = real;
+    }
+
+    @Override
+    public DiskFile open(Path file) {
+      return new FaultedFile(real.open(file), file);
+    }
+
+    @Override
+    public DiskFile create(Path file) {
+      beforeGrowth("create", file);
+      return new FaultedFile(real.create(file), file);
+    }
+
+    @Override
+    public boolean exists(Path path) {
+      return real.exists(path);
+    }
+
+    @Override
+    public List<String> list(Path directory) {
+      return real.list(directory);
+    }
+
+    @Override
+    public void mkdirs(Path directory) {
+      real.mkdirs(directory);
+    }
+
+    @Override
+    public void rename(Path from, Path to) {
+      real.rename(from, to);
+    }
+
+    @Override
+    public void syncDirectory(Path directory) {
+      beforeSync(directory);
+      real.syncDirectory(directory);
+    }
+
+    @Override
+    public void delete(Path file) {
+      real.delete(file);
+    }
+  }
+
+  private final class FaultedFile implements DiskFile {
+    private final DiskFile real;
+    private final Path path;
+
+    FaultedFile(DiskFile real, Path path) {
+      this.real = real;
+      this.path = path;
+    }
+
+    @Override
+    public long size() {
+      return real.size();
+    }
+
+    @Override
+    public Bytes read(long position, int length) {
+      fail(HostFault.IO_ERROR, "read", path, IO_ERROR);
+      return real.read(position, length);
+    }
+
+    @Override
+    public void write(long position, Bytes content) {
+      beforeGrowth("write", path);
+      List<Signal.Inject> tearing = rulesOf(HostFault.TORN_WRITE);
+      if (tearing.isEmpty()) {
+        real.write(position, content);
+        return;
+      }
+      tearing.forEach(rule -> fired.accept(rule.rule(), "tears a write to " + path.getFileName()));
+      real.write(position, content.slice(0, content.length() / 2));
+      halt.run();
+    }
+
+    @Override
+    public void truncate(long size) {
+      real.truncate(size);
+    }
+
+    @Override
+    public void sync() {
+      beforeSync(path);
+      real.sync();
+    }
+
+    @Override
+    public void close() {
+      real.close();
+    }
+  }
+}

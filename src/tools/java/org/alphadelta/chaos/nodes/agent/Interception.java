@@ -1,0 +1,56 @@
+package org.alphadelta.chaos.nodes.agent;
+
+import org.alphadelta.chaos.behavior.Interceptor;
+import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.p2p.Departure;
+import org.alphadelta.p2p.PeerConnection;
+import org.alphadelta.p2p.PeerInterceptor;
+import org.alphadelta.wire.CompactMessage;
+import org.alphadelta.wire.PeerMessage;
+
+/** Takes every message of a node, and gives it to the behaviours on the host's thread. */
+record Interception(NodeHost host, Interceptor behaviours) implements PeerInterceptor {
+  @Override
+  public void opened(PeerConnection connection) {
+    PeerInterceptor.needWholeBlocks(connection);
+    host.execute(
+        () -> {
+          host.learnPair(connection);
+          host.connections().opened(connection);
+        });
+  }
+
+  @Override
+  public void closed(PeerConnection connection, Departure why) {
+    host.execute(() -> host.connections().closed(connection));
+  }
+
+  @Override
+  public boolean takesOutgoing(PeerConnection to, PeerMessage message, Runnable written) {
+    host.execute(
+        () -> {
+          Transmission outgoing =
+              new Transmission(host.name(), host.nameOf(to), host.pairOf(to), message);
+          host.connections().handle(to, written, () -> behaviours.sending(outgoing));
+        });
+    return true;
+  }
+
+  @Override
+  public boolean takesIncoming(PeerConnection.Received received) {
+    if (received.message() instanceof CompactMessage.CompactBody) {
+      received.done(); // the node then fetches the whole block, and the behaviours see it
+      return true;
+    }
+    PeerConnection from = received.connection();
+    host.execute(
+        () -> {
+          Transmission incoming =
+              new Transmission(
+                  host.nameOf(from), host.name(), host.pairOf(from), received.message());
+          host.connections().handle(from, () -> {}, () -> behaviours.receiving(incoming));
+          received.done();
+        });
+    return true;
+  }
+}

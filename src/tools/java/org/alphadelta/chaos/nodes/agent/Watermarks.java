@@ -1,0 +1,137 @@
+package org.alphadelta.chaos.nodes.agent;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.crypto.ValidatorKeyFiles;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.ledger.CommittedBlock;
+import org.alphadelta.ledger.OwnSignatures;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.chain.StoredBlocks;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.store.signing.SigningFolder;
+import org.alphadelta.store.signing.SigningHold;
+import org.alphadelta.store.signing.SigningOrigin;
+
+/**
+ * Makes the signing states of a node cover the signatures that its behaviours or its twin have
+ * made. Only the holder of the home's lock may change anything.
+ */
+public record Watermarks(HomeLayout home) {
+  private static final String FORGED = "adn chaos join has signed up to ";
+
+  /** Covers the key's vote in the newest block of each chain, which a start checks. */
+  void coverStoredBlocks() {
+    for (GenesisPair pair : ChainDirectory.all(new FileDisk(), home)) {
+      for (SignRecord record : records()) {
+        if (record.chain().equals(pair.id().chain(record.chain().kind()))) {
+          coverNewest(record, home.blocks(pair.id(), record.chain().kind()));
+        }
+      }
+    }
+  }
+
+  private void coverNewest(SignRecord record, Path blocks) {
+    long newest = StoredBlocks.height(blocks);
+    List<PublicKey> keys = new ValidatorKeyFiles(home.validatorKey()).publicKeys();
+    for (CommittedBlock block : StoredBlocks.read(blocks, Set.of(newest)).blocks().values()) {
+      if (new OwnSignatures(keys::contains)
+          .in(block.certificate().orElseThrow()).stream()
+              .anyMatch(vote -> record.contradicts(new OwnMessage.OfVote(vote)))) {
+        FileSignState.overwrite(new FileDisk(), home, record.covering(newest));
+      }
+    }
+  }
+
+  /**
+   * Notes durably how far behaviours have signed. Until {@link #release}, {@code adn start} refuses
+   * the home.
+   */
+  void hold(PublicKey key, Map<ChainId, Position> newest) {
+    List<String> lines = new ArrayList<>();
+    newest.forEach(
+        (chain, position) ->
+            lines.add(
+                FORGED
+                    + SignRecord.fresh(chain, new ValidatorId(key))
+                        .raisedTo(position)
+                        .canonical()
+                        .hex()));
+    marker().set(lines);
+    new SigningOrigin(new FileDisk(), home, new ValidatorId(key)).suspend();
+  }
+
+  /**
+   * Returns the signing states that the home would need in order to cover what behaviours have
+   * signed. It is empty once the node itself has signed later messages. The node may be running.
+   */
+  public List<SignRecord> missing() {
+    List<SignRecord> missing = new ArrayList<>();
+    for (SignRecord forged : held()) {
+      records().stream()
+          .filter(
+              own ->
+                  own.chain().equals(forged.chain()) && own.validator().equals(forged.validator()))
+          .filter(own -> own.watermark().compareTo(forged.watermark()) <= 0)
+          .forEach(own -> missing.add(raised(own, forged.watermark())));
+    }
+    return missing;
+  }
+
+  /** Forgets the node's own message at an equal position, which a forged one would contradict. */
+  private static SignRecord raised(SignRecord own, Position forged) {
+    return own.watermark().equals(forged)
+        ? new SignRecord(
+            own.chain(), own.validator(), forged, Optional.empty(), own.ordinal(), own.lastHeight())
+        : own.raisedTo(forged);
+  }
+
+  /** Stores the {@link #missing} signing states, returns them, and lets the home start again. */
+  public List<SignRecord> release() {
+    List<SignRecord> raised = missing();
+    raised.forEach(record -> FileSignState.overwrite(new FileDisk(), home, record));
+    if (isHeld()) {
+      new SigningOrigin(new FileDisk(), home, held().getFirst().validator()).resume();
+      marker().clear();
+    }
+    return raised;
+  }
+
+  /** Returns whether behaviours have signed something since the last {@link #release}. */
+  public boolean isHeld() {
+    return !held().isEmpty();
+  }
+
+  private List<SignRecord> held() {
+    return marker().lines().stream()
+        .filter(line -> line.startsWith(FORGED))
+        .map(
+            line -> SignRecord.CODEC.decode(Bytes.ofHex(line.substring(FORGED.length()))).orThrow())
+        .toList();
+  }
+
+  private SigningHold.Marker marker() {
+    return new SigningHold.Marker(new FileDisk(), home.root().resolve("forged"));
+  }
+
+  private List<SignRecord> records() {
+    return new SigningFolder(home)
+        .entries().stream()
+            .filter(SigningFolder.State.class::isInstance)
+            .map(entry -> ((SigningFolder.State) entry).record())
+            .toList();
+  }
+}

@@ -1,7 +1,0 @@
-/**
- * A real node with behaviours or disk faults inside, and the agent through which a run controls it.
- */
-@NullMarked
-package org.alphadelta.chaos.real.node;
-
-import org.jspecify.annotations.NullMarked;
