@@ -334,7 +334,7 @@ public class ArchitectureTest {
           "org.alphadelta.config.BuildInfo$Kind", "which networks a build runs",
           "org.alphadelta.governance.Progression", "to which network an upgrade may lead",
           "org.alphadelta.swap.Upgrade", "whether another build takes over",
-          "org.alphadelta.home.Takeover", "whether this build takes over",
+          "org.alphadelta.home.MainnetHandover", "whether this build takes over",
           "org.alphadelta.cli.NetworkOption", "the default of an option",
           "org.alphadelta.cli.genesis.GenesisCreate", "whether the choice of accounts is needed");
 

@@ -152,7 +152,7 @@ class SeededSearchBugsTest {
                 "evidence.keep(rival);",
                 "evidence.keep(rival); files.keep(rival);"),
             edit(
-                "home.Takeover",
+                "home.MainnetHandover",
                 "store.get();",
                 "Trust.of(pinned).withCertificates(new CertificateStore(disk, home).all(), verifier);")),
         bug(

@@ -4,7 +4,7 @@ import akka.actor.typed.ActorSystem;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
-import org.alphadelta.health.Facts;
+import org.alphadelta.health.HealthSnapshot;
 import org.alphadelta.health.MachineGauges;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 
@@ -19,7 +19,7 @@ final class FreeSpaceMonitor {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   private final FreeSpaceCheck freeSpace;
-  private volatile List<Facts.Volume> volumes;
+  private volatile List<HealthSnapshot.Volume> volumes;
 
   FreeSpaceMonitor(FreeSpaceCheck freeSpace) {
     this.freeSpace = freeSpace;
@@ -27,7 +27,7 @@ final class FreeSpaceMonitor {
   }
 
   /** Returns the last measurement, so that the status does not hang with a disk. */
-  List<Facts.Volume> volumes() {
+  List<HealthSnapshot.Volume> volumes() {
     return volumes;
   }
 

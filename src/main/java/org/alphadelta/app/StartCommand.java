@@ -33,8 +33,8 @@ import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.home.MainnetHandover;
 import org.alphadelta.home.StartCheck;
-import org.alphadelta.home.Takeover;
 import org.alphadelta.log.LogAppender;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.runtime.UpgradeProtocol;
@@ -123,14 +123,14 @@ final class StartCommand extends AdnCommand {
   private int start() throws IOException, ConfigException, KeyFileException {
     HomeLayout existing = home.existing();
     NodeConfig config = HomeFiles.config(existing, context());
-    Optional<GenesisPairId> handedOver = Takeover.handedOver(disk, existing);
+    Optional<GenesisPairId> handedOver = MainnetHandover.handedOver(disk, existing);
     requireBuild(config, handedOver);
     if (config.role() == NodeRole.VALIDATOR) {
       SigningHold.of(existing).requireNone(); // before the keys, which a retired home may have lost
     }
     LateFiles.requireSecrets(config);
     awaitSpace(config, existing);
-    if (config.clustered() && handedOver.filter(takeover(existing)::isDue).isPresent()) {
+    if (config.clustered() && handedOver.filter(handover(existing)::isDue).isPresent()) {
       leaveCluster(config);
     }
     return start(HomeFiles.config(existing, context()), handedOver);
@@ -151,7 +151,7 @@ final class StartCommand extends AdnCommand {
       if (config.clustered()) {
 
         return startClustered(
-            config, handedOver.map(pair -> takeover(existing).pins(pinned, pair)).orElse(pinned));
+            config, handedOver.map(pair -> handover(existing).pins(pinned, pair)).orElse(pinned));
       }
       requireOnlyMachine(existing);
       LateFiles.requireChains(existing);
@@ -172,7 +172,7 @@ final class StartCommand extends AdnCommand {
                     pair ->
                         KeySource.whenSigned(
                             () ->
-                                takeover(existing)
+                                handover(existing)
                                     .run(pinned, pair, source.keys(), retention, now)))
                 .orElse(pinned);
         return new NodeProcess(
@@ -284,8 +284,8 @@ final class StartCommand extends AdnCommand {
     Pins pinned = HomeFiles.pins(config);
     awaitSpace(config, existing);
     try (HomeLock lock = HomeFiles.lock(existing)) {
-      Takeover takeover = takeover(existing);
-      Optional<GenesisPairId> served = takeover.archived();
+      MainnetHandover handover = handover(existing);
+      Optional<GenesisPairId> served = handover.archived();
       served.ifPresent(pair -> HomeFiles.requireBuildRuns(pair.network(), context().build()));
       if (served.filter(pair -> disk.exists(existing.dropped(pair))).isPresent()) {
         throw OperatorError.usage(
@@ -293,12 +293,12 @@ final class StartCommand extends AdnCommand {
       }
       List<String> recovered = check(existing);
       PortCheck.requireFree(config, LogCode.NODE_WAITING::log);
-      Pins proven = served.map(pair -> takeover.pins(pinned, pair)).orElse(pinned);
+      Pins proven = served.map(pair -> handover.pins(pinned, pair)).orElse(pinned);
       Optional<GenesisPairId> earlier =
-          takeover
+          handover
               .cached()
               .filter(first -> served.filter(pair -> pair.isLaterThan(first)).isPresent());
-      Pins pins = earlier.map(first -> takeover.pins(pinned, first)).orElse(proven);
+      Pins pins = earlier.map(first -> handover.pins(pinned, first)).orElse(proven);
       return new NodeProcess(
               new NodeProcess.Definition(context(), config, pins, true),
               new NodeProcess.Keys(KeyPair.generate(shell().random()), Optional.empty()),
@@ -326,7 +326,7 @@ final class StartCommand extends AdnCommand {
     return recovered;
   }
 
-  private Takeover takeover(HomeLayout layout) {
-    return new Takeover(disk, layout, Ed25519.verifier());
+  private MainnetHandover handover(HomeLayout layout) {
+    return new MainnetHandover(disk, layout, Ed25519.verifier());
   }
 }

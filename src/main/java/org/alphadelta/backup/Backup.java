@@ -100,7 +100,7 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
     Room room = new Room().add(directory, newBytes(reuse));
     room.require();
     try {
-      cut(new HomeCut(home, copy, origin, reuse));
+      cut(new OnlineCopy(home, copy, origin, reuse));
       List<String> files = Contents.of(copy.root());
       var manifest =
           new BackupManifest(
@@ -168,7 +168,7 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
   }
 
   /** Copies until the check passes, or repeats its findings, which rules out a race. */
-  private void cut(HomeCut cut) throws IOException {
+  private void cut(OnlineCopy cut) throws IOException {
     HomeLayout copy = cut.to();
     if (origin.moveTo().isPresent()) {
       signingOrigin().copyTo(copy); // suspended, until a restore finds the ticket
@@ -200,7 +200,7 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
                 || HomeLock.heldBy(home).isEmpty()));
   }
 
-  private List<Finding> attempt(HomeCut cut) throws IOException {
+  private List<Finding> attempt(OnlineCopy cut) throws IOException {
     try {
       cut.prepare();
       cut.update();

@@ -45,7 +45,7 @@ final class FollowedSuccession {
         new ChainPointer(environment.disk(), environment.home()).read();
     Succession next =
         environment
-            .standings(rule, current)
+            .followPolicy(rule, current)
             .joined(proven, pair -> works(pair) && !hasBegunAfter(pair));
     // A cluster's machine gives up its search if it has carried out the upgrade meanwhile.
     if (rule.cluster().isPresent()

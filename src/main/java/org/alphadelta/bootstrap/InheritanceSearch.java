@@ -12,7 +12,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.AncestorProof;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.codec.Decoded;
@@ -196,7 +196,7 @@ final class InheritanceSearch {
     };
   }
 
-  private Optional<Anchor> checkpoint() {
+  private Optional<BlockId> checkpoint() {
     return environment.trust().get().checkpoint(chain, 1);
   }
 

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -93,7 +93,7 @@ final class OfferCheck {
     if (!(doubt.get() instanceof Trust.BeforeCheckpoint)) {
       return new Refuted(doubt.get());
     }
-    Anchor checkpoint = now.checkpoint(header.chain(), header.height()).orElseThrow();
+    BlockId checkpoint = now.checkpoint(header.chain(), header.height()).orElseThrow();
     return searches
         .computeIfAbsent(header.chain(), AncestorSearch::new)
         .hashAt(header.height(), checkpoint)

@@ -424,7 +424,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
         return;
       }
     }
-    List<PublicKey> signers = Attendance.signers(batch, head.committee());
+    List<PublicKey> signers = LivenessTracker.signers(batch, head.committee());
     share(batch);
     store(applied);
     if (batch.last().block().header().endsEpoch() || batch.height() == 1) {

@@ -46,7 +46,7 @@ final class ChainMonitor {
   private static final int ABSENT_AFTER = 2;
   private static final int LATE_AFTER = 3;
 
-  private final Attendance attendance = new Attendance();
+  private final LivenessTracker livenessTracker = new LivenessTracker();
 
   /** The time since which each committee member has been in the committee, as far as watched. */
   private final Map<PublicKey, Long> joined = new LinkedHashMap<>();
@@ -75,7 +75,7 @@ final class ChainMonitor {
 
   /** Notes that these members have voted or proposed. */
   void signed(Collection<PublicKey> members, long at, long millis) {
-    attendance.signed(members, at, millis);
+    livenessTracker.signed(members, at, millis);
   }
 
   Liveness take(Sample sample) {
@@ -119,7 +119,7 @@ final class ChainMonitor {
         sample.committee().size(),
         missing,
         stalled ? notVoting(sample) : List.of(),
-        attendance.notSigning(sample, missing));
+        livenessTracker.notSigning(sample, missing));
   }
 
   /** Returns the members that have let the round wait for two periods while they were online. */

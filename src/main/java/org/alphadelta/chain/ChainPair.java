@@ -24,10 +24,10 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.genesis.FollowPolicy;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.genesis.SignedAttestation;
-import org.alphadelta.genesis.Standings;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.Draft;
@@ -50,7 +50,7 @@ import org.alphadelta.runtime.WithTimers;
  * <p>A validator that voted for an approved upgrade leaves these chains. It stops signing on Alpha
  * at the upgrade's activation height, and on Delta after the Delta block that refers to that Alpha
  * height. {@link PairLifecycle} lists these transitions. Any other node that follows the upgrade
- * ends the chains at the same two splits ({@link Standings#endsAtSplit}).
+ * ends the chains at the same two splits ({@link FollowPolicy#endsAtSplit}).
  *
  * <p>Once the node runs later chains, a pair that has ended comes to rest. Only its block servers
  * remain, and its stores are open only while somebody reads them. {@link PairState} lists these
@@ -82,7 +82,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   public record LeaveAlpha(long height) implements Command {}
 
   /** The node has moved to other chains. */
-  public record Moved(Standings standings) implements Command {}
+  public record Moved(FollowPolicy followPolicy) implements Command {}
 
   /** Signs and submits a transaction. */
   public record Submit(ChainKind kind, Draft draft, Optional<ActorRef<CommandResult>> replyTo)
@@ -218,7 +218,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private final Runnable unsubscribe;
   private final ActorRef<SnapshotWriter.Command> snapshots;
 
-  private Standings standings;
+  private FollowPolicy followPolicy;
 
   private PairState state = PairState.OPENED;
 
@@ -232,13 +232,13 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private long advancedMillis;
 
   public static Behavior<Command> create(
-      GenesisPair pair, Standings standings, ChainEnvironment environment, PairLinks links) {
+      GenesisPair pair, FollowPolicy followPolicy, ChainEnvironment environment, PairLinks links) {
     return Watchdog.watched(
         Command.class,
         "chain-pair",
         WithTimers.setup(
             (context, timers) ->
-                new ChainPair(context, timers, new Setup(pair, environment, links), standings)));
+                new ChainPair(context, timers, new Setup(pair, environment, links), followPolicy)));
   }
 
   private record Setup(GenesisPair pair, ChainEnvironment environment, PairLinks links) {}
@@ -247,10 +247,10 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       Setup setup,
-      Standings standings) {
+      FollowPolicy followPolicy) {
     super(context);
     this.timers = timers;
-    this.standings = standings;
+    this.followPolicy = followPolicy;
     this.pair = setup.pair();
     this.environment = setup.environment();
     this.links = setup.links();
@@ -301,7 +301,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       case Run(ChainKind kind) -> run(kind);
       case LeaveAlpha(long height) -> leaveAlpha(height);
       case Moved moved -> {
-        standings = moved.standings();
+        followPolicy = moved.followPolicy();
         endAtSplits();
         closeIfOver();
       }
@@ -550,7 +550,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
             views.head(ChainKind.DELTA),
             state.hasLeft(),
             state.alphaLimit().isPresent());
-    return new PairRules(pair.id(), state, standings, lifecycle);
+    return new PairRules(pair.id(), state, followPolicy, lifecycle);
   }
 
   private Committee awaited(ChainKind kind) {

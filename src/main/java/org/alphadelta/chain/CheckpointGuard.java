@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.AncestorProof;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.genesis.Trust;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.BlockBatch;
@@ -41,7 +41,7 @@ final class CheckpointGuard {
    * last block must lead to the next one. Sets the goal of the search if that proof is missing.
    */
   static Verdict judge(Trust trust, AncestorSearch<?> ancestors, ChainHead head, BlockBatch batch) {
-    Optional<Anchor> checkpoint = trust.checkpoint(head.chain(), head.nextHeight());
+    Optional<BlockId> checkpoint = trust.checkpoint(head.chain(), head.nextHeight());
     boolean disputed = trust.dispute(head.chain()).isPresent();
     if (disputed || checkpoint.isEmpty()) {
       ancestors.clear();
@@ -52,7 +52,7 @@ final class CheckpointGuard {
       return new Forged(broken.get());
     }
     while (checkpoint.isPresent()) {
-      Anchor known = checkpoint.get();
+      BlockId known = checkpoint.get();
       Block block = batch.above(known.height() - 1).first();
       Optional<Hash> proven =
           block.height() == known.height()

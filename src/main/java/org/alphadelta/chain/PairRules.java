@@ -7,13 +7,13 @@ import org.alphadelta.chain.PairState.Fact;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.genesis.Standing;
-import org.alphadelta.genesis.Standings;
+import org.alphadelta.genesis.FollowPolicy;
+import org.alphadelta.genesis.PairStatus;
 import org.alphadelta.ledger.ChainHead;
 
-/** Derives from a pair's state, its heads and the node's standings how far its chains go on. */
+/** Derives from a pair's state, its heads and the node's follow policy how far its chains go on. */
 record PairRules(
-    GenesisPairId pair, PairState state, Standings standings, PairLifecycle lifecycle) {
+    GenesisPairId pair, PairState state, FollowPolicy followPolicy, PairLifecycle lifecycle) {
   Set<Fact> facts() {
     Set<Fact> facts = EnumSet.allOf(Fact.class);
     facts.removeIf(fact -> !holds(fact));
@@ -23,18 +23,18 @@ record PairRules(
   private boolean holds(Fact fact) {
     return switch (fact) {
       case REPLACED -> isLeft() && lifecycle.alpha().isPresent() && lifecycle.delta().isPresent();
-      case STANDS_BY -> standings.keys().isPresent() && lifecycle.keys().isEmpty();
+      case STANDS_BY -> followPolicy.keys().isPresent() && lifecycle.keys().isEmpty();
       case ALPHA_SPLIT -> hasSplit(ChainKind.ALPHA);
       case ALPHA_DEPARTED -> lifecycle.leavesInUpgrade();
       case BOTH_DEPARTED -> lifecycle.over();
       // An archive has no other chains, and goes on dialling the peers of these.
-      case DELTA_ENDED -> !standings.rule().isArchive() && hasEnded(ChainKind.DELTA);
+      case DELTA_ENDED -> !followPolicy.rule().isArchive() && hasEnded(ChainKind.DELTA);
     };
   }
 
   /** Returns whether the node runs later chains. */
   boolean isLeft() {
-    return standings.of(pair) == Standing.LEFT;
+    return followPolicy.of(pair) == PairStatus.LEFT;
   }
 
   /** Returns whether the node runs later chains, and its validator owes these nothing. */
@@ -44,7 +44,7 @@ record PairRules(
 
   boolean endsAtSplit() {
     return state.alphaLimit().isPresent()
-        || lifecycle.alpha().filter(alpha -> standings.endsAtSplit(pair, alpha)).isPresent();
+        || lifecycle.alpha().filter(alpha -> followPolicy.endsAtSplit(pair, alpha)).isPresent();
   }
 
   boolean hasSplit(ChainKind kind) {
@@ -60,7 +60,7 @@ record PairRules(
     return lifecycle
         .head(fault.kind())
         .filter(head -> !fault.isAgainstPin())
-        .map(head -> standings.stopsAtInvalidBlock(pair, head))
+        .map(head -> followPolicy.stopsAtInvalidBlock(pair, head))
         .orElse(!isLeft());
   }
 

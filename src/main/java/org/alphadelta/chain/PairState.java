@@ -57,7 +57,7 @@ record PairState(Life life, Duty duty, Optional<Long> lastAlphaHeight, boolean i
 
   record Left() implements Duty {}
 
-  /** What the heads of the chains and the node's standings can show. */
+  /** What the heads of the chains and the node's follow policy can show. */
   enum Fact {
     /** Both chains have a head, and the node runs later chains. */
     REPLACED,

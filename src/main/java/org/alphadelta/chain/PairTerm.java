@@ -228,7 +228,7 @@ final class PairTerm {
   private boolean leaveIfBarred(UpgradeCertificate upgrade, PairRules rules) {
     Optional<Bar> bar = watermarks.bar(rules.pair().chain(ChainKind.DELTA));
     if (!bar.equals(Optional.of(Bar.RECOVERED_LATER))
-        || !rules.standings().leavesWhenBarred(upgrade)) {
+        || !rules.followPolicy().leavesWhenBarred(upgrade)) {
       return false;
     }
     boolean isStuck = quietPolls >= BARRED_PATIENCE_POLLS;
@@ -247,7 +247,8 @@ final class PairTerm {
         .lastHeight(rules.pair().chain(ChainKind.ALPHA))
         .filter(
             mark ->
-                rules.state().alphaLimit().isEmpty() && rules.standings().hasChosen(upgrade, mark))
+                rules.state().alphaLimit().isEmpty()
+                    && rules.followPolicy().hasChosen(upgrade, mark))
         .ifPresent(mark -> reports.follow(upgrade));
   }
 }

@@ -1,6 +1,5 @@
 package org.alphadelta.chain;
 
-
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
@@ -19,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.ledger.BlockStore;
@@ -223,7 +222,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
         if (passed && prunes && due.isEmpty()) {
           replaceDue(newestAlpha.flatMap(Held::of));
         }
-        long anchor = head.anchor().map(Anchor::height).orElse(0L);
+        long anchor = head.anchor().map(BlockId::height).orElse(0L);
         if (!possible) {
           replaceDue(Optional.empty());
         } else if (due.filter(alpha -> alpha.height() <= anchor).isPresent()) {

@@ -1,7 +1,7 @@
 package org.alphadelta.chain;
 
 import java.time.Duration;
-import org.alphadelta.core.TimeDebt;
+import org.alphadelta.core.TokenBucket;
 import org.alphadelta.ledger.pool.Share;
 import org.alphadelta.runtime.BoundedMap;
 
@@ -19,16 +19,17 @@ final class UnpaidGossip {
   private static final long TRANSFER_NANOS = Duration.ofMillis(10).toNanos();
   private static final int MAX_SHARES = 1_024;
 
-  private final BoundedMap<Share, TimeDebt> debts = new BoundedMap<>(MAX_SHARES);
+  private final BoundedMap<Share, TokenBucket> buckets = new BoundedMap<>(MAX_SHARES);
 
   void dropped(Share share, long nowNanos) {
-    TimeDebt debt =
-        debts.get(share).orElseGet(() -> new TimeDebt(BURST * TRANSFER_NANOS, nowNanos));
-    debt.charge(Math.min(TRANSFER_NANOS, MAX_DEBT.toNanos() - debt.owedNanos(nowNanos)), nowNanos);
-    debts.put(share, debt);
+    TokenBucket bucket =
+        buckets.get(share).orElseGet(() -> new TokenBucket(BURST * TRANSFER_NANOS, nowNanos));
+    bucket.charge(
+        Math.min(TRANSFER_NANOS, MAX_DEBT.toNanos() - bucket.owedNanos(nowNanos)), nowNanos);
+    buckets.put(share, bucket);
   }
 
   boolean isInDebt(Share share, long nowNanos) {
-    return debts.get(share).filter(debt -> debt.owedNanos(nowNanos) > 0).isPresent();
+    return buckets.get(share).filter(bucket -> bucket.owedNanos(nowNanos) > 0).isPresent();
   }
 }

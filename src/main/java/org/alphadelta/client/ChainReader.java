@@ -13,7 +13,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.AncestorProof;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.ledger.CommittedBlock;
@@ -79,14 +79,14 @@ public record ChainReader(NodeHttpClient node, ChainId id) {
   public Header parent(Header child) {
     Header parent = block(child.height() - 1).block().header();
     if (!parent.hash().equals(child.previous())) {
-      throw lie(AncestorProof.notAncestor(parent, Anchor.of(child)));
+      throw lie(AncestorProof.notAncestor(parent, BlockId.of(child)));
     }
     return parent;
   }
 
   /** Proves that a header is a trusted block, or precedes it. Fails like {@link #block}. */
-  void requireAncestor(Header header, Anchor known) {
-    Anchor proven = known;
+  void requireAncestor(Header header, BlockId known) {
+    BlockId proven = known;
     if (header.height() < known.height()) {
       String route = "/" + id.kind() + "/block/" + header.height() + "/proof";
       JsonNode json =
@@ -99,7 +99,7 @@ public record ChainReader(NodeHttpClient node, ChainId id) {
       }
       proven = proof.ancestor();
     }
-    if (!proven.equals(Anchor.of(header))) {
+    if (!proven.equals(BlockId.of(header))) {
       throw lie(AncestorProof.notAncestor(header, known));
     }
   }

@@ -14,7 +14,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -116,7 +116,7 @@ public final class LightClient {
    * that height. A later one could be the work of keys that have left, or of the validators that
    * remained after the split.
    */
-  public Optional<Anchor> checkpoint(ChainId chain, long height) {
+  public Optional<BlockId> checkpoint(ChainId chain, long height) {
     return trust.checkpoint(chain, height);
   }
 

@@ -5,7 +5,7 @@ import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.AncestorProof;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Header;
@@ -99,7 +99,7 @@ public record ProvenChain(
     LightClient.require(client.checkAncestor(head.history(), header), reader.node());
     client
         .checkpoint(id(), height)
-        .or(() -> head.header().map(Anchor::of).filter(newest -> certificate.isEmpty()))
+        .or(() -> head.header().map(BlockId::of).filter(newest -> certificate.isEmpty()))
         .ifPresent(known -> reader.requireAncestor(header, known));
     return committed;
   }

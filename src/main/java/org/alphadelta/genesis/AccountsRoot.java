@@ -4,7 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import java.util.Optional;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Field;
@@ -36,7 +36,7 @@ public record AccountsRoot(
    *
    * @param receipts the number of receipts in the tree
    */
-  public record Restart(@Field(1) ChainId chain, @Field(2) Anchor block, @Field(3) long receipts)
+  public record Restart(@Field(1) ChainId chain, @Field(2) BlockId block, @Field(3) long receipts)
       implements Canonical {
 
     public Restart {

@@ -7,7 +7,7 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * The operator's settings that decide which upgrades a node follows. {@link Standings} applies
+ * The operator's settings that decide which upgrades a node follows. {@link FollowPolicy} applies
  * them.
  *
  * @param follows whether the operator allows following upgrades ({@code adn.genesis.follow})

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.GenesisHeader;
@@ -54,7 +54,7 @@ public final class GenesisGenerator {
     return generate(
         expectKind(parameters, ChainKind.DELTA),
         predecessor,
-        Optional.of(new Anchor(0, alphaGenesis)));
+        Optional.of(new BlockId(0, alphaGenesis)));
   }
 
   /**
@@ -287,7 +287,7 @@ public final class GenesisGenerator {
   }
 
   private static Genesis generate(
-      GenesisParameters parameters, Optional<Hash> predecessor, Optional<Anchor> anchor) {
+      GenesisParameters parameters, Optional<Hash> predecessor, Optional<BlockId> anchor) {
     return new Genesis(
         new GenesisHeader(
             parameters.network(),

@@ -6,7 +6,7 @@ import java.util.SortedSet;
 import java.util.stream.Collectors;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -98,7 +98,7 @@ final class GenesisRejections {
 
   /** Rejects a block whose signers had passed the chain on before its height. */
   static Rejection replaced(Header header, History known) {
-    long last = known.blocks().skip(header.epoch()).findFirst().map(Anchor::height).orElse(0L);
+    long last = known.blocks().skip(header.epoch()).findFirst().map(BlockId::height).orElse(0L);
     return Rejection.of(
         Trust.REPLACED,
         lenientFormat(
@@ -107,7 +107,7 @@ final class GenesisRejections {
   }
 
   /** Rejects a block below a checkpoint, or another block of a checkpoint's height. */
-  static Rejection notCheckpoint(Header header, Anchor checkpoint) {
+  static Rejection notCheckpoint(Header header, BlockId checkpoint) {
     return header.height() == checkpoint.height()
         ? Rejection.of(
             "checkpoint-contradicted",
@@ -121,7 +121,7 @@ final class GenesisRejections {
                 header.height(), header.chain(), checkpoint.height()));
   }
 
-  static Rejection chainsDiffer(Header delta, Anchor anchor) {
+  static Rejection chainsDiffer(Header delta, BlockId anchor) {
     return Rejection.of(
         "chains-differ",
         lenientFormat(

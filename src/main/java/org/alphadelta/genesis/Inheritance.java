@@ -11,7 +11,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -143,7 +143,7 @@ public sealed interface Inheritance extends Canonical {
      */
     private Optional<Rejection> checkClosing(SplitProof block, ChainTrust alpha) {
       Header header = block.header();
-      Anchor anchor = new Anchor(activation.header().height(), activation.header().hash());
+      BlockId anchor = new BlockId(activation.header().height(), activation.header().hash());
       ChainId delta =
           new ChainId(
               source.network(), source.generation(), ChainKind.DELTA, header.chain().genesis());

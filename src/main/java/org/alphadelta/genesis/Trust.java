@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -453,12 +453,12 @@ public final class Trust {
    * Returns the lowest block at or above a height whose hash is known: a validator change, the
    * split or the pinned block.
    */
-  public Optional<Anchor> checkpoint(ChainId chain, long height) {
+  public Optional<BlockId> checkpoint(ChainId chain, long height) {
     return Stream.concat(
-            pins.block(chain).map(pin -> new Anchor(pin.height(), pin.hash())).stream(),
+            pins.block(chain).map(pin -> new BlockId(pin.height(), pin.hash())).stream(),
             history(chain).stream().flatMap(History::blocks))
         .filter(block -> block.height() >= height)
-        .min(Comparator.comparingLong(Anchor::height));
+        .min(Comparator.comparingLong(BlockId::height));
   }
 
   /**
@@ -493,7 +493,7 @@ public final class Trust {
   }
 
   /** A disputed Alpha history proves nothing against a Delta block, or against its sender. */
-  private Optional<Rejection> checkAnchor(Header delta, Anchor anchor) {
+  private Optional<Rejection> checkAnchor(Header delta, BlockId anchor) {
     ChainId chain = delta.chain();
     return known.of(chain.network(), chain.generation(), ChainKind.ALPHA).stream()
         .filter(

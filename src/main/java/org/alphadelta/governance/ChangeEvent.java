@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
@@ -109,7 +109,7 @@ public sealed interface ChangeEvent extends Canonical {
 
   /** The block at {@code height} holds the incoming key's signature of a recent {@code block}. */
   record SyncConfirmed(
-      @Field(1) Hash chain, @Field(2) Hash id, @Field(3) long height, @Field(4) Anchor block)
+      @Field(1) Hash chain, @Field(2) Hash id, @Field(3) long height, @Field(4) BlockId block)
       implements Step {}
 
   /** The change was approved at {@code height}. */

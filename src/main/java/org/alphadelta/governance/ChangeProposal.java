@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Canonical;
@@ -41,7 +41,7 @@ public record ChangeProposal(
     @Field(4) long createdAtHeight,
     @Field(5) long votingEndsHeight,
     @Field(value = 6, max = Committee.MAX_MEMBERS) List<ChangeVote> votes,
-    @Field(value = 7, max = MAX_CHALLENGES) List<Anchor> challenges,
+    @Field(value = 7, max = MAX_CHALLENGES) List<BlockId> challenges,
     @Field(8) long confirmedAtHeight,
     @Field(9) ChangeStatus status,
     @Field(10) long closedAtHeight,
@@ -70,7 +70,7 @@ public record ChangeProposal(
       long createdAtHeight,
       long votingEndsHeight,
       List<ChangeVote> votes,
-      List<Anchor> challenges,
+      List<BlockId> challenges,
       long confirmedAtHeight,
       ChangeStatus status,
       long closedAtHeight) {
@@ -163,18 +163,18 @@ public record ChangeProposal(
   }
 
   /** Adds a challenge. The one before it stays valid, for a confirmation that is on its way. */
-  ChangeProposal challenged(Anchor block) {
-    List<Anchor> recent =
+  ChangeProposal challenged(BlockId block) {
+    List<BlockId> recent =
         challenges.isEmpty() ? List.of(block) : List.of(challenges.getLast(), block);
     return progressed(votes, recent, confirmedAtHeight, noticeEndsHeight, confirmed);
   }
 
   /** Begins a roll call, in which no earlier answer counts. */
-  ChangeProposal rollCalled(Anchor block) {
+  ChangeProposal rollCalled(BlockId block) {
     return progressed(votes, List.of(block), confirmedAtHeight, noticeEndsHeight, List.of());
   }
 
-  ChangeProposal confirmedBy(PublicKey key, Anchor block, long height) {
+  ChangeProposal confirmedBy(PublicKey key, BlockId block, long height) {
     return change.needsConfirmation()
         ? progressed(votes, List.of(block), height, noticeEndsHeight, confirmed)
         : progressed(votes, challenges, confirmedAtHeight, noticeEndsHeight, plus(confirmed, key));
@@ -198,7 +198,7 @@ public record ChangeProposal(
 
   private ChangeProposal progressed(
       List<ChangeVote> cast,
-      List<Anchor> asked,
+      List<BlockId> asked,
       long confirmedAt,
       long noticeEnds,
       List<PublicKey> answered) {

@@ -5,7 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.DisplayName;
 
@@ -180,7 +180,7 @@ public final class ChangeRejections {
         "Change " + id + " awaits no confirmation from key " + sender.hex() + ".");
   }
 
-  static Rejection notInSync(Anchor block) {
+  static Rejection notInSync(BlockId block) {
     return Rejection.of(
         NOT_IN_SYNC,
         "Block "

@@ -8,7 +8,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.ValidatorId;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.DisplayName;
@@ -150,7 +150,7 @@ public final class ChangeRules {
    * that a validator has answered the roll call for a new version of the rules.
    */
   public static GovernanceOutcome confirm(
-      GovernanceContext context, GovernanceState state, PublicKey sender, Hash id, Anchor block) {
+      GovernanceContext context, GovernanceState state, PublicKey sender, Hash id, BlockId block) {
     Optional<Rejection> refused = checkOpen(state, id);
     if (refused.isPresent()) {
       return new Refused(refused.get());

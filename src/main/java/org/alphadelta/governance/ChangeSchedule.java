@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Quorum;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Role;
@@ -148,9 +148,9 @@ public final class ChangeSchedule {
         after = after.with(proposal.closed(ChangeStatus.EXPIRED, height));
       } else if (proposal.awaitsConfirmation()
           && (height - 1 - proposal.createdAtHeight()) % CHALLENGE_BLOCKS == 0) {
-        after = after.with(proposal.challenged(new Anchor(height - 1, previous)));
+        after = after.with(proposal.challenged(new BlockId(height - 1, previous)));
       } else if (isRollCallDue(proposal, height - 1)) {
-        after = after.with(proposal.rollCalled(new Anchor(height - 1, previous)));
+        after = after.with(proposal.rollCalled(new BlockId(height - 1, previous)));
       }
     }
     return after;

@@ -104,7 +104,7 @@ final class GovernanceDiff {
   }
 
   private void statuses() {
-    for (Closing closing : now.state().closedSince(known)) {
+    for (ClosedProposal closing : now.state().closedSince(known)) {
       ProposalStatus status = now.state().proposal(closing.proposal()).orElseThrow().status();
       events.add(
           new GovernorEvent.StatusRecorded(

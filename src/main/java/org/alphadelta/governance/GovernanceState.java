@@ -34,7 +34,7 @@ public final class GovernanceState {
       TreePMap<Hash, Proposal> proposals,
       TreePMap<VoteKey, CastBallot> votes,
       TreePMap<VoteKey, Readiness> readiness,
-      TreePMap<Hash, Closure> closures,
+      TreePMap<Hash, ClosedAt> closures,
       ProposalIndex index) {
     static final Upgrades EMPTY =
         new Upgrades(
@@ -48,7 +48,7 @@ public final class GovernanceState {
   private final TreePMap<Hash, Proposal> proposals;
   private final TreePMap<VoteKey, CastBallot> votes;
   private final TreePMap<VoteKey, Readiness> readiness;
-  private final TreePMap<Hash, Closure> closures;
+  private final TreePMap<Hash, ClosedAt> closures;
   private final ProposalIndex index;
   private final ValidatorChanges changes;
 
@@ -66,10 +66,10 @@ public final class GovernanceState {
       SortedMap<Hash, Proposal> proposals,
       SortedMap<VoteKey, CastBallot> votes,
       SortedMap<VoteKey, Readiness> readiness,
-      SortedMap<Hash, Closure> closures) {
+      SortedMap<Hash, ClosedAt> closures) {
     ProposalIndex index = ProposalIndex.EMPTY;
     for (Proposal proposal : proposals.values()) {
-      Closure closure = closures.get(proposal.id());
+      ClosedAt closure = closures.get(proposal.id());
       index = closure == null ? index.with(proposal) : index.closed(proposal, closure.height());
     }
     return new GovernanceState(
@@ -94,7 +94,7 @@ public final class GovernanceState {
     return readiness;
   }
 
-  public SortedMap<Hash, Closure> closures() {
+  public SortedMap<Hash, ClosedAt> closures() {
     return closures;
   }
 
@@ -110,7 +110,7 @@ public final class GovernanceState {
     return Optional.ofNullable(readiness.get(new VoteKey(proposal, voter)));
   }
 
-  public Optional<Closure> closure(Hash proposal) {
+  public Optional<ClosedAt> closure(Hash proposal) {
     return Optional.ofNullable(closures.get(proposal));
   }
 
@@ -143,7 +143,7 @@ public final class GovernanceState {
    * Returns the closed proposals by descending closing height, and then by descending id. The
    * stream is lazy, so a caller pays only for the elements that it takes.
    */
-  public Stream<Closing> newestClosed() {
+  public Stream<ClosedProposal> newestClosed() {
     return Streams.stream(index.closings().descendingIterator());
   }
 
@@ -151,7 +151,7 @@ public final class GovernanceState {
    * Returns the proposals that are closed in this state but not in {@code earlier}, a state of the
    * same chain, in the order of their closing. Returns none if {@code earlier} is in fact later.
    */
-  public List<Closing> closedSince(GovernanceState earlier) {
+  public List<ClosedProposal> closedSince(GovernanceState earlier) {
     return newestClosed()
         .filter(closing -> earlier.closure(closing.proposal()).isEmpty())
         .limit(Math.max(0, closures.size() - earlier.closures.size()))
@@ -169,7 +169,7 @@ public final class GovernanceState {
       return List.of();
     }
     SortedMap<Hash, Proposal> changed = new TreeMap<>(index.open());
-    for (Closing closing : closedSince(earlier)) {
+    for (ClosedProposal closing : closedSince(earlier)) {
       changed.put(closing.proposal(), proposal(closing.proposal()).orElseThrow());
     }
     return changed.values();
@@ -251,7 +251,7 @@ public final class GovernanceState {
             proposals.minus(proposal),
             votes.minusAll(votesOn(proposal).keySet()),
             readiness.minusAll(readinessOn(proposal).keySet()),
-            closures.plus(proposal, new Closure(height)),
+            closures.plus(proposal, new ClosedAt(height)),
             index.without(proposal)),
         changes);
   }
@@ -263,7 +263,7 @@ public final class GovernanceState {
             proposals.plus(proposal.id(), closed),
             votes,
             readiness,
-            closures.plus(proposal.id(), new Closure(height)),
+            closures.plus(proposal.id(), new ClosedAt(height)),
             index.closed(closed, height)),
         changes);
   }

@@ -17,13 +17,13 @@ record ProposalIndex(
     TreePMap<Hash, Proposal> open,
     Optional<Proposal> approved,
     TreePMap<PublicKey, Long> lastClosed,
-    TreePSet<Closing> closings) {
+    TreePSet<ClosedProposal> closings) {
   static final ProposalIndex EMPTY =
       new ProposalIndex(
           TreePMap.empty(),
           Optional.empty(),
           TreePMap.empty(),
-          TreePSet.empty(Closing.OLDEST_FIRST));
+          TreePSet.empty(ClosedProposal.OLDEST_FIRST));
 
   /** Returns the index after a proposal has been added or replaced. */
   ProposalIndex with(Proposal proposal) {
@@ -48,7 +48,7 @@ record ProposalIndex(
             proposal.status() == ProposalStatus.LAPSED
                 ? lastClosed
                 : lastClosed.plus(proposal.proposer(), last),
-            closings.plus(new Closing(height, proposal.id())))
+            closings.plus(new ClosedProposal(height, proposal.id())))
         .with(proposal);
   }
 }

@@ -8,7 +8,7 @@ import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
@@ -141,7 +141,7 @@ public final class ProposalRules {
   }
 
   private static Optional<Rejection> checkDeltaHeader(ProposalTerms t, ChainId source) {
-    Optional<Anchor> wanted = Optional.of(new Anchor(0, t.alphaExpectedHash()));
+    Optional<BlockId> wanted = Optional.of(new BlockId(0, t.alphaExpectedHash()));
     return checkHeader(
             t, source, ChainKind.DELTA, t.deltaHeader(), t.deltaExpectedHash(), t.deltaParams())
         .or(() -> same(ChainKind.DELTA, "anchor", t.deltaHeader().anchor(), wanted))

@@ -26,7 +26,10 @@ import org.pcollections.TreePSet;
 public final class ValidatorChanges {
   public static final ValidatorChanges EMPTY =
       new ValidatorChanges(
-          TreePMap.empty(), TreePMap.empty(), TreePSet.empty(Closing.OLDEST_FIRST), Index.EMPTY);
+          TreePMap.empty(),
+          TreePMap.empty(),
+          TreePSet.empty(ClosedProposal.OLDEST_FIRST),
+          Index.EMPTY);
 
   private static final Comparator<ChangeProposal> FIRST_COME =
       Comparator.comparingLong(ChangeProposal::createdAtHeight).thenComparing(ChangeProposal::id);
@@ -37,7 +40,7 @@ public final class ValidatorChanges {
   private final TreePMap<Hash, ChangeProposal> pending;
 
   /** All other changes. These never change again. */
-  private final TreePSet<Closing> finished;
+  private final TreePSet<ClosedProposal> finished;
 
   private final Index index;
 
@@ -86,7 +89,7 @@ public final class ValidatorChanges {
   private ValidatorChanges(
       TreePMap<Hash, ChangeProposal> all,
       TreePMap<Hash, ChangeProposal> pending,
-      TreePSet<Closing> finished,
+      TreePSet<ClosedProposal> finished,
       Index index) {
     this.all = all;
     this.pending = pending;
@@ -102,7 +105,7 @@ public final class ValidatorChanges {
         : new ValidatorChanges(
             all.plus(id, proposal),
             pending.minus(id),
-            finished.plus(new Closing(proposal.closedAtHeight(), id)),
+            finished.plus(new ClosedProposal(proposal.closedAtHeight(), id)),
             index.with(proposal));
   }
 

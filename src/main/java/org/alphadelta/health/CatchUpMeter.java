@@ -24,7 +24,7 @@ public final class CatchUpMeter {
    * @param millis a monotonic time
    * @param lag the number of blocks by which the node is behind its peers
    */
-  public Facts.CatchUp take(long millis, long height, long lag) {
+  public HealthSnapshot.CatchUp take(long millis, long height, long lag) {
     // A distance that has just become known starts a new measurement.
     samples.removeIf(old -> millis - old.millis() > WINDOW_MILLIS || (old.lag() == 0 && lag > 0));
     if (samples.isEmpty() || millis - samples.getLast().millis() >= SAMPLE_MILLIS) {
@@ -33,10 +33,10 @@ public final class CatchUpMeter {
     Sample first = samples.getFirst();
     long elapsed = millis - first.millis();
     if (elapsed < SHORTEST_MILLIS) {
-      return new Facts.CatchUp(lag, Optional.empty(), Optional.empty());
+      return new HealthSnapshot.CatchUp(lag, Optional.empty(), Optional.empty());
     }
     long gained = first.lag() - lag;
-    return new Facts.CatchUp(
+    return new HealthSnapshot.CatchUp(
         lag,
         Optional.of((height - first.height()) * 60_000 / elapsed),
         gained > 0 && lag > 0

@@ -18,7 +18,7 @@ import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
-import org.alphadelta.health.Facts.Chain;
+import org.alphadelta.health.HealthSnapshot.Chain;
 import org.alphadelta.ledger.BlockAge;
 import org.alphadelta.ledger.pool.FullPool;
 
@@ -29,7 +29,7 @@ final class ChainRules {
 
   private ChainRules() {}
 
-  static Stream<Condition> evaluate(Facts facts) {
+  static Stream<Condition> evaluate(HealthSnapshot facts) {
     return Stream.concat(
         facts.chains().stream()
             .flatMap(
@@ -48,14 +48,14 @@ final class ChainRules {
    * Both chains have the same validators, so they share one condition. Old blocks say nothing about
    * the present.
    */
-  private static Optional<Condition> marginLost(Facts facts) {
+  private static Optional<Condition> marginLost(HealthSnapshot facts) {
     return facts.chains().stream()
         .filter(chain -> !chain.liveness().stalled() && behind(facts, chain).isEmpty())
         .flatMap(chain -> marginLost(facts, chain).stream())
         .findFirst();
   }
 
-  private static Optional<Condition> marginLost(Facts facts, Chain chain) {
+  private static Optional<Condition> marginLost(HealthSnapshot facts, Chain chain) {
     List<PublicKey> absent = chain.liveness().notSigning();
     int size = chain.committee().size();
     int signing = size - absent.size();
@@ -78,7 +78,7 @@ final class ChainRules {
             .naming(absent));
   }
 
-  private static Optional<Condition> snapshotFailed(Facts facts, Chain chain) {
+  private static Optional<Condition> snapshotFailed(HealthSnapshot facts, Chain chain) {
     return chain
         .snapshotFailure()
         .map(
@@ -90,7 +90,7 @@ final class ChainRules {
                     "the last snapshot was not written: " + why));
   }
 
-  private static Optional<Condition> stalled(Facts facts, Chain chain) {
+  private static Optional<Condition> stalled(HealthSnapshot facts, Chain chain) {
     Liveness now = chain.liveness();
     if (!now.stalled()) {
       return Optional.empty();
@@ -129,7 +129,7 @@ final class ChainRules {
                     : Stream.concat(missing, now.notVoting().stream()).toList()));
   }
 
-  private static Condition pruned(Facts facts, Chain chain) {
+  private static Condition pruned(HealthSnapshot facts, Chain chain) {
     String sentence =
         lenientFormat(
             "this node is stuck at height %s of %s: %s", chain.height(), chain.name(), gap(chain));
@@ -145,12 +145,12 @@ final class ChainRules {
   }
 
   /** Delta cannot advance without Alpha's blocks, even if the peers have all of its own. */
-  private static boolean waitsForPrunedChain(Facts facts, Chain chain) {
+  private static boolean waitsForPrunedChain(HealthSnapshot facts, Chain chain) {
     return chain.catchUp().blocks() > 0
         && facts.chains().stream().anyMatch(other -> other.gap().isConfirmed());
   }
 
-  private static String cause(Facts facts, Chain chain) {
+  private static String cause(HealthSnapshot facts, Chain chain) {
     Liveness now = chain.liveness();
     if (now.online() == 0 && now.missing().stream().allMatch(m -> m.silentMillis().isEmpty())) {
       return "this node has not heard from any validator directly, so it may be cut off";
@@ -174,7 +174,7 @@ final class ChainRules {
     return text.toString();
   }
 
-  private static String slowLinks(Facts facts, Chain chain) {
+  private static String slowLinks(HealthSnapshot facts, Chain chain) {
     List<PublicKey> slow =
         chain.committee().keys().stream()
             .filter(
@@ -186,14 +186,14 @@ final class ChainRules {
             + ConditionRules.addresses(facts, slow);
   }
 
-  private static String lastSeen(Facts facts, Liveness.Missing one) {
+  private static String lastSeen(HealthSnapshot facts, Liveness.Missing one) {
     return new Address(facts.network(), one.validator())
         + one.silentMillis()
             .map(silent -> " (last seen " + Durations.text(silent) + " ago)")
             .orElse(" (not seen since this node started)");
   }
 
-  private static Optional<Condition> behind(Facts facts, Chain chain) {
+  private static Optional<Condition> behind(HealthSnapshot facts, Chain chain) {
     if (chain.liveness().stalled() && !chain.freshness().isUnproven()) {
       return Optional.empty();
     }
@@ -211,7 +211,7 @@ final class ChainRules {
     } else {
       return Optional.empty();
     }
-    Facts.CatchUp now = chain.catchUp();
+    HealthSnapshot.CatchUp now = chain.catchUp();
     return Optional.of(
         Condition.of(
                 NODE_BEHIND,
@@ -225,7 +225,7 @@ final class ChainRules {
             .with("seconds_left", now.secondsLeft()));
   }
 
-  private static String distance(Facts.CatchUp now, Optional<Long> ageSeconds) {
+  private static String distance(HealthSnapshot.CatchUp now, Optional<Long> ageSeconds) {
     String age =
         "newest block is "
             + ageSeconds
@@ -236,7 +236,7 @@ final class ChainRules {
         : "this node's " + age;
   }
 
-  private static String pace(Facts.CatchUp now) {
+  private static String pace(HealthSnapshot.CatchUp now) {
     String outlook =
         now.secondsLeft()
             .map(left -> ", and should catch up in about " + Durations.text(1000 * left))
@@ -246,10 +246,10 @@ final class ChainRules {
         .orElse("");
   }
 
-  private static Optional<Condition> barred(Facts facts, Chain chain) {
+  private static Optional<Condition> barred(HealthSnapshot facts, Chain chain) {
     return chain
         .signing()
-        .flatMap(Facts.Signing::bar)
+        .flatMap(HealthSnapshot.Signing::bar)
         .map(
             bar ->
                 Condition.of(
@@ -270,7 +270,7 @@ final class ChainRules {
     };
   }
 
-  private static Optional<Condition> notSigning(Facts facts, Chain chain) {
+  private static Optional<Condition> notSigning(HealthSnapshot facts, Chain chain) {
     return chain
         .signing()
         .flatMap(
@@ -281,7 +281,8 @@ final class ChainRules {
                     .map(found -> found.with("signed_height", own.signedHeight())));
   }
 
-  private static Optional<String> whyNotSigning(Facts facts, Chain chain, Facts.Signing own) {
+  private static Optional<String> whyNotSigning(
+      HealthSnapshot facts, Chain chain, HealthSnapshot.Signing own) {
     // A node that is catching up passes heights of keys that have left since.
     if (own.missingKey().isPresent() && behind(facts, chain).isEmpty()) {
       return Optional.of(
@@ -314,7 +315,7 @@ final class ChainRules {
         : Optional.empty();
   }
 
-  private static String whyNoVote(Facts facts, Chain chain) {
+  private static String whyNoVote(HealthSnapshot facts, Chain chain) {
     long connected =
         chain.committee().keys().stream().filter(facts.peers().validators()::contains).count();
     return Quorum.agreement((int) connected + 1, chain.committee().size())
@@ -323,14 +324,14 @@ final class ChainRules {
   }
 
   /** Missing or old blocks say nothing about the transactions that the proposers have. */
-  private static Optional<Condition> mempoolStuck(Facts facts, Chain chain) {
+  private static Optional<Condition> mempoolStuck(HealthSnapshot facts, Chain chain) {
     return chain
         .passedOver()
         .filter(pool -> !chain.liveness().stalled() && behind(facts, chain).isEmpty())
         .map(pool -> mempoolStuck(facts, chain.name(), pool));
   }
 
-  private static Condition mempoolStuck(Facts facts, String chain, FullPool pool) {
+  private static Condition mempoolStuck(HealthSnapshot facts, String chain, FullPool pool) {
     List<PublicKey> named = pool.largest().validator().stream().toList();
     String holder =
         switch (pool.largest().kind()) {
@@ -354,7 +355,7 @@ final class ChainRules {
         .naming(named);
   }
 
-  private static Optional<Condition> evidence(Facts facts) {
+  private static Optional<Condition> evidence(HealthSnapshot facts) {
     List<PublicKey> offenders = facts.offenders();
     if (offenders.isEmpty()) {
       return Optional.empty();

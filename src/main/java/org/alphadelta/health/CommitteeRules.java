@@ -24,17 +24,17 @@ import org.alphadelta.governance.ValidatorChanges;
 
 /** The conditions of validator changes. */
 final class CommitteeRules {
-  private final Facts facts;
-  private final Facts.Changes now;
+  private final HealthSnapshot facts;
+  private final HealthSnapshot.Changes now;
   private final ValidatorChanges changes;
 
-  private CommitteeRules(Facts facts, Facts.Changes now) {
+  private CommitteeRules(HealthSnapshot facts, HealthSnapshot.Changes now) {
     this.facts = facts;
     this.now = now;
     this.changes = now.state().changes();
   }
 
-  static Stream<Condition> evaluate(Facts facts) {
+  static Stream<Condition> evaluate(HealthSnapshot facts) {
     return facts.changes().stream().flatMap(now -> new CommitteeRules(facts, now).all());
   }
 

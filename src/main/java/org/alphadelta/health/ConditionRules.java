@@ -31,7 +31,8 @@ public final class ConditionRules {
    * @param active tests by code and subject whether a condition has started. Such a condition is
    *     measured against a stricter limit, so that a value near the limit does not switch it.
    */
-  public static List<Condition> evaluate(Facts facts, BiPredicate<ConditionCode, String> active) {
+  public static List<Condition> evaluate(
+      HealthSnapshot facts, BiPredicate<ConditionCode, String> active) {
     List<Condition> found =
         Stream.of(
                 ChainRules.evaluate(facts),
@@ -43,13 +44,13 @@ public final class ConditionRules {
             .flatMap(Function.identity())
             .sorted(ORDER)
             .toList();
-    return Consequences.fold(
+    return InhibitionRules.fold(
         facts,
         found,
         one -> one.code().startsAfter().isZero() || active.test(one.code(), one.subject()));
   }
 
-  static String addresses(Facts facts, Collection<PublicKey> validators) {
+  static String addresses(HealthSnapshot facts, Collection<PublicKey> validators) {
     return few(validators, ", ", key -> new Address(facts.network(), key).toString());
   }
 

@@ -85,7 +85,7 @@ public final class ConditionTracker {
    *
    * @param nowMillis a monotonic time, by which all durations are measured
    */
-  public List<Change> update(Facts facts, long nowMillis) {
+  public List<Change> update(HealthSnapshot facts, long nowMillis) {
     Set<Key> found = new HashSet<>();
     for (Condition now : ConditionRules.evaluate(facts, this::isActive)) {
       Key key = new Key(now.code(), now.subject());

@@ -18,7 +18,7 @@ final class LimitRules {
 
   private LimitRules() {}
 
-  static Stream<Condition> evaluate(Facts facts) {
+  static Stream<Condition> evaluate(HealthSnapshot facts) {
     return facts.changes().stream()
         .flatMap(changes -> limits(facts, changes))
         .filter(limit -> 100 * limit.used() >= WARN_PERCENT * limit.most())
@@ -33,7 +33,7 @@ final class LimitRules {
                     .with("limit", limit.most()));
   }
 
-  private static Stream<Limit> limits(Facts facts, Facts.Changes changes) {
+  private static Stream<Limit> limits(HealthSnapshot facts, HealthSnapshot.Changes changes) {
     int made = changes.state().changes().effective().size();
     int members = changes.committee().size();
     Stream<Limit> everywhere =

@@ -5,7 +5,7 @@ import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
 import java.util.List;
-import org.alphadelta.health.Facts.Usage;
+import org.alphadelta.health.HealthSnapshot.Usage;
 import org.alphadelta.p2p.socket.AcceptPause;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.Volumes;
@@ -16,10 +16,12 @@ public final class MachineGauges {
 
   private MachineGauges() {}
 
-  public static List<Facts.Volume> volumes(FreeSpaceCheck room) {
+  public static List<HealthSnapshot.Volume> volumes(FreeSpaceCheck room) {
     return room.folders().stream()
         .map(
-            at -> new Facts.Volume(at.toString(), Volumes.freeBytes(at) / MIB, room.warnBelowMib()))
+            at ->
+                new HealthSnapshot.Volume(
+                    at.toString(), Volumes.freeBytes(at) / MIB, room.warnBelowMib()))
         .toList();
   }
 

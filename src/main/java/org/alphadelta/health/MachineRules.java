@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.alphadelta.core.Durations;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
-import org.alphadelta.health.Facts.Usage;
+import org.alphadelta.health.HealthSnapshot.Usage;
 import org.alphadelta.ledger.BlockAge;
 import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.runtime.Hang;
@@ -31,10 +31,11 @@ public final class MachineRules {
 
   private MachineRules() {}
 
-  static Stream<Condition> evaluate(Facts facts, BiPredicate<ConditionCode, String> active) {
+  static Stream<Condition> evaluate(
+      HealthSnapshot facts, BiPredicate<ConditionCode, String> active) {
     long now = facts.nowMillis();
     List<Condition> found = new ArrayList<>();
-    for (Facts.Volume volume : facts.machine().volumes()) {
+    for (HealthSnapshot.Volume volume : facts.machine().volumes()) {
       disk(volume, active.test(DISK_LOW, volume.folder()), now).ifPresent(found::add);
     }
     Usage heap = facts.machine().heap();
@@ -66,15 +67,15 @@ public final class MachineRules {
     facts.seat().flatMap(seat -> unable(seat, now)).ifPresent(found::add);
     facts
         .seat()
-        .flatMap(Facts.Seat::asynchronous)
+        .flatMap(HealthSnapshot.Seat::asynchronous)
         .map(sentence -> Condition.of(ConditionCode.DATABASE_ASYNCHRONOUS, NODE, now, sentence))
         .ifPresent(found::add);
     facts.machine().signer().flatMap(signer -> signer(signer, now)).ifPresent(found::add);
     facts
         .machine()
         .signer()
-        .filter(Facts.Signer::connected)
-        .flatMap(Facts.Signer::refusal)
+        .filter(HealthSnapshot.Signer::connected)
+        .flatMap(HealthSnapshot.Signer::refusal)
         .map(
             why ->
                 Condition.of(
@@ -86,7 +87,7 @@ public final class MachineRules {
     return found.stream();
   }
 
-  private static Optional<Condition> signer(Facts.Signer signer, long now) {
+  private static Optional<Condition> signer(HealthSnapshot.Signer signer, long now) {
     if (!signer.connected()) {
       return Optional.of(
           Condition.of(ConditionCode.SIGNER_AWAY, NODE, now, "the remote signer is not connected"));
@@ -104,7 +105,8 @@ public final class MachineRules {
   }
 
   /** Judges one volume. This is the only rule that also applies to a stopped node. */
-  public static Optional<Condition> disk(Facts.Volume volume, boolean active, long nowMillis) {
+  public static Optional<Condition> disk(
+      HealthSnapshot.Volume volume, boolean active, long nowMillis) {
     long margin = active ? volume.warnBelowMib() * DISK_MARGIN_PERCENT / 100 : 0;
     if (volume.freeMib() >= volume.warnBelowMib() + margin) {
       return Optional.empty();
@@ -131,9 +133,9 @@ public final class MachineRules {
     return usage.used() + " of " + usage.limit() + " " + what + " are in use";
   }
 
-  private static Optional<Condition> clock(Facts facts) {
+  private static Optional<Condition> clock(HealthSnapshot facts) {
     return facts.chains().stream()
-        .map(Facts.Chain::clockAheadMillis)
+        .map(HealthSnapshot.Chain::clockAheadMillis)
         .filter(ahead -> Math.abs(ahead) > BlockExecutor.MAX_DRIFT_MILLIS)
         .findFirst()
         .map(
@@ -149,7 +151,7 @@ public final class MachineRules {
   }
 
   /** A block that is ahead only of this machine's slow clock is left to {@link #clock}. */
-  private static Optional<Condition> futureBlock(Facts facts) {
+  private static Optional<Condition> futureBlock(HealthSnapshot facts) {
     return facts.chains().stream()
         .map(chain -> chain.freshness().ageMillis() - Math.min(0, chain.clockAheadMillis()))
         .filter(elapsed -> BlockAge.of(elapsed).isEmpty())
@@ -166,7 +168,7 @@ public final class MachineRules {
                     .with("ahead_seconds", -elapsed / 1000));
   }
 
-  private static Optional<Condition> seat(Facts.Seat seat, long now) {
+  private static Optional<Condition> seat(HealthSnapshot.Seat seat, long now) {
     if (seat.trouble().isPresent()) {
       String sentence = "this machine cannot sign: " + seat.trouble().get();
       return Optional.of(Condition.of(DATABASE_TROUBLE, NODE, now, sentence));
@@ -177,7 +179,7 @@ public final class MachineRules {
         : Optional.of(Condition.of(NOT_SIGNING, NODE, now, vacant));
   }
 
-  private static Optional<Condition> unable(Facts.Seat seat, long now) {
+  private static Optional<Condition> unable(HealthSnapshot.Seat seat, long now) {
     ConditionCode code = seat.heldHere() ? NOT_SIGNING : ConditionCode.CANNOT_TAKE_OVER;
     return seat.obstacle().map(why -> Condition.of(code, NODE, now, why));
   }

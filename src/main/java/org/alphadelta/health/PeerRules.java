@@ -20,13 +20,13 @@ import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.governance.Progression;
-import org.alphadelta.health.Facts.Chain;
+import org.alphadelta.health.HealthSnapshot.Chain;
 
 /** The conditions of a node's connections, and of its search for a genesis. */
 final class PeerRules {
   private PeerRules() {}
 
-  static Stream<Condition> evaluate(Facts facts) {
+  static Stream<Condition> evaluate(HealthSnapshot facts) {
     Optional<Condition> search =
         facts
             .search()
@@ -43,14 +43,14 @@ final class PeerRules {
             // peers.
             withoutQuorum(facts)
                 .or(() -> unlinked(facts))
-                .filter(any -> facts.seat().map(Facts.Seat::heldHere).orElse(true)),
+                .filter(any -> facts.seat().map(HealthSnapshot.Seat::heldHere).orElse(true)),
             sentries(facts),
             slow(facts),
             exhausted(facts))
         .flatMap(Optional::stream);
   }
 
-  private static Optional<Condition> joining(Facts facts) {
+  private static Optional<Condition> joining(HealthSnapshot facts) {
     return facts
         .joining()
         .dispute()
@@ -77,7 +77,7 @@ final class PeerRules {
                                 .naming(facts.joining().unattested())));
   }
 
-  private static String absent(Facts facts) {
+  private static String absent(HealthSnapshot facts) {
     List<PublicKey> governors = facts.joining().unattested();
     return governors.isEmpty()
         ? ""
@@ -87,7 +87,7 @@ final class PeerRules {
   /**
    * A governor accepts a genesis only with its signer's attestation, which has its own conditions.
    */
-  private static boolean awaitsSigner(Facts facts) {
+  private static boolean awaitsSigner(HealthSnapshot facts) {
     return facts
         .machine()
         .signer()
@@ -96,7 +96,7 @@ final class PeerRules {
   }
 
   /** Until the first block, the founders are still starting, and other conditions name them. */
-  private static Optional<Condition> unattested(Facts facts) {
+  private static Optional<Condition> unattested(HealthSnapshot facts) {
     return facts
         .upgrades()
         .unattested()
@@ -116,7 +116,7 @@ final class PeerRules {
                     .naming(few.founders()));
   }
 
-  private static Optional<Condition> contested(Facts facts) {
+  private static Optional<Condition> contested(HealthSnapshot facts) {
     return facts
         .joining()
         .contested()
@@ -129,12 +129,12 @@ final class PeerRules {
                         + why.message()));
   }
 
-  private static Condition ofNode(Facts facts, ConditionCode code, String sentence) {
+  private static Condition ofNode(HealthSnapshot facts, ConditionCode code, String sentence) {
     return Condition.of(code, Condition.NODE, facts.nowMillis(), sentence);
   }
 
   /** Returns the committees from which this node expects the next blocks of its current chains. */
-  private static Stream<Committee> awaited(Facts facts) {
+  private static Stream<Committee> awaited(HealthSnapshot facts) {
     return facts.chains().stream().filter(PeerRules::isAwaited).map(Chain::committee);
   }
 
@@ -143,7 +143,7 @@ final class PeerRules {
   }
 
   /** After a rotation, Delta names the validator by its previous key for a while. */
-  private static boolean isSoleMember(Facts facts, Chain chain) {
+  private static boolean isSoleMember(HealthSnapshot facts, Chain chain) {
     return chain.committee().size() == 1
         && (chain.signing().isPresent()
             || facts.self().filter(chain.committee()::contains).isPresent());
@@ -153,8 +153,8 @@ final class PeerRules {
    * One peer is enough to follow a chain. A peer of another network counts only if there is no
    * other, because validators that part in an upgrade keep each other's addresses.
    */
-  private static Optional<Condition> alone(Facts facts) {
-    Facts.Peers peers = facts.peers();
+  private static Optional<Condition> alone(HealthSnapshot facts) {
+    HealthSnapshot.Peers peers = facts.peers();
     boolean needsPeer =
         facts.search().isPresent()
             || facts.chains().stream()
@@ -171,7 +171,7 @@ final class PeerRules {
     return Optional.of(found.with("configured", peers.configured()));
   }
 
-  private static String unreached(Facts.Peers peers) {
+  private static String unreached(HealthSnapshot.Peers peers) {
     return peers.configured() == 0
         ? "this node has no peer, and none is configured"
         : "this node has no peer: it reaches none of the "
@@ -179,7 +179,7 @@ final class PeerRules {
             + " that are configured, and its log says why";
   }
 
-  private static String foreign(Facts facts) {
+  private static String foreign(HealthSnapshot facts) {
     List<String> foreign = facts.peers().foreign();
     return lenientFormat(
         "this %s node has no peer: %s of its %s configured peers refused it, and claim to run %s%s",
@@ -194,7 +194,7 @@ final class PeerRules {
             : "");
   }
 
-  private static Condition search(Facts facts, Facts.Search search) {
+  private static Condition search(HealthSnapshot facts, HealthSnapshot.Search search) {
     Pins pins = search.pins();
     String pinned =
         lenientFormat(
@@ -227,7 +227,7 @@ final class PeerRules {
         .with("pinned", pins.governors().size());
   }
 
-  private static Optional<Condition> withoutQuorum(Facts facts) {
+  private static Optional<Condition> withoutQuorum(HealthSnapshot facts) {
     return facts
         .self()
         .flatMap(
@@ -239,7 +239,7 @@ final class PeerRules {
   }
 
   private static Optional<Condition> withoutQuorum(
-      Facts facts, PublicKey self, Committee committee) {
+      HealthSnapshot facts, PublicKey self, Committee committee) {
     List<PublicKey> absent =
         committee.keys().stream()
             .filter(key -> !key.equals(self) && !facts.peers().validators().contains(key))
@@ -261,7 +261,7 @@ final class PeerRules {
   }
 
   /** Only a member needs a connection to every other member. */
-  private static Optional<Condition> unlinked(Facts facts) {
+  private static Optional<Condition> unlinked(HealthSnapshot facts) {
     List<PublicKey> others =
         facts
             .self()
@@ -296,7 +296,7 @@ final class PeerRules {
                 .naming(Stream.concat(unreached.stream(), indirect.stream()).toList()));
   }
 
-  private static Optional<Condition> slow(Facts facts) {
+  private static Optional<Condition> slow(HealthSnapshot facts) {
     return Optional.of(facts.peers().slow())
         .filter(links -> !links.isEmpty())
         .map(
@@ -314,7 +314,7 @@ final class PeerRules {
                             .toList()));
   }
 
-  private static String describe(Facts facts, Facts.SlowLink link) {
+  private static String describe(HealthSnapshot facts, HealthSnapshot.SlowLink link) {
     return (link.members().isEmpty()
             ? "node " + link.node().brief()
             : ConditionRules.addresses(facts, link.members().subList(0, 1)))
@@ -324,7 +324,7 @@ final class PeerRules {
             : "");
   }
 
-  private static Optional<Condition> exhausted(Facts facts) {
+  private static Optional<Condition> exhausted(HealthSnapshot facts) {
     return Optional.of(facts.peers().exhausted())
         .filter(keys -> !keys.isEmpty())
         .map(
@@ -338,8 +338,8 @@ final class PeerRules {
                     .naming(keys));
   }
 
-  private static Optional<Condition> sentries(Facts facts) {
-    Facts.Sentries own = facts.peers().sentries();
+  private static Optional<Condition> sentries(HealthSnapshot facts) {
+    HealthSnapshot.Sentries own = facts.peers().sentries();
     String sentence =
         Stream.concat(
                 own.absent().stream().map(key -> "sentry " + key.brief() + " is not connected"),

@@ -19,14 +19,14 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.health.Facts.Proposal;
+import org.alphadelta.health.HealthSnapshot.Proposal;
 
 /** The conditions of open proposals and of upgrades. */
 final class UpgradeRules {
   private UpgradeRules() {}
 
-  static Stream<Condition> evaluate(Facts facts) {
-    Facts.Upgrades now = facts.upgrades();
+  static Stream<Condition> evaluate(HealthSnapshot facts) {
+    HealthSnapshot.Upgrades now = facts.upgrades();
     List<Condition> found = new ArrayList<>();
     for (Proposal proposal : now.open()) {
       found.add(open(facts, proposal));
@@ -70,9 +70,9 @@ final class UpgradeRules {
   }
 
   /** Each step is a subject of its own, so the condition's delay starts again after progress. */
-  private static Optional<Condition> stalled(Facts facts, Facts.Pending step) {
-    Optional<Facts.Unattested> few =
-        facts.upgrades().unattested().filter(any -> step == Facts.Pending.CERTIFICATE);
+  private static Optional<Condition> stalled(HealthSnapshot facts, HealthSnapshot.Pending step) {
+    Optional<HealthSnapshot.Unattested> few =
+        facts.upgrades().unattested().filter(any -> step == HealthSnapshot.Pending.CERTIFICATE);
     Optional<String> missing =
         switch (step) {
           case CERTIFICATE ->
@@ -94,12 +94,12 @@ final class UpgradeRules {
                     step.label(),
                     facts.nowMillis(),
                     "the approved upgrade waits for " + what)
-                .naming(few.map(Facts.Unattested::founders).orElse(List.of())));
+                .naming(few.map(HealthSnapshot.Unattested::founders).orElse(List.of())));
   }
 
   /** Says what keeps a target chain from making blocks. Empty while it or its accounts advance. */
-  private static Optional<String> blocks(Facts facts, ChainKind kind) {
-    Optional<Facts.Chain> open =
+  private static Optional<String> blocks(HealthSnapshot facts, ChainKind kind) {
+    Optional<HealthSnapshot.Chain> open =
         facts.chains().stream().filter(chain -> chain.name().startsWith(kind.label())).findFirst();
     if (open.isPresent()) {
       return open.filter(chain -> chain.liveness().stalled())
@@ -113,7 +113,7 @@ final class UpgradeRules {
             .map(chain -> "inherited accounts: " + chain.sentence());
   }
 
-  private static String absent(Facts facts, Liveness liveness) {
+  private static String absent(HealthSnapshot facts, Liveness liveness) {
     List<PublicKey> keys = new ArrayList<>(liveness.notVoting());
     liveness.missing().forEach(one -> keys.add(one.validator()));
     return keys.isEmpty()
@@ -121,13 +121,13 @@ final class UpgradeRules {
         : ", which lacks the votes of " + ConditionRules.addresses(facts, keys);
   }
 
-  private static String attestations(Facts facts, Facts.Unattested few) {
+  private static String attestations(HealthSnapshot facts, HealthSnapshot.Unattested few) {
     return lenientFormat(
         "the genesis attestations of %s more of the founders %s, which its certificate needs",
         few.needed(), ConditionRules.addresses(facts, few.founders()));
   }
 
-  private static Condition leftBehind(Facts facts, ProposalTerms terms) {
+  private static Condition leftBehind(HealthSnapshot facts, ProposalTerms terms) {
     String sentence =
         lenientFormat(
             "the network moved to %s g%s at height %s; this validator did not vote Yes and has stayed on the source chains, but the new committee of %s includes it and lacks its votes",
@@ -139,14 +139,14 @@ final class UpgradeRules {
         .with("activation_height", terms.activationHeight());
   }
 
-  private static Condition awaited(Facts facts, AwaitedAccounts chain) {
+  private static Condition awaited(HealthSnapshot facts, AwaitedAccounts chain) {
     return Condition.of(
             ConditionCode.INHERITANCE_AWAITED, chain.name(), facts.nowMillis(), chain.sentence())
         .with("activation_height", chain.activationHeight())
         .with("source_height", chain.sourceHeight());
   }
 
-  private static Condition open(Facts facts, Proposal proposal) {
+  private static Condition open(HealthSnapshot facts, Proposal proposal) {
     long blocksLeft = Math.max(0, proposal.votingEndsHeight() - facts.upgrades().height());
     boolean needed = proposal.awaitsVote() && proposal.canStillPass() && blocksLeft > 0;
     String voting =
@@ -170,7 +170,7 @@ final class UpgradeRules {
         .with("drops_balances", proposal.dropsBalances() ? 1 : 0);
   }
 
-  private static Condition divergent(Facts facts, Proposal proposal) {
+  private static Condition divergent(HealthSnapshot facts, Proposal proposal) {
     String sentence =
         lenientFormat(
             "%s computed a different genesis for proposal %s, which does not count as ready",
@@ -179,7 +179,7 @@ final class UpgradeRules {
         .naming(proposal.divergent());
   }
 
-  private static List<Condition> scheduled(Facts facts, long activation) {
+  private static List<Condition> scheduled(HealthSnapshot facts, long activation) {
     long blocksLeft = activation - facts.upgrades().height();
     String when = lenientFormat("at height %s, in %s blocks", activation, blocksLeft);
     Condition scheduled =
@@ -192,7 +192,7 @@ final class UpgradeRules {
         : List.of(scheduled);
   }
 
-  private static Condition ofNode(Facts facts, ConditionCode code, String sentence) {
+  private static Condition ofNode(HealthSnapshot facts, ConditionCode code, String sentence) {
     return Condition.of(code, Condition.NODE, facts.nowMillis(), sentence);
   }
 }

@@ -10,7 +10,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.genesis.Standing;
+import org.alphadelta.genesis.PairStatus;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.store.chain.ChainDirectory;
@@ -52,14 +52,14 @@ public record LeftChains(Disk disk, HomeLayout home) {
         .toList();
   }
 
-  public Standing standing(Stored pair) {
-    return Standing.of(pair.id(), new ChainPointer(disk, home).read());
+  public PairStatus status(Stored pair) {
+    return PairStatus.of(pair.id(), new ChainPointer(disk, home).read());
   }
 
   /** Returns the block stores of the chains that the node has left, whether or not they exist. */
   private List<Path> leftStores() {
     return all().stream()
-        .filter(pair -> standing(pair) == Standing.LEFT)
+        .filter(pair -> status(pair) == PairStatus.LEFT)
         .flatMap(
             pair -> Stream.of(ChainKind.values()).map(kind -> pair.place().blocks(pair.id(), kind)))
         .toList();
@@ -92,7 +92,7 @@ public record LeftChains(Disk disk, HomeLayout home) {
    * @param unclosed the Alpha genesis hashes of the pairs that this validator is still leaving
    */
   public Optional<String> obstacle(Stored pair, Set<Hash> unclosed) {
-    return switch (standing(pair)) {
+    return switch (status(pair)) {
       case CURRENT -> Optional.of("the node runs these chains");
       case AWAITED -> Optional.of("the node has yet to move to these chains");
       case LEFT -> directory(pair).isDropped() ? Optional.empty() : need(pair, unclosed);

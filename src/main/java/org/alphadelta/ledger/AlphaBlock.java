@@ -2,7 +2,7 @@ package org.alphadelta.ledger;
 
 import java.util.Optional;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.Committee;
 
 /**
@@ -10,7 +10,7 @@ import org.alphadelta.core.chain.Committee;
  * height, and the upgrade approved in it, if any. Height 0 is Alpha's genesis.
  */
 public record AlphaBlock(long height, Hash hash, Committee nextCommittee, Optional<Hash> upgrade) {
-  public Anchor anchor() {
-    return new Anchor(height, hash);
+  public BlockId anchor() {
+    return new BlockId(height, hash);
   }
 }

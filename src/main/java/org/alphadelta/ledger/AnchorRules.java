@@ -2,7 +2,7 @@ package org.alphadelta.ledger;
 
 import java.util.Optional;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.Header;
 
 /**
@@ -29,8 +29,8 @@ final class AnchorRules {
   }
 
   static Outcome check(ChainHead head, Header header, AlphaView alpha) {
-    Anchor anchor = header.anchor().orElseThrow();
-    Anchor parent = head.anchor().orElseThrow();
+    BlockId anchor = header.anchor().orElseThrow();
+    BlockId parent = head.anchor().orElseThrow();
     if (anchor.height() < parent.height()) {
       return new Outcome.Breaks(LedgerRejections.anchorFalls(anchor.height(), parent.height()));
     }
@@ -57,7 +57,7 @@ final class AnchorRules {
    * height.
    */
   static Optional<AlphaBlock> choose(ChainHead head, AlphaView alpha) {
-    Anchor parent = head.anchor().orElseThrow();
+    BlockId parent = head.anchor().orElseThrow();
     long newest = alpha.newest().height();
     long height = Math.min(newest, cap(parent, alpha));
     long least =
@@ -65,7 +65,7 @@ final class AnchorRules {
     return height < least ? Optional.empty() : alpha.at(height);
   }
 
-  private static long cap(Anchor parent, AlphaView alpha) {
+  private static long cap(BlockId parent, AlphaView alpha) {
     return alpha.nextChangeAfter(parent.height()).orElse(Long.MAX_VALUE);
   }
 }

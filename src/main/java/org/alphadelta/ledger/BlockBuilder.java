@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
 
@@ -46,7 +46,7 @@ public final class BlockBuilder {
       PublicKey proposer,
       long nowMillis,
       Selection selection,
-      Optional<Anchor> anchor) {
+      Optional<BlockId> anchor) {
     Executed executed = selection.executed();
     return new Header(
         head.chain(),

@@ -10,7 +10,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Sha256;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Header;
 
@@ -36,14 +36,14 @@ public record BlockPin(long height, Hash hash, Hash history, Optional<Hash> spli
 
   public static BlockPin of(History known, long height, Hash hash) {
     Stream<Hash> changes =
-        known.changes().stream().filter(block -> block.height() <= height).map(Anchor::hash);
+        known.changes().stream().filter(block -> block.height() <= height).map(BlockId::hash);
     List<Bytes> parts =
         Stream.concat(Stream.of(known.chain().genesis()), changes).map(Hash::bytes).toList();
     return new BlockPin(
         height,
         hash,
         Sha256.tagged("adn/committee-history", Bytes.join(parts)),
-        known.split().filter(block -> block.height() <= height).map(Anchor::hash));
+        known.split().filter(block -> block.height() <= height).map(BlockId::hash));
   }
 
   /**

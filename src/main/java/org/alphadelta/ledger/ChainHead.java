@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -39,7 +39,7 @@ public record ChainHead(
     long timeMillis,
     ChainState state,
     CommitteeHistory committees,
-    Optional<Anchor> anchor,
+    Optional<BlockId> anchor,
     OptionalLong split,
     BlockTree ancestors) {
   public static ChainHead genesis(ChainOrigin origin) {

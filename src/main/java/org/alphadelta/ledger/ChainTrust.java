@@ -14,7 +14,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.AncestorProof;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.CommitteeHistory;
@@ -110,8 +110,8 @@ public final class ChainTrust {
 
   /** Returns the history of the followed changes. The caller must have verified {@code split}. */
   public History history(Optional<SplitProof> split) {
-    List<Anchor> blocks = new ArrayList<>();
-    changes.forEach((height, hash) -> blocks.add(new Anchor(height, hash)));
+    List<BlockId> blocks = new ArrayList<>();
+    changes.forEach((height, hash) -> blocks.add(new BlockId(height, hash)));
     History followed = new History(chain, blocks, Optional.empty());
     return split.map(SplitProof::header).map(followed::with).orElse(followed);
   }
@@ -355,7 +355,7 @@ public final class ChainTrust {
   }
 
   private static long anchorHeight(Header header) {
-    return header.anchor().map(Anchor::height).orElse(0L);
+    return header.anchor().map(BlockId::height).orElse(0L);
   }
 
   private Optional<Rejection> checkCertified(

@@ -7,7 +7,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.CastBallot;
 import org.alphadelta.governance.ChangeProposal;
-import org.alphadelta.governance.Closure;
+import org.alphadelta.governance.ClosedAt;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.Readiness;
@@ -20,7 +20,7 @@ final class GovernanceReader {
   private final SortedMap<Hash, Proposal> proposals = new TreeMap<>();
   private final SortedMap<VoteKey, CastBallot> votes = new TreeMap<>();
   private final SortedMap<VoteKey, Readiness> readiness = new TreeMap<>();
-  private final SortedMap<Hash, Closure> closures = new TreeMap<>();
+  private final SortedMap<Hash, ClosedAt> closures = new TreeMap<>();
   private ValidatorChanges changes = ValidatorChanges.EMPTY;
 
   GovernanceReader(NetworkId network) {
@@ -42,7 +42,7 @@ final class GovernanceReader {
       case Mappings.READINESS ->
           readiness.put(Mappings.voteKey(network, key), Readiness.CODEC.decode(value).orThrow());
       case Mappings.CLOSURES ->
-          closures.put(Hash.ofHex(key), Closure.CODEC.decode(value).orThrow());
+          closures.put(Hash.ofHex(key), ClosedAt.CODEC.decode(value).orThrow());
       case Mappings.CHANGES -> changes = changes.with(ChangeProposal.CODEC.decode(value).orThrow());
       default ->
           throw new IllegalArgumentException(

@@ -2,7 +2,7 @@ package org.alphadelta.ledger;
 
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.governance.Closing;
+import org.alphadelta.governance.ClosedProposal;
 import org.alphadelta.governance.GovernanceSnapshot;
 import org.alphadelta.governance.GovernanceState;
 import org.pcollections.TreePMap;
@@ -26,7 +26,7 @@ public final class GovernanceSnapshots {
    */
   public GovernanceSnapshot at(ChainHead head, BlockStore store) {
     GovernanceState state = head.state().governance();
-    for (Closing closed : state.closedSince(last)) {
+    for (ClosedProposal closed : state.closedSince(last)) {
       long height = closed.height();
       if (!closing.containsKey(height)) {
         store.hash(height).ifPresent(hash -> closing = closing.plus(height, hash));

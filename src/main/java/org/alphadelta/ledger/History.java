@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Canonical;
@@ -26,8 +26,8 @@ import org.alphadelta.governance.HistoryBudget;
 @Encoded(maxBytes = History.MAX_BYTES)
 public record History(
     @Field(1) ChainId chain,
-    @Field(value = 2, max = MAX_CHANGES) List<Anchor> changes,
-    @Field(3) Optional<Anchor> split)
+    @Field(value = 2, max = MAX_CHANGES) List<BlockId> changes,
+    @Field(3) Optional<BlockId> split)
     implements Canonical {
   /** The most changes that a verifier follows. */
   public static final int MAX_CHANGES = HistoryBudget.MAX_MAINNET_CHANGES;
@@ -47,8 +47,8 @@ public record History(
   public static History of(ChainId chain, List<CommitteeChange> changes, Optional<Header> split) {
     return new History(
         chain,
-        changes.stream().map(CommitteeChange::header).map(Anchor::of).toList(),
-        split.map(Anchor::of));
+        changes.stream().map(CommitteeChange::header).map(BlockId::of).toList(),
+        split.map(BlockId::of));
   }
 
   public static History of(ChainId chain, BlockStore store) {
@@ -60,14 +60,14 @@ public record History(
     if (!header.endsEpoch() || header.epoch() != changes.size() || split.isPresent()) {
       return this;
     }
-    Anchor block = Anchor.of(header);
+    BlockId block = BlockId.of(header);
     return header.upgrade().isPresent()
         ? new History(chain, changes, Optional.of(block))
         : new History(chain, Stream.concat(changes.stream(), Stream.of(block)).toList(), split);
   }
 
   /** Returns the changes and then the split. */
-  public Stream<Anchor> blocks() {
+  public Stream<BlockId> blocks() {
     return Stream.concat(changes.stream(), split.stream());
   }
 
@@ -102,7 +102,7 @@ public record History(
     if (!chain.equals(other.chain)) {
       return "the genesis " + chain.genesis().brief();
     }
-    Set<Anchor> shared = other.blocks().collect(Collectors.toSet());
+    Set<BlockId> shared = other.blocks().collect(Collectors.toSet());
     return blocks()
         .filter(block -> !shared.contains(block))
         .findFirst()
@@ -110,7 +110,7 @@ public record History(
         .orElse("fewer changes");
   }
 
-  private String describe(Anchor block) {
+  private String describe(BlockId block) {
     return lenientFormat(
         "%s in block %s (%s)",
         split.equals(Optional.of(block)) ? "an upgrade" : "a validator change",

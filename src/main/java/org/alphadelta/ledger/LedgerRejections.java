@@ -5,7 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 
 /**
@@ -200,7 +200,7 @@ public final class LedgerRejections {
         "anchor-falls", "anchor height " + anchor, "at least the parent's anchor height " + parent);
   }
 
-  static Rejection anchorUnknown(Anchor anchor, Hash executed) {
+  static Rejection anchorUnknown(BlockId anchor, Hash executed) {
     return Rejection.of(
         "anchor-unknown",
         "alpha block " + anchor.height() + " with hash " + anchor.hash(),

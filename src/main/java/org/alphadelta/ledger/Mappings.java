@@ -48,7 +48,7 @@ public final class Mappings {
 
   /**
    * The name of the state table that maps a proposal id to its {@link
-   * org.alphadelta.governance.Closure}, the record of how the proposal ended.
+   * org.alphadelta.governance.ClosedAt}, the record of how the proposal ended.
    */
   public static final String CLOSURES = "upgrade_closures";
 

@@ -6,7 +6,7 @@ import com.google.common.math.LongMath;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Encoded;
@@ -136,5 +136,5 @@ public sealed interface Payload extends Canonical {
   }
 
   /** Shows that the node of a change's incoming key, the sender, has seen a recent Alpha block. */
-  record ConfirmSync(@Field(1) Hash change, @Field(2) Anchor block) implements Payload {}
+  record ConfirmSync(@Field(1) Hash change, @Field(2) BlockId block) implements Payload {}
 }

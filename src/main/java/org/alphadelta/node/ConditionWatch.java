@@ -17,7 +17,7 @@ import org.alphadelta.health.ConditionTracker.Change;
 import org.alphadelta.health.ConditionTracker.Changed;
 import org.alphadelta.health.ConditionTracker.Ended;
 import org.alphadelta.health.ConditionTracker.Started;
-import org.alphadelta.health.Facts;
+import org.alphadelta.health.HealthSnapshot;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.log.LogLine;
@@ -66,7 +66,7 @@ final class ConditionWatch {
   }
 
   /** Evaluates the facts, and returns the active conditions. */
-  List<Condition> update(Facts facts, ValidatorNames names) {
+  List<Condition> update(HealthSnapshot facts, ValidatorNames names) {
     List<NodeEvent> events = new ArrayList<>();
     for (Change change : tracker.update(facts, clock.millis())) {
       log(change, names);
@@ -83,7 +83,8 @@ final class ConditionWatch {
     machine.add(events, hasRoom && facts.machine().hang().isEmpty());
     validator.ifPresent(
         shared ->
-            shared.add(events, hasRoom && facts.seat().flatMap(Facts.Seat::trouble).isEmpty()));
+            shared.add(
+                events, hasRoom && facts.seat().flatMap(HealthSnapshot.Seat::trouble).isEmpty()));
     List<Condition> active = tracker.active();
     feed.evaluated(active, facts.nowMillis());
     return active;

@@ -26,7 +26,7 @@ import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.Tally;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.health.CatchUpMeter;
-import org.alphadelta.health.Facts;
+import org.alphadelta.health.HealthSnapshot;
 import org.alphadelta.health.MachineGauges;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.p2p.PeerConnection;
@@ -34,13 +34,16 @@ import org.alphadelta.p2p.mesh.Peers;
 import org.alphadelta.p2p.tunnel.Neighbor;
 import org.alphadelta.signer.SignerChannels;
 
-/** Extracts the {@link Facts} for the conditions from the actors' notifications and the machine. */
+/**
+ * Extracts the {@link HealthSnapshot} for the conditions from the actors' notifications and the
+ * machine.
+ */
 final class NodeFacts {
   private final NodeSetup setup;
   private final Map<ChainId, CatchUpMeter> meters = new HashMap<>();
   private Optional<ValidatorKeys> keys = Optional.empty();
-  private Facts.Usage heap = Facts.Usage.UNKNOWN;
-  private Facts.Usage descriptors = Facts.Usage.UNKNOWN;
+  private HealthSnapshot.Usage heap = HealthSnapshot.Usage.UNKNOWN;
+  private HealthSnapshot.Usage descriptors = HealthSnapshot.Usage.UNKNOWN;
 
   NodeFacts(NodeSetup setup) {
     this.setup = setup;
@@ -65,26 +68,26 @@ final class NodeFacts {
     return setup.firstTerm().journaling().clock().millis();
   }
 
-  Facts.Machine machine() {
-    Optional<Facts.Signer> signer =
+  HealthSnapshot.Machine machine() {
+    Optional<HealthSnapshot.Signer> signer =
         signer().orElse(null) instanceof RemoteSigner remote
             ? Optional.of(
-                new Facts.Signer(
+                new HealthSnapshot.Signer(
                     remote.isConnected(),
                     remote.awaitingApproval(),
                     SignerChannels.of(keys).flatMap(SignerChannels::refusal)))
             : Optional.empty();
-    return new Facts.Machine(
+    return new HealthSnapshot.Machine(
         setup.volumes().get(), heap, descriptors, signer, setup.watchdog().hang());
   }
 
-  Optional<Facts.Seat> seat() {
+  Optional<HealthSnapshot.Seat> seat() {
     return setup
         .seat()
         .get()
         .map(
             seat ->
-                new Facts.Seat(
+                new HealthSnapshot.Seat(
                     seat.holder().isPresent(),
                     seat.trouble(),
                     Optional.of(SeatStatus.ASYNCHRONOUS).filter(any -> seat.asynchronous()),
@@ -92,12 +95,12 @@ final class NodeFacts {
                     seat.obstacle()));
   }
 
-  Facts.Peers peers(Peers.Connections connections, Optional<GenesisPairId> current) {
+  HealthSnapshot.Peers peers(Peers.Connections connections, Optional<GenesisPairId> current) {
     List<PeerConnection> useful =
         connections.all().stream()
             .filter(peer -> current.isEmpty() || peer.pair().equals(current))
             .toList();
-    return new Facts.Peers(
+    return new HealthSnapshot.Peers(
         (int) useful.stream().map(PeerConnection::nodeKey).distinct().count(),
         useful.stream().flatMap(peer -> peer.keys().stream()).collect(Collectors.toSet()),
         setup.peers().peers().size(),
@@ -110,17 +113,17 @@ final class NodeFacts {
             .filter(peer -> peer.standing().roundTrip().isSlow())
             .map(
                 peer ->
-                    new Facts.SlowLink(
+                    new HealthSnapshot.SlowLink(
                         peer.nodeKey(),
                         peer.memberKeys(),
                         peer.relay().map(Neighbor::nodeKey),
                         peer.isUnclaimed()))
             .toList(),
-        isArchive() ? Facts.Sentries.FINE : sentries(connections.all()),
+        isArchive() ? HealthSnapshot.Sentries.FINE : sentries(connections.all()),
         connections.exhausted());
   }
 
-  private Facts.Sentries sentries(List<PeerConnection> connections) {
+  private HealthSnapshot.Sentries sentries(List<PeerConnection> connections) {
     List<PublicKey> absent = new ArrayList<>();
     List<PublicKey> unaware = new ArrayList<>();
     for (PublicKey sentry : new TreeSet<>(setup.peers().sentries().sentries())) {
@@ -132,12 +135,12 @@ final class NodeFacts {
         unaware.add(sentry);
       }
     }
-    return new Facts.Sentries(absent, unaware);
+    return new HealthSnapshot.Sentries(absent, unaware);
   }
 
-  Facts.Chain chain(ChainPair.Advanced chain) {
+  HealthSnapshot.Chain chain(ChainPair.Advanced chain) {
     Committee next = chain.view().head().committee();
-    return new Facts.Chain(
+    return new HealthSnapshot.Chain(
         chain.kind() + " g" + chain.pair().generation(),
         chain.view().height(),
         chain.round(),
@@ -163,9 +166,9 @@ final class NodeFacts {
         .orElse(0);
   }
 
-  private Facts.Signing signing(ChainPair.Advanced chain, PublicKey self) {
+  private HealthSnapshot.Signing signing(ChainPair.Advanced chain, PublicKey self) {
     long joined = chain.view().head().committees().joinedAfter(self);
-    return new Facts.Signing(
+    return new HealthSnapshot.Signing(
         chain.view().signedHeight(),
         Math.max(Math.max(chain.votedHeight(), joined), heightAtSigner(chain)),
         chain.withheldHeight(),
@@ -209,7 +212,7 @@ final class NodeFacts {
     }
   }
 
-  private Facts.CatchUp catchUp(ChainHead head, long lag) {
+  private HealthSnapshot.CatchUp catchUp(ChainHead head, long lag) {
     return meters
         .computeIfAbsent(head.chain(), first -> new CatchUpMeter())
         .take(setup.peers().ticks().millis(), head.height(), lag);
@@ -229,9 +232,9 @@ final class NodeFacts {
     return isArchive() ? chain.freshness().inArchive() : chain.freshness();
   }
 
-  Facts.Changes changes(ChainPair.Advanced alpha) {
+  HealthSnapshot.Changes changes(ChainPair.Advanced alpha) {
     ChainHead head = alpha.view().head();
-    return new Facts.Changes(
+    return new HealthSnapshot.Changes(
         head.height(),
         head.state().governance(),
         head.committee(),
@@ -240,13 +243,13 @@ final class NodeFacts {
         setup.environment().trust().get().followedUpgrades());
   }
 
-  List<Facts.Proposal> open(ChainHead alpha) {
+  List<HealthSnapshot.Proposal> open(ChainHead alpha) {
     return alpha.state().governance().open().stream().map(one -> proposal(alpha, one)).toList();
   }
 
-  private Facts.Proposal proposal(ChainHead alpha, Proposal proposal) {
+  private HealthSnapshot.Proposal proposal(ChainHead alpha, Proposal proposal) {
     GovernanceState state = alpha.state().governance();
-    return new Facts.Proposal(
+    return new HealthSnapshot.Proposal(
         proposal.id(),
         proposal.votingEndsHeight(),
         proposal.terms().activationHeight(),

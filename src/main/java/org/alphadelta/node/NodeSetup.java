@@ -10,7 +10,7 @@ import org.alphadelta.chain.ChainSettings;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.genesis.FollowRule;
-import org.alphadelta.health.Facts;
+import org.alphadelta.health.HealthSnapshot;
 import org.alphadelta.p2p.PeerSettings;
 import org.alphadelta.runtime.NodeEnvironment;
 import org.alphadelta.runtime.Stop;
@@ -38,7 +38,7 @@ public record NodeSetup(
     String version,
     NodeStart start,
     Supplier<Optional<SeatStatus>> seat,
-    Supplier<List<Facts.Volume>> volumes,
+    Supplier<List<HealthSnapshot.Volume>> volumes,
     Watchdog watchdog,
     AtomicReference<ValidatorNames> names,
     Consumer<NetworkId> runs,

@@ -15,7 +15,7 @@ import org.alphadelta.chain.ChainPair;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.genesis.Standing;
+import org.alphadelta.genesis.PairStatus;
 import org.alphadelta.journal.NodeEvent;
 
 /**
@@ -65,7 +65,7 @@ final class OpenPairs {
 
   /** Returns whether this node has begun to leave a pair. */
   boolean hasLeft(GenesisPairId id) {
-    return isRetired(id) || Standing.of(id, current) == Standing.LEFT;
+    return isRetired(id) || PairStatus.of(id, current) == PairStatus.LEFT;
   }
 
   boolean isRetired(GenesisPairId id) {
@@ -95,7 +95,7 @@ final class OpenPairs {
   /** Returns the current pair and the earlier ones, the newest first. */
   List<GenesisPairId> line() {
     return pairs.keySet().stream()
-        .filter(id -> Standing.of(id, current) != Standing.AWAITED)
+        .filter(id -> PairStatus.of(id, current) != PairStatus.AWAITED)
         .sorted(GenesisPairId.BY_SUCCESSION.reversed())
         .toList();
   }

@@ -14,10 +14,10 @@ import org.alphadelta.chain.PairLinks;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.FollowPolicy;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.PairStatus;
 import org.alphadelta.genesis.SignedAttestation;
-import org.alphadelta.genesis.Standing;
-import org.alphadelta.genesis.Standings;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.p2p.mesh.Peers;
 import org.alphadelta.runtime.NodeEnvironment;
@@ -104,7 +104,7 @@ final class PairLauncher {
       children.fetcher().tell(new GenesisFetcher.FindState(pair));
       return;
     }
-    if (standings().of(pair.id()) != Standing.LEFT) {
+    if (followPolicy().of(pair.id()) != PairStatus.LEFT) {
       run(pair.id());
     }
     open(pair, attestations, false);
@@ -247,7 +247,7 @@ final class PairLauncher {
         node.spawn(
             ChainPair.create(
                 pair,
-                standings(),
+                followPolicy(),
                 new ChainEnvironment(environment, setup.chains()),
                 new PairLinks(
                     node.messageAdapter(ChainPair.Notification.class, Node.FromPair::new),
@@ -263,13 +263,13 @@ final class PairLauncher {
     migrators.opened(pair);
   }
 
-  private Standings standings() {
-    return environment.standings(setup.follow(), pairs.current());
+  private FollowPolicy followPolicy() {
+    return environment.followPolicy(setup.follow(), pairs.current());
   }
 
   private void run(GenesisPairId id) {
     pairs.run(id);
-    pairs.all().forEach(pair -> pair.tell(new ChainPair.Moved(standings())));
+    pairs.all().forEach(pair -> pair.tell(new ChainPair.Moved(followPolicy())));
     setup.runs().accept(id.network());
     children.peers().tell(new Peers.Run(id));
   }

@@ -28,13 +28,13 @@ import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.DoubleAttestations;
+import org.alphadelta.genesis.PairStatus;
 import org.alphadelta.genesis.Pins;
-import org.alphadelta.genesis.Standing;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Approval;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.health.AwaitedAccounts;
-import org.alphadelta.health.Facts;
+import org.alphadelta.health.HealthSnapshot;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.node.NodePort.Offence;
@@ -264,18 +264,19 @@ final class StatusBoard {
     facts.measure();
   }
 
-  Facts facts(Optional<GenesisPairId> current) {
+  HealthSnapshot facts(Optional<GenesisPairId> current) {
     Pins pins = setup.environment().pins();
-    return new Facts(
+    return new HealthSnapshot(
         facts.nowMillis(),
         current.map(GenesisPairId::network).orElse(pins.network()),
         facts.self(alpha(current)),
         current.isEmpty() && searching
-            ? Optional.of(new Facts.Search(sought, genesis.have(), genesis.sentence(), unpinned))
+            ? Optional.of(
+                new HealthSnapshot.Search(sought, genesis.have(), genesis.sentence(), unpinned))
             : Optional.empty(),
         joining(current),
         chains.values().stream()
-            .filter(chain -> Standing.of(chain.pair(), current) == Standing.CURRENT)
+            .filter(chain -> PairStatus.of(chain.pair(), current) == PairStatus.CURRENT)
             .map(facts::chain)
             .toList(),
         facts.peers(connections, current),
@@ -295,24 +296,24 @@ final class StatusBoard {
     contested = Optional.of(difference);
   }
 
-  private Facts.Joining joining(Optional<GenesisPairId> current) {
+  private HealthSnapshot.Joining joining(Optional<GenesisPairId> current) {
     Optional<String> ofGenesis =
         phase == NodePhase.FETCHING
             ? Optional.of("a peer that serves the attested genesis")
             : current.map(
                 pair -> "attestations of the genesis after the upgrade: " + genesis.sentence());
-    return new Facts.Joining(
+    return new HealthSnapshot.Joining(
         missing.or(() -> ofGenesis.filter(any -> searching)),
         setup.environment().trust().get().dispute(),
         contested,
         searching && missing.isEmpty() ? unattested : List.of());
   }
 
-  private Facts.Upgrades upgrades(
+  private HealthSnapshot.Upgrades upgrades(
       Optional<UpgradeAnnouncements> announced, Optional<GenesisPairId> current) {
     List<String> obstacles = new ArrayList<>(aboutProposals);
     current.map(foreseen::get).ifPresent(obstacles::addAll);
-    return new Facts.Upgrades(
+    return new HealthSnapshot.Upgrades(
         alpha(current).map(ChainHead::height).orElse(0L),
         alpha(current).map(facts::open).orElse(List.of()),
         announced.flatMap(UpgradeAnnouncements::activation),
@@ -341,7 +342,7 @@ final class StatusBoard {
         .flatMap(self -> alpha.flatMap(head -> UpgradeFacts.missed(head, proven, self)));
   }
 
-  private Optional<Facts.Pending> approved(Optional<GenesisPairId> current) {
+  private Optional<HealthSnapshot.Pending> approved(Optional<GenesisPairId> current) {
     return alpha(current)
         .filter(head -> head.split().isPresent())
         .flatMap(head -> current.map(served::get))
@@ -381,7 +382,8 @@ final class StatusBoard {
         offences().size(),
         offences().stream().map(Offence::offender).distinct().sorted().toList(),
         divergent(current),
-        setup.volumes().get().stream().mapToLong(Facts.Volume::freeMib).min().orElse(0) << 20,
+        setup.volumes().get().stream().mapToLong(HealthSnapshot.Volume::freeMib).min().orElse(0)
+            << 20,
         conditions,
         setup.seat().get());
   }

@@ -8,17 +8,17 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Progression;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.health.Facts;
+import org.alphadelta.health.HealthSnapshot;
 import org.alphadelta.ledger.ChainHead;
 
 /** Finds out what an upgrade of the current chains lacks, for the node's conditions. */
 final class UpgradeFacts {
   private UpgradeFacts() {}
 
-  static Optional<Facts.Unattested> unattested(ServedGenesis source) {
+  static Optional<HealthSnapshot.Unattested> unattested(ServedGenesis source) {
     long needed = source.attestationsNeeded();
     return needed > 0
-        ? Optional.of(new Facts.Unattested(needed, source.unattested()))
+        ? Optional.of(new HealthSnapshot.Unattested(needed, source.unattested()))
         : Optional.empty();
   }
 
@@ -28,25 +28,27 @@ final class UpgradeFacts {
    *
    * @param moves whether this node searches for the target genesis
    */
-  static Optional<Facts.Pending> approved(ServedGenesis source, boolean moves) {
+  static Optional<HealthSnapshot.Pending> approved(ServedGenesis source, boolean moves) {
     if (source.certificates().stream()
         .noneMatch(one -> one.source().equals(source.pair().alpha().header()))) {
-      return Optional.of(Facts.Pending.CERTIFICATE);
+      return Optional.of(HealthSnapshot.Pending.CERTIFICATE);
     }
-    return moves ? Optional.of(Facts.Pending.GENESIS) : Optional.empty();
+    return moves ? Optional.of(HealthSnapshot.Pending.GENESIS) : Optional.empty();
   }
 
   /** Returns what an upgrade waits for that this validator is carrying out. */
-  static Optional<Facts.Pending> begun(NodeStatus.UpgradeProgress upgrade) {
+  static Optional<HealthSnapshot.Pending> begun(NodeStatus.UpgradeProgress upgrade) {
     boolean handover =
         upgrade.target().filter(pair -> Progression.isFinal(pair.network())).isPresent();
     return switch (upgrade.step()) {
       case ANNOUNCED, PREFLIGHTED, COMPLETED, HANDED_OVER -> Optional.empty();
-      case ACTIVATED -> Optional.of(Facts.Pending.GENESIS);
+      case ACTIVATED -> Optional.of(HealthSnapshot.Pending.GENESIS);
       case ALPHA_GENESIS_VERIFIED ->
-          Optional.of(handover ? Facts.Pending.HANDOVER : Facts.Pending.GENESIS);
-      case ALPHA_STARTED -> Optional.of(handover ? Facts.Pending.HANDOVER : Facts.Pending.ALPHA);
-      case ALPHA_STABLE, DELTA_GENESIS_VERIFIED, DELTA_STARTED -> Optional.of(Facts.Pending.DELTA);
+          Optional.of(handover ? HealthSnapshot.Pending.HANDOVER : HealthSnapshot.Pending.GENESIS);
+      case ALPHA_STARTED ->
+          Optional.of(handover ? HealthSnapshot.Pending.HANDOVER : HealthSnapshot.Pending.ALPHA);
+      case ALPHA_STABLE, DELTA_GENESIS_VERIFIED, DELTA_STARTED ->
+          Optional.of(HealthSnapshot.Pending.DELTA);
     };
   }
 

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import org.alphadelta.core.TimeDebt;
+import org.alphadelta.core.TokenBucket;
 import org.alphadelta.wire.PeerClass;
 
 /**
@@ -39,10 +39,10 @@ public final class FairQueue<T> {
 
   private static final class ClassQueue<T> {
     private final Map<String, Deque<T>> peers = new LinkedHashMap<>();
-    private final TimeDebt debt;
+    private final TokenBucket bucket;
 
     ClassQueue(long nowNanos) {
-      this.debt = new TimeDebt(BURST_NANOS, nowNanos);
+      this.bucket = new TokenBucket(BURST_NANOS, nowNanos);
     }
   }
 
@@ -93,7 +93,7 @@ public final class FairQueue<T> {
   public Optional<Turn<T>> next(long nowNanos) {
     for (PeerClass from : ORDER) {
       ClassQueue<T> queue = queue(from);
-      if (!queue.peers.isEmpty() && queue.debt.owedNanos(nowNanos) <= 0) {
+      if (!queue.peers.isEmpty() && queue.bucket.owedNanos(nowNanos) <= 0) {
         return Optional.of(take(from, queue));
       }
     }
@@ -112,14 +112,14 @@ public final class FairQueue<T> {
 
   /** Charges {@code nanos} of CPU time to the budget of a peer class. */
   public void spent(PeerClass from, long nanos, long nowNanos) {
-    queue(from).debt.charge(nanos * 100 / percent(from), nowNanos);
+    queue(from).bucket.charge(nanos * 100 / percent(from), nowNanos);
   }
 
   /** Returns the time until {@link #next} will return work, or empty if nothing is queued. */
   public Optional<Long> pauseNanos(long nowNanos) {
     return queues.values().stream()
         .filter(queue -> !queue.peers.isEmpty())
-        .map(queue -> Math.max(0, queue.debt.owedNanos(nowNanos)))
+        .map(queue -> Math.max(0, queue.bucket.owedNanos(nowNanos)))
         .min(Long::compare);
   }
 

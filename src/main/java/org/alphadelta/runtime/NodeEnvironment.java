@@ -6,9 +6,9 @@ import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.genesis.FollowPolicy;
 import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.Pins;
-import org.alphadelta.genesis.Standings;
 import org.alphadelta.ipfs.Gateways;
 import org.alphadelta.metrics.NodeMetrics;
 import org.alphadelta.store.disk.Disk;
@@ -72,8 +72,8 @@ public record NodeEnvironment(
   }
 
   /** Returns which chains are this node's own once it has moved to {@code current}. */
-  public Standings standings(FollowRule rule, Optional<GenesisPairId> current) {
-    return new Standings(rule, keys, pins(), current);
+  public FollowPolicy followPolicy(FollowRule rule, Optional<GenesisPairId> current) {
+    return new FollowPolicy(rule, keys, pins(), current);
   }
 
   /** Like {@link ValidatorKeys#onChange}, also for a node without keys. */

@@ -14,7 +14,7 @@ import org.alphadelta.core.MerkleTree;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Address;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
@@ -199,7 +199,7 @@ final class SmallWorld {
     alpha.add(
         block(ChainKind.ALPHA, 2, List.of(ready, vote), List.of(1, 2, 3, 5), Optional.empty()));
     alpha.add(block(ChainKind.ALPHA, 3, List.of(transfer), List.of(1, 2, 3, 5), Optional.empty()));
-    Anchor anchor = new Anchor(3, alpha.get(2).block().hash());
+    BlockId anchor = new BlockId(3, alpha.get(2).block().hash());
     delta.add(block(ChainKind.DELTA, 1, List.of(), List.of(1, 2, 3, 4), Optional.of(anchor)));
   }
 
@@ -208,7 +208,7 @@ final class SmallWorld {
       long height,
       List<SignedTransaction> transactions,
       List<Integer> signers,
-      Optional<Anchor> anchor) {
+      Optional<BlockId> anchor) {
     List<CertifiedBlock> before = kind == ChainKind.ALPHA ? alpha : delta;
     Hash previous =
         before.isEmpty() ? pair.of(kind).hash() : before.get(before.size() - 1).block().hash();

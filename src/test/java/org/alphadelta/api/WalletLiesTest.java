@@ -30,7 +30,7 @@ import org.alphadelta.client.ProofCase;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.AncestorProof;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.crypto.KeyPair;
@@ -92,7 +92,7 @@ class WalletLiesTest {
     var proofs =
         Map.of(
             "split", real.canonical(),
-            "forged", Records.with(real, "ancestor", Anchor.of(rival)).canonical(),
+            "forged", Records.with(real, "ancestor", BlockId.of(rival)).canonical(),
             "paid",
                 TestChains.prove(
                         chains.alphaBlocks, paid.block().height(), paid.block().height() + 1)

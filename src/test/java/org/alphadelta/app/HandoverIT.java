@@ -52,8 +52,8 @@ import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.Postgres;
+import org.alphadelta.home.MainnetHandover;
 import org.alphadelta.home.StartCheck;
-import org.alphadelta.home.Takeover;
 import org.alphadelta.inspect.read.StoredAnchor;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.LinkChain;
@@ -262,24 +262,24 @@ class HandoverIT {
     Files.delete(layout.genesisCache());
     GenesisFiles.read(new FileDisk(), layout).restore(new FileDisk());
     assertThat(
-            new Takeover(new FileDisk(), layout, Ed25519.verifier())
+            new MainnetHandover(new FileDisk(), layout, Ed25519.verifier())
                 .cached()
                 .map(GenesisPairId::network))
         .contains(NetworkId.TESTNET);
   }
 
   @Test
-  void aTakeoverThatEndsEarlyIsFinishedByTheNextStart() throws IOException {
+  void aHandoverThatEndsEarlyIsFinishedByTheNextStart() throws IOException {
     finishesAfterEvery(3);
   }
 
   @Test
   @Tag("full")
-  void aTakeoverThatEndsAnywhereIsFinishedByTheNextStart() throws IOException {
+  void aHandoverThatEndsAnywhereIsFinishedByTheNextStart() throws IOException {
     finishesAfterEvery(1);
   }
 
-  /** Ends a takeover after every {@code nth} change of the disk. */
+  /** Ends a handover after every {@code nth} change of the disk. */
   private static void finishesAfterEvery(int nth) throws IOException {
     Path whole = copy("whole-" + nth);
     EndingDisk counted = new EndingDisk(Integer.MAX_VALUE);
@@ -302,7 +302,7 @@ class HandoverIT {
 
   @Test
   @Tag("full")
-  void mainnetInheritsItsAccountsWhereverTheTakeoverEnds() throws IOException {
+  void mainnetInheritsItsAccountsWhereverTheHandoverEnds() throws IOException {
     try (SoleValidator sole =
         SoleValidator.inheriting(directory.resolve("heir"), NetworkId.TESTNET)) {
       Adn.RunningNode old = sole.started(testnet(sole.home(), "heir-testnet"));
@@ -319,7 +319,7 @@ class HandoverIT {
         } catch (DiskFailure ended) {
           takeOver(new FileDisk(), home.root(), key);
         }
-        GenesisPairId pair = Takeover.handedOver(new FileDisk(), home).orElseThrow();
+        GenesisPairId pair = MainnetHandover.handedOver(new FileDisk(), home).orElseThrow();
         assertThat(ChainKind.values())
             .as("ended after change " + last)
             .allMatch(kind -> new InheritedStores(new FileDisk(), home).isReady(pair, kind));
@@ -365,10 +365,10 @@ class HandoverIT {
     }
   }
 
-  /** Links make the takeover copy its files, as mount points do. */
+  /** Links make the handover copy its files, as mount points do. */
   @Test
   @Tag("full")
-  void aTakeoverThatCopiesAndEndsAnywhereIsFinishedByTheNextStart() throws IOException {
+  void aHandoverThatCopiesAndEndsAnywhereIsFinishedByTheNextStart() throws IOException {
     Path whole = linked("linked");
     EndingDisk counted = new EndingDisk(Integer.MAX_VALUE);
     takeOver(counted.disk, whole);
@@ -388,7 +388,7 @@ class HandoverIT {
   private static Path linked(String name) throws IOException {
     HomeLayout home = new HomeLayout(copy(name));
     GenesisPairId old =
-        new Takeover(new FileDisk(), home, Ed25519.verifier()).archived().orElseThrow();
+        new MainnetHandover(new FileDisk(), home, Ed25519.verifier()).archived().orElseThrow();
     TestVolumes.link(home.journal(), directory.resolve(name + "-journal"));
     TestVolumes.link(home.blocks(old, ChainKind.ALPHA), directory.resolve(name + "-blocks"));
     return home.root();
@@ -467,15 +467,15 @@ class HandoverIT {
     Path home = copy("unproven");
     HomeLayout layout = new HomeLayout(home);
     HomeTree before = HomeTree.of(home);
-    GenesisPairId pair = Takeover.handedOver(new FileDisk(), layout).orElseThrow();
-    Takeover takeover = new Takeover(new FileDisk(), layout, Ed25519.verifier());
+    GenesisPairId pair = MainnetHandover.handedOver(new FileDisk(), layout).orElseThrow();
+    MainnetHandover handover = new MainnetHandover(new FileDisk(), layout, Ed25519.verifier());
     Pins pins = pins(home);
     SortedSet<PublicKey> others = new TreeSet<>(pins.governors());
     others.add(KeyPair.generate(new SecureRandom()).publicKey());
 
     assertThatThrownBy(
             () ->
-                takeover.run(
+                handover.run(
                     new Pins(pins.network(), pins.generation(), others),
                     pair,
                     validator.map(ValidatorKeys::of),
@@ -504,9 +504,9 @@ class HandoverIT {
 
   private static void takeOver(Disk disk, Path home, Optional<KeyPair> key) {
     HomeLayout layout = new HomeLayout(home);
-    GenesisPairId pair = Takeover.handedOver(disk, layout).orElseThrow();
+    GenesisPairId pair = MainnetHandover.handedOver(disk, layout).orElseThrow();
     StartCheck.run(new FileDisk(), layout);
-    new Takeover(disk, layout, Ed25519.verifier())
+    new MainnetHandover(disk, layout, Ed25519.verifier())
         .run(pins(home), pair, key.map(ValidatorKeys::of), Retention.STANDARD, 0);
   }
 

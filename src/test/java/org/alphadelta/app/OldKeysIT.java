@@ -21,7 +21,7 @@ import org.alphadelta.cli.Typed;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.Header;
@@ -86,7 +86,7 @@ class OldKeysIT {
       SoleValidator.command(Typed.words("genesis pin %s --node %s", recent, sole.node().rest()));
       var forged =
           new PairSnapshot(
-              alpha, emptied(genesis.delta(), 1, Optional.of(Anchor.of(alpha.header())), old));
+              alpha, emptied(genesis.delta(), 1, Optional.of(BlockId.of(alpha.header())), old));
 
       for (Pins pins : List.of(Pins.of(genesis), PinFile.read(recent))) {
         Path joined = assertJoinsTheTruth(sole, pins, old, forged, "snapshot-mismatched");
@@ -107,7 +107,7 @@ class OldKeysIT {
       StateSnapshot alpha = emptied(genesis.alpha(), 5_000, Optional.empty(), old);
       var forged =
           new PairSnapshot(
-              alpha, emptied(genesis.delta(), 5_000, Optional.of(Anchor.of(alpha.header())), old));
+              alpha, emptied(genesis.delta(), 5_000, Optional.of(BlockId.of(alpha.header())), old));
 
       assertJoinsTheTruth(sole, Pins.of(genesis), old, forged, Trust.REPLACED);
     }
@@ -224,7 +224,7 @@ class OldKeysIT {
 
   /** Returns a snapshot in which nobody owns anything, certified by the sole founder. */
   private static StateSnapshot emptied(
-      Genesis genesis, long height, Optional<Anchor> anchor, KeyPair founder) {
+      Genesis genesis, long height, Optional<BlockId> anchor, KeyPair founder) {
     GenesisHeader first = genesis.header();
     ChainState state =
         ChainState.of(

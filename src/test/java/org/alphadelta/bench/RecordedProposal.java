@@ -9,7 +9,7 @@ import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -85,7 +85,7 @@ record RecordedProposal(int number) {
     Cid parameters = new Cid(hash("parameters"));
     GenesisHeader alpha = header(ChainKind.ALPHA, parameters, Optional.empty());
     GenesisHeader delta =
-        header(ChainKind.DELTA, parameters, Optional.of(new Anchor(0, alpha.hash())));
+        header(ChainKind.DELTA, parameters, Optional.of(new BlockId(0, alpha.hash())));
     return new ProposalTerms(
         CHAIN.network(),
         CHAIN.network(),
@@ -105,7 +105,7 @@ record RecordedProposal(int number) {
         Optional.empty());
   }
 
-  private static GenesisHeader header(ChainKind kind, Cid parameters, Optional<Anchor> anchor) {
+  private static GenesisHeader header(ChainKind kind, Cid parameters, Optional<BlockId> anchor) {
     return new GenesisHeader(
         CHAIN.network(),
         1,

@@ -10,7 +10,7 @@ import java.util.Set;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
@@ -50,7 +50,7 @@ class AccountsDownloadTest {
     StateOutline outline =
         StatePartitioner.divide(StateTree.EMPTY.with(entries).leaves(), chunks::put);
     long bytes = chunks.values().stream().mapToLong(chunk -> chunk.canonical().length()).sum();
-    var restart = new AccountsRoot.Restart(old, new Anchor(1, any), RECEIPTS);
+    var restart = new AccountsRoot.Restart(old, new BlockId(1, any), RECEIPTS);
     var wanted =
         new AccountsDownload.Wanted(
             new AccountsRoot(outline.root(), 1, Optional.of(restart)), isProposal);

@@ -23,7 +23,7 @@ import org.alphadelta.chaos.behavior.Forger;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
@@ -475,7 +475,7 @@ class DishonestStatePeerTest {
   /** Returns the model's state, as a history's last committee certifies it at an Alpha height. */
   private static PairSnapshot signed(PairSnapshot model, SignedHistory history, long height) {
     Block delta = model.delta().block().block();
-    Anchor anchor = new Anchor(height, history.block(height).block().hash());
+    BlockId anchor = new BlockId(height, history.block(height).block().hash());
     Header anchored = Records.with(delta.header(), "anchor", Optional.of(anchor));
     SignedHistory ofDelta = onDelta(history, new Block(anchored, delta.transactions()));
     return new PairSnapshot(
@@ -948,7 +948,7 @@ class DishonestStatePeerTest {
             PAIR.committee().keys());
     return new PairSnapshot(
         new StateSnapshot(certified, trees, Optional.empty(), higher.alpha().ancestors()),
-        resigned(higher.delta(), "anchor", Optional.of(Anchor.of(certified.block().header()))));
+        resigned(higher.delta(), "anchor", Optional.of(BlockId.of(certified.block().header()))));
   }
 
   @Test

@@ -28,7 +28,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.AncestorProof;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.Inheritance;
@@ -391,7 +391,7 @@ class InheritanceDownloadsTest {
     chains.alphaTo(3);
     History history =
         new History(
-            chains.alpha.chain(), List.of(new Anchor(3, chains.alpha.hash())), Optional.empty());
+            chains.alpha.chain(), List.of(new BlockId(3, chains.alpha.hash())), Optional.empty());
     environment.trust().update(known -> known.shown(history));
     return chains.inMemory(ALPHA);
   }
@@ -409,7 +409,7 @@ class InheritanceDownloadsTest {
     assertDropped(liar);
     assertThat(liar.goodbye)
         .isEqualTo(
-            AncestorProof.notAncestor(forged.header(), Anchor.of(blocks.header(3).orElseThrow()))
+            AncestorProof.notAncestor(forged.header(), BlockId.of(blocks.header(3).orElseThrow()))
                 .sentence());
     honest.offering(FIRST, ACCOUNTS);
 

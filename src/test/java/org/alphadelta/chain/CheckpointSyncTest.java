@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import org.alphadelta.Records;
 import org.alphadelta.core.chain.AncestorProof;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.GenesisPair;
@@ -158,7 +158,7 @@ class CheckpointSyncTest extends ActorSystemTest {
     sendsTrueProof(liar);
     assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED))
         .isEqualTo(
-            AncestorProof.notAncestor(header(FORGED, 10), Anchor.of(header(REAL, SPLIT)))
+            AncestorProof.notAncestor(header(FORGED, 10), BlockId.of(header(REAL, SPLIT)))
                 .sentence());
     assertThat(store.height()).isEqualTo(SHARED);
     liar.hangsUp();
@@ -253,7 +253,7 @@ class CheckpointSyncTest extends ActorSystemTest {
     start(pinningBlock20(), REAL, SHARED);
     assertThat(sendsBlocks("liar", FORGED, 25).isClosed(GoodbyeReason.MISBEHAVED))
         .isEqualTo(
-            AncestorProof.notAncestor(header(FORGED, 20), Anchor.of(header(REAL, 20))).sentence());
+            AncestorProof.notAncestor(header(FORGED, 20), BlockId.of(header(REAL, 20))).sentence());
   }
 
   @Test
@@ -262,7 +262,7 @@ class CheckpointSyncTest extends ActorSystemTest {
     show(REAL);
     FakePeer peer = sendsBlocks("honest", REAL, 25);
     assertThat(peer.hears(StateMessage.AncestorRequest.class).query())
-        .isEqualTo(new AncestorQuery(REAL.alpha.chain(), 25, Anchor.of(header(REAL, SPLIT))));
+        .isEqualTo(new AncestorQuery(REAL.alpha.chain(), 25, BlockId.of(header(REAL, SPLIT))));
     assertThat(store.height()).isEqualTo(SHARED);
   }
 

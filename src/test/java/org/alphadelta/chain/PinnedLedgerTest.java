@@ -16,9 +16,9 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Hashes;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.FollowPolicy;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
-import org.alphadelta.genesis.Standings;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.BlockPin;
@@ -79,11 +79,11 @@ class PinnedLedgerTest {
     start(environment, Pairs.staying(PAIR));
   }
 
-  private void start(ChainEnvironment environment, Standings standings) {
+  private void start(ChainEnvironment environment, FollowPolicy followPolicy) {
     PairLinks links =
         new PairLinks(
             node.getRef(), kit.<Peers.Command>createTestProbe().getRef(), new OpenRelays());
-    kit.spawn(ChainPair.create(PAIR, standings, environment, links))
+    kit.spawn(ChainPair.create(PAIR, followPolicy, environment, links))
         .tell(Terms.attach(environment.node()));
   }
 

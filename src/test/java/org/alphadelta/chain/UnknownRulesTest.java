@@ -20,8 +20,8 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.RulesVersion;
+import org.alphadelta.genesis.FollowPolicy;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.Standings;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ChangeProposal;
@@ -147,7 +147,7 @@ class UnknownRulesTest extends ActorSystemTest {
   @Test
   void theKeysOfALeftChainCannotStopTheNode() {
     storeBlocks();
-    Standings later = Pairs.staying(Pairs.first(NetworkId.MAINNET, PAIR.committee()));
+    FollowPolicy later = Pairs.staying(Pairs.first(NetworkId.MAINNET, PAIR.committee()));
 
     LoggingTestKit.warn("rules-unknown")
         .expect(life.kit.system(), () -> start(PAIR, later))
@@ -206,13 +206,13 @@ class UnknownRulesTest extends ActorSystemTest {
     }
   }
 
-  private TestProbe<ChainPair.Notification> start(GenesisPair pair, Standings standings) {
+  private TestProbe<ChainPair.Notification> start(GenesisPair pair, FollowPolicy followPolicy) {
 
     TestProbe<ChainPair.Notification> node = life.probe();
     PairLinks links =
         new PairLinks(node.getRef(), life.<Peers.Command>probe().getRef(), new OpenRelays());
     life.kit
-        .spawn(ChainPair.create(pair, standings, environment, links))
+        .spawn(ChainPair.create(pair, followPolicy, environment, links))
         .tell(Terms.attach(environment.node()));
     return node;
   }

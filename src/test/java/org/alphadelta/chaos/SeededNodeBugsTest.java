@@ -126,7 +126,7 @@ class SeededNodeBugsTest {
         "",
         crashes("HANDOVER", "kill at sync upgrade-info")),
     MAINNET_WITHOUT_ACCOUNTS(
-        "home.Takeover",
+        "home.MainnetHandover",
         "cached().filter(pair::equals).isEmpty()",
         "cached().isEmpty()",
         life(ALONE + "network.starts-as = testnet\nlife = [{ does = upgrade, target = mainnet }]")),

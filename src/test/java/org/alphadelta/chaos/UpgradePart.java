@@ -24,7 +24,7 @@ import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.ProposedUpgrade;
-import org.alphadelta.home.Takeover;
+import org.alphadelta.home.MainnetHandover;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -132,7 +132,7 @@ record UpgradePart(LiveNetwork network, LiveMember node, BooleanSupplier pursue,
     InheritedBalances balances = new InheritedBalances(network.genesis(), upgrade);
     Runnable check =
         () -> {
-          assertThat(Takeover.handedOver(new FileDisk(), new HomeLayout(node.home())))
+          assertThat(MainnetHandover.handedOver(new FileDisk(), new HomeLayout(node.home())))
               .contains(upgrade.target());
           for (ChainKind kind : ChainKind.values()) {
             try (LevelBlockStore store = openCopy(network, node, kind)) {

@@ -24,7 +24,7 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.StateApi;
 import org.alphadelta.cli.StubServer;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.Dispute;
@@ -148,7 +148,7 @@ public record ProofCase(String name, Pins pins, String verdict, List<Node> nodes
         List.of(Pairs.certificate(PAIR, Pairs.successor(PAIR, 3, 1000), 40, List.of(1, 2, 3)));
     Head early = new Head(ALPHA.to(2, 3, 4, 5).block(15), real(ALPHA).changes());
     Head reanchored =
-        new Head(altered(DELTA, "anchor", Optional.of(new Anchor(15, PAIR.id().alpha()))), 99);
+        new Head(altered(DELTA, "anchor", Optional.of(new BlockId(15, PAIR.id().alpha()))), 99);
     Head twin = new Head(altered(real(ALPHA), "timeMillis", 7L), 25);
     return Stream.concat(
         brokenChanges(honest),
@@ -262,7 +262,8 @@ public record ProofCase(String name, Pins pins, String verdict, List<Node> nodes
             new SignedHistory(model, PAIR.committee()),
             "stateRoot",
             state(header.chain().kind()).root());
-    return altered(history, "anchor", header.anchor().map(any -> new Anchor(0, PAIR.id().alpha())));
+    return altered(
+        history, "anchor", header.anchor().map(any -> new BlockId(0, PAIR.id().alpha())));
   }
 
   private static SignedHistory altered(SignedHistory history, String field, Object value) {

@@ -32,7 +32,7 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Vectors;
 import org.alphadelta.core.chain.AncestorProof;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
@@ -283,7 +283,7 @@ class VerifierVerdictsIT {
     Header late = CHAINS.alphaBlocks.getLast().block().header();
     Header lateDelta = CHAINS.deltaBlocks.getLast().block().header();
     Header early = with(late, "height", 3L);
-    Header reanchored = with(lateDelta, "anchor", Optional.of(new Anchor(1, hash("early"))));
+    Header reanchored = with(lateDelta, "anchor", Optional.of(new BlockId(1, hash("early"))));
     List<Hash> rewritten = new ArrayList<>(trees);
     rewritten.set(1, hash("forged"));
     Header rewriting = with(late, "stateRoot", stateRoot(rewritten));
@@ -406,14 +406,14 @@ class VerifierVerdictsIT {
     assertThat(judge(header(6), known, real)).isEqualTo(AncestorProof.NOT_ANCESTOR);
     assertThat(
             List.of(
-                with(real, "ancestor", Anchor.of(forged)),
-                with(real, "ancestor", new Anchor(6, old.hash())),
+                with(real, "ancestor", BlockId.of(forged)),
+                with(real, "ancestor", new BlockId(6, old.hash())),
                 with(real, "descendant", with(known, "timeMillis", 7L)),
                 with(real, "path", path.subList(1, path.size())),
                 with(real, "path", Stream.concat(path.stream(), Stream.of(old.hash())).toList()),
                 with(real, "path", path.reversed()),
                 TestChains.prove(blocks, 5, 21),
-                new AncestorProof(new Anchor(1, forged.hash()), claiming, List.of())))
+                new AncestorProof(new BlockId(1, forged.hash()), claiming, List.of())))
         .map(proof -> judge(old, known, proof))
         .containsOnly(AncestorProof.WRONG);
   }
@@ -426,9 +426,9 @@ class VerifierVerdictsIT {
   private String judge(Header header, Header known, AncestorProof proof) {
     String expected =
         proof
-            .check(Anchor.of(known))
+            .check(BlockId.of(known))
             .map(Rejection::code)
-            .orElse(proof.ancestor().equals(Anchor.of(header)) ? OK : AncestorProof.NOT_ANCESTOR);
+            .orElse(proof.ancestor().equals(BlockId.of(header)) ? OK : AncestorProof.NOT_ANCESTOR);
     String found =
         call(
             """

@@ -11,7 +11,7 @@ import org.alphadelta.Records;
 import org.alphadelta.chaos.engine.SimStore;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.Header;
@@ -123,7 +123,7 @@ public final class ChangedUpgrade {
     Hash id = changes().open().getFirst().id();
     IntStream.range(1, newcomer)
         .forEach(i -> Pairs.include(CHAINS, i, new Payload.VoteOnChange(id, Ballot.YES)));
-    Anchor challenge = changes().open().getFirst().challenges().getLast();
+    BlockId challenge = changes().open().getFirst().challenges().getLast();
     Pairs.include(CHAINS, newcomer, new Payload.ConfirmSync(id, challenge));
     settle(id);
   }

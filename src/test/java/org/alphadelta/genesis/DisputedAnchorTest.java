@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Hashes;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.ledger.History;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ class DisputedAnchorTest {
           trust.shown(
               new History(
                   ChangedUpgrade.CHAINS.delta.chain(),
-                  List.of(new Anchor(1, Hashes.hash(block))),
+                  List.of(new BlockId(1, Hashes.hash(block))),
                   Optional.empty()));
     }
 
@@ -35,7 +35,7 @@ class DisputedAnchorTest {
     History forged =
         new History(
             real.chain(),
-            List.of(new Anchor(1, Hashes.hash("one")), new Anchor(2, Hashes.hash("two"))),
+            List.of(new BlockId(1, Hashes.hash("one")), new BlockId(2, Hashes.hash("two"))),
             Optional.empty());
     Header delta = ChangedUpgrade.CHAINS.deltaBlocks.getFirst().block().header();
     Trust trust = Trust.of(Pins.of(ChangedUpgrade.SOURCE)).shown(real);

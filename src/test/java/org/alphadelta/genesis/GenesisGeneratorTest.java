@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
@@ -38,7 +38,7 @@ class GenesisGeneratorTest {
   void aGeneratedPairFitsItselfAndItsPins() {
     assertThat(GenesisGenerator.check(PAIR)).isEmpty();
     assertThat(GenesisGenerator.check(PAIR, Pairs.pins(PAIR))).isEmpty();
-    assertThat(PAIR.delta().header().anchor()).contains(new Anchor(0, PAIR.alpha().hash()));
+    assertThat(PAIR.delta().header().anchor()).contains(new BlockId(0, PAIR.alpha().hash()));
     assertThat(PAIR.alpha().header().parameters())
         .isEqualTo(PAIR.alpha().parameters().cid().digest());
   }
@@ -109,8 +109,9 @@ class GenesisGeneratorTest {
         Arguments.of("delta kind", new GenesisPair(alpha, alpha)),
         Arguments.of("alpha predecessor none", next2),
         Arguments.of("delta predecessor", new GenesisPair(next.alpha(), next2.delta())),
-        Arguments.of("delta anchor", withDelta("anchor", Optional.of(new Anchor(0, OTHER)))),
-        Arguments.of("delta anchor", withDelta("anchor", Optional.of(new Anchor(1, alpha.hash())))),
+        Arguments.of("delta anchor", withDelta("anchor", Optional.of(new BlockId(0, OTHER)))),
+        Arguments.of(
+            "delta anchor", withDelta("anchor", Optional.of(new BlockId(1, alpha.hash())))),
         Arguments.of("delta state_root", withDelta("stateRoot", OTHER)),
         Arguments.of("alpha state_root", pairOf(otherState, delta.parameters())),
         Arguments.of("delta delta_min_alpha_blocks", pairOf(alpha, otherGate)),
@@ -164,7 +165,7 @@ class GenesisGeneratorTest {
     assertThat(head.hash()).isEqualTo(PAIR.delta().hash());
     assertThat(head.committee()).isEqualTo(C);
     assertThat(head.state().account(v(1)).balance()).isEqualTo(1000);
-    assertThat(head.anchor()).contains(new Anchor(0, PAIR.alpha().hash()));
+    assertThat(head.anchor()).contains(new BlockId(0, PAIR.alpha().hash()));
   }
 
   private static GenesisPair pairOf(Genesis alpha, GenesisParameters delta) {

@@ -19,7 +19,7 @@ import org.alphadelta.api.json.ChainApi;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -236,7 +236,7 @@ class InheritanceTest {
         with(
             with(DELTA_SPLIT.header(), "nextCommittee", none),
             "anchor",
-            Optional.of(new Anchor(ACTIVATION, activation.hash())));
+            Optional.of(new BlockId(ACTIVATION, activation.hash())));
     FromSource proof =
         new FromSource(
             PAIR.alpha().header(),
@@ -281,11 +281,11 @@ class InheritanceTest {
 
   @Test
   void theClosingBlockIsAnchoredAtExactlyTheActivationBlock() {
-    for (Anchor anchor :
+    for (BlockId anchor :
         List.of(
-            new Anchor(ACTIVATION - 1, CHAINS.alphaHeads.get(ACTIVATION - 1).hash()),
-            new Anchor(ACTIVATION + 1, CHAINS.alpha.hash()),
-            new Anchor(ACTIVATION, hash("another activation block")))) {
+            new BlockId(ACTIVATION - 1, CHAINS.alphaHeads.get(ACTIVATION - 1).hash()),
+            new BlockId(ACTIVATION + 1, CHAINS.alpha.hash()),
+            new BlockId(ACTIVATION, hash("another activation block")))) {
       Header header = with(DELTA_SPLIT.header(), "anchor", Optional.of(anchor));
       assertThat(code(closedBy(certified(DELTA_SPLIT, header, FOUNDERS))))
           .isEqualTo("inheritance-not-closing");

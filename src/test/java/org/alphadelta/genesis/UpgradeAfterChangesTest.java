@@ -182,11 +182,11 @@ class UpgradeAfterChangesTest {
     FollowRule rule =
         new FollowRule(
             true, Optional.of(new ValidatorId(v(2))), any -> true, Optional.empty(), false);
-    Standings rotated =
-        new Standings(
+    FollowPolicy rotated =
+        new FollowPolicy(
             rule, Optional.of(ValidatorKeys.of(Actors.pair(6))), line.pinned(), Optional.empty());
-    Standings founder =
-        new Standings(
+    FollowPolicy founder =
+        new FollowPolicy(
             rule, Optional.of(ValidatorKeys.of(Actors.pair(1))), line.pinned(), Optional.empty());
 
     assertThat(rotated.joined(line, SOURCE.id()::equals)).isEqualTo(line.first(0));

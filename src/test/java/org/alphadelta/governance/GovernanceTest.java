@@ -80,7 +80,7 @@ class GovernanceTest {
     assertThat(polls.at(36).tryWithdraw(v(1), id)).isEqualTo("voting-over");
     polls.at(35).withdraw(v(1), id);
     assertThat(polls.status(id)).isEqualTo(ProposalStatus.WITHDRAWN);
-    assertThat(polls.state.closure(id)).contains(new Closure(35));
+    assertThat(polls.state.closure(id)).contains(new ClosedAt(35));
   }
 
   @Test
@@ -126,7 +126,7 @@ class GovernanceTest {
     polls.vote(v(1), id, Ballot.YES).vote(v(2), id, Ballot.YES).vote(v(5), id, Ballot.YES);
     assertThat(polls.at(100).close().approved()).isEmpty();
     assertThat(polls.status(id)).isEqualTo(ProposalStatus.REJECTED);
-    assertThat(polls.state.closure(id)).contains(new Closure(100));
+    assertThat(polls.state.closure(id)).contains(new ClosedAt(100));
   }
 
   @Test

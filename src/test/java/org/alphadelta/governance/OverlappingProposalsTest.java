@@ -51,7 +51,7 @@ class OverlappingProposalsTest {
     /** The proposals that were open before this height and could pass are those that do. */
     void kept(Polls polls, Governance.Closed closed, String when) {
       for (Proposal proposal : polls.state.proposals().values()) {
-        if (polls.state.closure(proposal.id()).equals(Optional.of(new Closure(polls.height)))) {
+        if (polls.state.closure(proposal.id()).equals(Optional.of(new ClosedAt(polls.height)))) {
           assertThat(closed.approved().equals(Optional.of(proposal.id())))
               .as(when)
               .isEqualTo(couldPass.get(proposal.id()));

@@ -17,7 +17,7 @@ import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
@@ -40,7 +40,7 @@ class ProposalRulesTest {
   private final ProposalTerms terms = Polls.terms().build();
 
   static Stream<Arguments> wrongTerms() {
-    Anchor anchor = Polls.terms().build().deltaHeader().anchor().orElseThrow();
+    BlockId anchor = Polls.terms().build().deltaHeader().anchor().orElseThrow();
     return Stream.of(
         wrong("wrong-source", "devnet", t -> t.sourceNetwork = NetworkId.DEVNET),
         wrong("forbidden-target", "testnet g2", t -> t.targetGeneration = 2),
@@ -66,8 +66,8 @@ class ProposalRulesTest {
         wrongDelta("delta committee", "committee", OTHER),
         wrongAlpha("alpha parameters", "parameters", OTHER),
         wrongDelta("delta parameters", "parameters", OTHER),
-        wrongDelta("delta anchor", "anchor", Optional.of(new Anchor(1, anchor.hash()))),
-        wrongDelta("delta anchor", "anchor", Optional.of(new Anchor(0, OTHER))),
+        wrongDelta("delta anchor", "anchor", Optional.of(new BlockId(1, anchor.hash()))),
+        wrongDelta("delta anchor", "anchor", Optional.of(new BlockId(0, OTHER))),
         wrongTarget("committed", List.of(), List.of()),
         wrongTarget("committed_governors 0", List.of(7, 8, 9), List.of()),
         wrongTarget("committed_of_new_committee 2", List.of(1, 2), List.of(10, 11)),

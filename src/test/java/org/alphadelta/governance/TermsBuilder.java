@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -81,7 +81,7 @@ public final class TermsBuilder {
     Hash alphaHash = alphaExpected.orElse(alpha.hash());
     GenesisHeader delta =
         deltaEdit.apply(
-            header(ChainKind.DELTA, deltaParams, Optional.of(new Anchor(0, alphaHash))));
+            header(ChainKind.DELTA, deltaParams, Optional.of(new BlockId(0, alphaHash))));
     return new ProposalTerms(
         sourceNetwork,
         targetNetwork,
@@ -101,7 +101,7 @@ public final class TermsBuilder {
         Optional.empty());
   }
 
-  private GenesisHeader header(ChainKind kind, Cid parameters, Optional<Anchor> anchor) {
+  private GenesisHeader header(ChainKind kind, Cid parameters, Optional<BlockId> anchor) {
     return new GenesisHeader(
         targetNetwork,
         targetGeneration,

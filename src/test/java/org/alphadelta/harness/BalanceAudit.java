@@ -9,7 +9,7 @@ import org.alphadelta.api.json.ChainApi.BlockJson;
 import org.alphadelta.api.json.ChainApi.HeaderJson;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.ledger.ChainState;
 
 /**
@@ -48,7 +48,7 @@ public final class BalanceAudit {
   }
 
   private static long alphaHeight(BlockJson block) {
-    return block.header().anchor().map(Anchor::height).orElse(block.header().height());
+    return block.header().anchor().map(BlockId::height).orElse(block.header().height());
   }
 
   /** Returns the header of the last source block that counts on the target chain. */

@@ -16,7 +16,7 @@ import org.alphadelta.api.json.GenesisApi.ParametersJson;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.ledger.Account;
@@ -139,7 +139,7 @@ class BalanceAuditTest {
   }
 
   private static BlockJson source(long height, long anchor, TransactionJson transfer) {
-    Optional<Anchor> at = Optional.of(new Anchor(anchor, Fixture.hash("alpha")));
+    Optional<BlockId> at = Optional.of(new BlockId(anchor, Fixture.hash("alpha")));
     return block(
         Fixture.of(HeaderJson.class, "chain", chain(0), "height", height, "anchor", at), transfer);
   }

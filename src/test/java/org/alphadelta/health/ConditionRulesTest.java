@@ -43,32 +43,32 @@ import org.junit.jupiter.api.Test;
 class ConditionRulesTest {
   private static final Freshness OLD = new Freshness(Freshness.State.OLD, 60_000);
 
-  private static List<Condition> found(Facts facts) {
+  private static List<Condition> found(HealthSnapshot facts) {
     return ConditionRules.evaluate(facts, (code, subject) -> false);
   }
 
-  private static List<ConditionCode> codes(Facts facts) {
+  private static List<ConditionCode> codes(HealthSnapshot facts) {
     return found(facts).stream().map(Condition::code).toList();
   }
 
   @Test
   void healthyNodesOfEveryKindHaveNoCondition() {
-    Facts observer = with(chain("signing", Optional.empty()), "self", Optional.empty());
-    Facts sole = with(chain("committee", Actors.committee(1, 0)), "peers", NO_PEERS);
+    HealthSnapshot observer = with(chain("signing", Optional.empty()), "self", Optional.empty());
+    HealthSnapshot sole = with(chain("committee", Actors.committee(1, 0)), "peers", NO_PEERS);
     assertThat(codes(HEALTHY)).isEmpty();
     assertThat(
             codes(
                 with(
                     observer,
                     "peers",
-                    new Facts.Peers(
+                    new HealthSnapshot.Peers(
                         1,
                         Set.of(),
                         1,
                         List.of(),
                         Set.of(),
                         List.of(),
-                        Facts.Sentries.FINE,
+                        HealthSnapshot.Sentries.FINE,
                         List.of()))))
         .isEmpty();
     assertThat(codes(sole)).as("tolerates no fault, and needs no peer").isEmpty();
@@ -76,7 +76,8 @@ class ConditionRulesTest {
             codes(
                 chain(
                     "signing",
-                    Optional.of(new Facts.Signing(81, 0, 0, Optional.empty(), Optional.empty())))))
+                    Optional.of(
+                        new HealthSnapshot.Signing(81, 0, 0, Optional.empty(), Optional.empty())))))
         .isEmpty();
     assertThat(codes(with(HEALTHY, "peers", with(HEALTHY.peers(), "foreign", List.of("devnet")))))
         .as("one peer stayed behind in an upgrade")
@@ -85,20 +86,20 @@ class ConditionRulesTest {
 
   @Test
   void aStallBelowTheSignersHeightNamesTheMissingBlocks() {
-    Facts stalled = SampleFacts.stalled(List.of(), List.of(v(1)));
-    Facts.Chain rebuilt =
+    HealthSnapshot stalled = SampleFacts.stalled(List.of(), List.of(v(1)));
+    HealthSnapshot.Chain rebuilt =
         with(
             stalled.chains().getFirst(),
             "signing",
-            Optional.of(new Facts.Signing(0, 534, 0, Optional.empty(), Optional.empty())));
+            Optional.of(new HealthSnapshot.Signing(0, 534, 0, Optional.empty(), Optional.empty())));
     assertThat(found(with(stalled, "chains", List.of(rebuilt))))
         .anyMatch(one -> one.sentence().contains("already signed at height 534"));
   }
 
   @Test
   void aGovernorLearnsThatTheLastAttestationMayBeItsOwn() {
-    Facts joiner = SampleFacts.causing(ConditionCode.GENESIS_MISSING);
-    Facts oneShort =
+    HealthSnapshot joiner = SampleFacts.causing(ConditionCode.GENESIS_MISSING);
+    HealthSnapshot oneShort =
         with(joiner, "search", joiner.search().map(search -> with(search, "have", 2L)));
     assertThat(found(joiner).getFirst().sentence()).doesNotContain("genesis import");
     assertThat(found(oneShort).getFirst().sentence()).contains("genesis import");
@@ -123,7 +124,7 @@ class ConditionRulesTest {
 
   @Test
   void aMinorityCannotDisguiseAStallAsPruning() {
-    Facts.Chain stalled = SampleFacts.causing(CHAIN_STALLED).chains().getFirst();
+    HealthSnapshot.Chain stalled = SampleFacts.causing(CHAIN_STALLED).chains().getFirst();
     assertThat(codes(with(stalled, "gap", new BlockSync.Gap(1, 2)))).containsExactly(CHAIN_STALLED);
     assertThat(codes(with(stalled, "gap", new BlockSync.Gap(2, 3))))
         .containsExactly(ConditionCode.BLOCKS_PRUNED);
@@ -133,14 +134,15 @@ class ConditionRulesTest {
   void neitherOneProposerNorThisMachinesSlowClockPutsABlockInTheFuture() {
     assertThat(codes(with(ALPHA, "freshness", new Freshness(Freshness.State.CURRENT, -20_000))))
         .isEmpty();
-    Facts.Chain ahead = with(ALPHA, "freshness", new Freshness(Freshness.State.CURRENT, -60_000));
+    HealthSnapshot.Chain ahead =
+        with(ALPHA, "freshness", new Freshness(Freshness.State.CURRENT, -60_000));
     assertThat(codes(with(ahead, "clockAheadMillis", -60_000L))).containsExactly(CLOCK_WRONG);
   }
 
   @Test
   void anOldBlockIsBlamedOnOneCause() {
-    Facts.Chain old = with(ALPHA, "freshness", OLD);
-    Facts.Chain stalled = SampleFacts.causing(CHAIN_STALLED).chains().getFirst();
+    HealthSnapshot.Chain old = with(ALPHA, "freshness", OLD);
+    HealthSnapshot.Chain stalled = SampleFacts.causing(CHAIN_STALLED).chains().getFirst();
     assertThat(codes(with(stalled, "freshness", OLD))).containsExactly(CHAIN_STALLED);
     assertThat(codes(with(old, "clockAheadMillis", 60_000L))).containsExactly(CLOCK_WRONG);
     assertThat(
@@ -148,7 +150,8 @@ class ConditionRulesTest {
                 with(
                     old,
                     "signing",
-                    Optional.of(new Facts.Signing(1, 0, 0, Optional.empty(), Optional.empty())))))
+                    Optional.of(
+                        new HealthSnapshot.Signing(1, 0, 0, Optional.empty(), Optional.empty())))))
         .containsExactly(NODE_BEHIND);
   }
 
@@ -169,13 +172,14 @@ class ConditionRulesTest {
 
   @Test
   void anUpgradeThatLacksItsParametersNamesTheCommandThatFetchesThem() {
-    Facts blocked = SampleFacts.upgrades("blocked", Optional.of("parameters-missing at alpha"));
+    HealthSnapshot blocked =
+        SampleFacts.upgrades("blocked", Optional.of("parameters-missing at alpha"));
     assertThat(found(blocked).getFirst().sentence()).contains("'adn upgrade follow --node URL'");
   }
 
   @Test
   void aTestnetNodeAmongPeersOfMainnetNamesTheCommandThatLeadsThere() {
-    Facts alone =
+    HealthSnapshot alone =
         with(
             SampleFacts.HEALTHY,
             "peers",
@@ -193,13 +197,16 @@ class ConditionRulesTest {
                 chain(
                     "signing",
                     Optional.of(
-                        new Facts.Signing(99, 0, 101, Optional.empty(), Optional.empty())))))
+                        new HealthSnapshot.Signing(
+                            99, 0, 101, Optional.empty(), Optional.empty())))))
         .containsExactly(NOT_SIGNING);
     assertThat(
             codes(
                 chain(
                     "signing",
-                    Optional.of(new Facts.Signing(0, 0, 100, Optional.empty(), Optional.empty())))))
+                    Optional.of(
+                        new HealthSnapshot.Signing(
+                            0, 0, 100, Optional.empty(), Optional.empty())))))
         .isEmpty();
     assertThat(codes(SampleFacts.seat(false, Optional.empty()))).containsExactly(NOT_SIGNING);
   }
@@ -210,13 +217,15 @@ class ConditionRulesTest {
             codes(
                 chain(
                     "signing",
-                    Optional.of(new Facts.Signing(0, 81, 0, Optional.empty(), Optional.empty())))))
+                    Optional.of(
+                        new HealthSnapshot.Signing(0, 81, 0, Optional.empty(), Optional.empty())))))
         .isEmpty();
     assertThat(
             codes(
                 chain(
                     "signing",
-                    Optional.of(new Facts.Signing(0, 80, 0, Optional.empty(), Optional.empty())))))
+                    Optional.of(
+                        new HealthSnapshot.Signing(0, 80, 0, Optional.empty(), Optional.empty())))))
         .containsExactly(NOT_SIGNING);
   }
 
@@ -234,8 +243,8 @@ class ConditionRulesTest {
     assertThat(losing.number("seconds_left")).isEmpty();
   }
 
-  private static Condition behind(Facts.CatchUp now) {
-    Facts.Chain old = with(with(ALPHA, "freshness", OLD), "catchUp", now);
+  private static Condition behind(HealthSnapshot.CatchUp now) {
+    HealthSnapshot.Chain old = with(with(ALPHA, "freshness", OLD), "catchUp", now);
     return found(with(HEALTHY, "chains", List.of(old))).getFirst();
   }
 
@@ -259,7 +268,7 @@ class ConditionRulesTest {
 
   @Test
   void anUpgradeIsScheduledUntilItsHeight() {
-    Facts scheduled = SampleFacts.causing(UPGRADE_SCHEDULED);
+    HealthSnapshot scheduled = SampleFacts.causing(UPGRADE_SCHEDULED);
     assertThat(codes(SampleFacts.upgrades("activation", Optional.of(100L)))).isEmpty();
     assertThat(codes(with(scheduled, "upgrades", with(scheduled.upgrades(), "stale", true))))
         .containsExactly(NODE_BEHIND, UPGRADE_SCHEDULED);
@@ -271,7 +280,7 @@ class ConditionRulesTest {
     assertThat(MachineGauges.descriptors().used()).isPositive();
   }
 
-  private static List<ConditionCode> codes(Facts.Chain chain) {
+  private static List<ConditionCode> codes(HealthSnapshot.Chain chain) {
     return codes(with(HEALTHY, "chains", List.of(chain)));
   }
 
@@ -282,10 +291,10 @@ class ConditionRulesTest {
   @Test
   void takesOnlyARotationToAKeyThatTheNodeLacksForTheft() {
     for (ChangeStatus status : List.of(ChangeStatus.SCHEDULED, ChangeStatus.EFFECTIVE)) {
-      Facts stolen = SampleFacts.changing(SampleFacts.rotation(1, 6), status, List.of());
-      Facts.Changes bothKeys =
+      HealthSnapshot stolen = SampleFacts.changing(SampleFacts.rotation(1, 6), status, List.of());
+      HealthSnapshot.Changes bothKeys =
           Records.with(stolen.changes().orElseThrow(), "held", List.of(Actors.v(1), Actors.v(6)));
-      Facts rotated = Records.with(stolen, "changes", Optional.of(bothKeys));
+      HealthSnapshot rotated = Records.with(stolen, "changes", Optional.of(bothKeys));
 
       assertThat(ConditionRules.evaluate(stolen, (code, subject) -> false))
           .extracting(Condition::code)
@@ -298,7 +307,8 @@ class ConditionRulesTest {
 
   @Test
   void aMissingKeyThatTheCommitteeNamesIsReportedAtOnce() {
-    Facts.Signing own = new Facts.Signing(100, 0, 0, Optional.of(Actors.v(1)), Optional.empty());
+    HealthSnapshot.Signing own =
+        new HealthSnapshot.Signing(100, 0, 0, Optional.of(Actors.v(1)), Optional.empty());
     assertThat(codes(chain("signing", Optional.of(own))))
         .containsExactly(ConditionCode.NOT_SIGNING);
   }
@@ -314,16 +324,17 @@ class ConditionRulesTest {
 
   @Test
   void aStallNamesTheMembersBehindSlowLinks() {
-    Facts stalled = SampleFacts.stalled(List.of(), List.of());
-    Facts slow = with(stalled, "peers", with(stalled.peers(), "slow", SampleFacts.SLOW_LINKS));
+    HealthSnapshot stalled = SampleFacts.stalled(List.of(), List.of());
+    HealthSnapshot slow =
+        with(stalled, "peers", with(stalled.peers(), "slow", SampleFacts.SLOW_LINKS));
     assertThat(found(slow).getFirst().sentence()).contains(address(3)).doesNotContain(address(2));
   }
 
   @Test
   void foundersAndJoinersLearnWhoHasNotAttested() {
-    Facts founder = SampleFacts.causing(ConditionCode.ATTESTATIONS_MISSING);
+    HealthSnapshot founder = SampleFacts.causing(ConditionCode.ATTESTATIONS_MISSING);
     List<PublicKey> absent = List.of(v(3), v(4));
-    Stream<Facts> joiners =
+    Stream<HealthSnapshot> joiners =
         Stream.of(ConditionCode.GENESIS_MISSING, ConditionCode.JOIN_INCOMPLETE)
             .map(SampleFacts::causing)
             .map(facts -> with(facts, "joining", with(facts.joining(), "unattested", absent)));
@@ -341,8 +352,9 @@ class ConditionRulesTest {
 
   @Test
   void aMachineThatCannotSignIsCriticalOnlyWhileItHoldsTheSeat() {
-    Facts standby = SampleFacts.causing(ConditionCode.CANNOT_TAKE_OVER);
-    Facts holder = with(standby, "seat", standby.seat().map(seat -> with(seat, "heldHere", true)));
+    HealthSnapshot standby = SampleFacts.causing(ConditionCode.CANNOT_TAKE_OVER);
+    HealthSnapshot holder =
+        with(standby, "seat", standby.seat().map(seat -> with(seat, "heldHere", true)));
 
     assertThat(codes(standby)).containsExactly(ConditionCode.CANNOT_TAKE_OVER);
     assertThat(codes(holder)).containsExactly(NOT_SIGNING);
@@ -350,8 +362,8 @@ class ConditionRulesTest {
 
   @Test
   void aStandbyNeedsNoLinkToEveryMember() {
-    Facts member = SampleFacts.causing(ConditionCode.LINKS_MISSING);
-    Facts standby =
+    HealthSnapshot member = SampleFacts.causing(ConditionCode.LINKS_MISSING);
+    HealthSnapshot standby =
         with(member, "seat", SampleFacts.causing(ConditionCode.CANNOT_TAKE_OVER).seat());
     assertThat(codes(standby)).doesNotContain(ConditionCode.LINKS_MISSING);
   }

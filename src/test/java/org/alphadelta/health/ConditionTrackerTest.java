@@ -25,7 +25,7 @@ class ConditionTrackerTest {
   private long millis;
 
   /** Lets the facts hold from now on for a time, and returns the active codes after it. */
-  private List<ConditionCode> holds(Facts facts, long forMillis) {
+  private List<ConditionCode> holds(HealthSnapshot facts, long forMillis) {
     reported.addAll(tracker.update(facts, millis));
     millis += forMillis;
     reported.addAll(tracker.update(facts, millis));
@@ -54,7 +54,7 @@ class ConditionTrackerTest {
 
   @Test
   void aShortCauseStartsNothingAndAShortBreakEndsNothing() {
-    Facts behind = causing(ConditionCode.NODE_BEHIND);
+    HealthSnapshot behind = causing(ConditionCode.NODE_BEHIND);
     for (int i = 0; i < 3; i++) {
       assertThat(holds(behind, 4_999)).isEmpty();
       holds(HEALTHY, 1);
@@ -73,7 +73,8 @@ class ConditionTrackerTest {
     assertThat(holds(SampleFacts.disk(1_049), 60_000)).hasSize(1);
     assertThat(holds(SampleFacts.disk(1_050), 60_000)).isEmpty();
     holds(causing(ConditionCode.HEAP_LOW), 60_000);
-    assertThat(holds(SampleFacts.machine("heap", new Facts.Usage(81, 100)), 60_000)).hasSize(1);
+    assertThat(holds(SampleFacts.machine("heap", new HealthSnapshot.Usage(81, 100)), 60_000))
+        .hasSize(1);
   }
 
   @Test
@@ -89,7 +90,7 @@ class ConditionTrackerTest {
 
   @Test
   void othersCannotFloodTheJournalBySwitchingACause() {
-    Facts open = causing(ConditionCode.VOTE_NEEDED);
+    HealthSnapshot open = causing(ConditionCode.VOTE_NEEDED);
     for (int i = 0; i < 100; i++) {
       assertThat(holds(open, 1)).hasSize(1);
       holds(HEALTHY, 1);

@@ -13,7 +13,7 @@ import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -28,7 +28,7 @@ import org.alphadelta.governance.ChangeStatus;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.governance.ValidatorChange;
-import org.alphadelta.health.Facts.Usage;
+import org.alphadelta.health.HealthSnapshot.Usage;
 import org.alphadelta.ledger.History;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.pool.FullPool;
@@ -42,39 +42,39 @@ import org.alphadelta.wire.Samples;
 public final class SampleFacts {
   static final long NOW = 1_000_000;
 
-  static final Facts.Chain ALPHA =
-      new Facts.Chain(
+  static final HealthSnapshot.Chain ALPHA =
+      new HealthSnapshot.Chain(
           "alpha g0",
           100,
           0,
           Actors.committee(4, 0),
           new Liveness(400, false, 4, List.of(), List.of(), List.of()),
           Freshness.of(Freshness.State.CURRENT),
-          Optional.of(new Facts.Signing(100, 0, 0, Optional.empty(), Optional.empty())),
+          Optional.of(new HealthSnapshot.Signing(100, 0, 0, Optional.empty(), Optional.empty())),
           0,
-          new Facts.CatchUp(0, Optional.empty(), Optional.empty()),
+          new HealthSnapshot.CatchUp(0, Optional.empty(), Optional.empty()),
           BlockSync.Gap.NONE,
           Optional.empty(),
           Optional.empty());
 
-  public static final Facts HEALTHY =
-      new Facts(
+  public static final HealthSnapshot HEALTHY =
+      new HealthSnapshot(
           NOW,
           NetworkId.TESTNET,
           Optional.of(v(1)),
           Optional.empty(),
-          Facts.Joining.DONE,
+          HealthSnapshot.Joining.DONE,
           List.of(ALPHA),
-          new Facts.Peers(
+          new HealthSnapshot.Peers(
               3,
               Set.of(v(2), v(3), v(4)),
               3,
               List.of(),
               Set.of(),
               List.of(),
-              Facts.Sentries.FINE,
+              HealthSnapshot.Sentries.FINE,
               List.of()),
-          new Facts.Upgrades(
+          new HealthSnapshot.Upgrades(
               100,
               List.of(),
               Optional.empty(),
@@ -87,26 +87,28 @@ public final class SampleFacts {
           Optional.empty(),
           Optional.empty(),
           List.of(),
-          new Facts.Machine(
-              List.of(new Facts.Volume("/data", 1_050, 1_000)),
+          new HealthSnapshot.Machine(
+              List.of(new HealthSnapshot.Volume("/data", 1_050, 1_000)),
               new Usage(80, 100),
               new Usage(80, 100),
-              Optional.of(new Facts.Signer(true, List.of(), Optional.empty())),
+              Optional.of(new HealthSnapshot.Signer(true, List.of(), Optional.empty())),
               Optional.empty()),
           Optional.of(
-              new Facts.Seat(true, Optional.empty(), Optional.empty(), true, Optional.empty())));
+              new HealthSnapshot.Seat(
+                  true, Optional.empty(), Optional.empty(), true, Optional.empty())));
 
-  static final Facts.Proposal UNVOTED =
-      new Facts.Proposal(Hash.of(new byte[Hash.LENGTH]), 150, 200, true, true, List.of(), false);
+  static final HealthSnapshot.Proposal UNVOTED =
+      new HealthSnapshot.Proposal(
+          Hash.of(new byte[Hash.LENGTH]), 150, 200, true, true, List.of(), false);
 
-  static final List<Facts.SlowLink> SLOW_LINKS =
+  static final List<HealthSnapshot.SlowLink> SLOW_LINKS =
       List.of(
-          new Facts.SlowLink(v(7), List.of(v(3)), Optional.of(v(8)), false),
-          new Facts.SlowLink(v(8), List.of(), Optional.empty(), true));
+          new HealthSnapshot.SlowLink(v(7), List.of(v(3)), Optional.of(v(8)), false),
+          new HealthSnapshot.SlowLink(v(8), List.of(), Optional.empty(), true));
 
-  static final Facts.Peers NO_PEERS =
-      new Facts.Peers(
-          0, Set.of(), 3, List.of(), Set.of(), List.of(), Facts.Sentries.FINE, List.of());
+  static final HealthSnapshot.Peers NO_PEERS =
+      new HealthSnapshot.Peers(
+          0, Set.of(), 3, List.of(), Set.of(), List.of(), HealthSnapshot.Sentries.FINE, List.of());
 
   static final AwaitedAccounts AWAITED =
       new AwaitedAccounts(
@@ -123,7 +125,8 @@ public final class SampleFacts {
   }
 
   /** Returns the facts of validator 1 on a chain of four governors that has one change. */
-  static Facts changing(ValidatorChange change, ChangeStatus status, List<PublicKey> missing) {
+  static HealthSnapshot changing(
+      ValidatorChange change, ChangeStatus status, List<PublicKey> missing) {
     long closed = status == ChangeStatus.OPEN ? 0 : 90;
     ChangeProposal proposal =
         new ChangeProposal(
@@ -134,23 +137,23 @@ public final class SampleFacts {
         HEALTHY,
         "changes",
         Optional.of(
-            new Facts.Changes(
+            new HealthSnapshot.Changes(
                 99, GovernanceState.EMPTY.with(proposal), committee, List.of(v(1)), missing, 0)));
   }
 
-  static Facts hung(Facts facts, Hang.Level level) {
+  static HealthSnapshot hung(HealthSnapshot facts, Hang.Level level) {
     return with(
         facts,
         "machine",
         with(facts.machine(), "hang", Optional.of(new Hang("the disk of chains/", 5, level))));
   }
 
-  private static Facts signer(Facts.Signer signer) {
+  private static HealthSnapshot signer(HealthSnapshot.Signer signer) {
     return with(HEALTHY, "machine", with(HEALTHY.machine(), "signer", Optional.of(signer)));
   }
 
   /** Returns facts that cause this condition. Only a proposal's conditions come with another. */
-  public static Facts causing(ConditionCode code) {
+  public static HealthSnapshot causing(ConditionCode code) {
     return switch (code) {
       case DATABASE_ASYNCHRONOUS -> seatWith("asynchronous", "no standby");
       case CANNOT_TAKE_OVER -> seatWith("obstacle", "m2 lacks the key");
@@ -176,25 +179,28 @@ public final class SampleFacts {
       case RULES_UNKNOWN ->
           changing(Pairs.toUnknownRules(TestChains.PARAMETERS), ChangeStatus.SCHEDULED, List.of());
       case CHANGE_PENDING -> changing(rotation(2, 6), ChangeStatus.OPEN, List.of());
-      case SIGNER_AWAY -> signer(new Facts.Signer(false, List.of(), Optional.empty()));
+      case SIGNER_AWAY -> signer(new HealthSnapshot.Signer(false, List.of(), Optional.empty()));
       case SIGNER_REFUSES ->
           signer(
-              new Facts.Signer(
+              new HealthSnapshot.Signer(
                   true,
                   List.of(),
                   Optional.of(
                       Rejection.of("signer-no-state", "The signer has no signing state."))));
       case APPROVAL_NEEDED ->
-          signer(new Facts.Signer(true, List.of("a transfer needs approval"), Optional.empty()));
+          signer(
+              new HealthSnapshot.Signer(
+                  true, List.of("a transfer needs approval"), Optional.empty()));
       case OTHER_NETWORK ->
           with(joiner(List.of()), "peers", with(NO_PEERS, "foreign", List.of("devnet")));
       case OTHER_GOVERNORS -> joiner(List.of(v(8), v(9)));
       case SWAP_BLOCKED -> upgrades("blocked", Optional.of("disk-failed"));
-      case UPGRADE_STALLED -> upgrades("pending", Optional.of(Facts.Pending.CERTIFICATE));
+      case UPGRADE_STALLED -> upgrades("pending", Optional.of(HealthSnapshot.Pending.CERTIFICATE));
       case NOT_SIGNING ->
           chain(
               "signing",
-              Optional.of(new Facts.Signing(80, 0, 0, Optional.empty(), Optional.empty())));
+              Optional.of(
+                  new HealthSnapshot.Signing(80, 0, 0, Optional.empty(), Optional.empty())));
       case CHAIN_BARRED -> barred(HEALTHY, Bar.STOPPED);
       case BLOCKS_PRUNED ->
           with(
@@ -224,7 +230,7 @@ public final class SampleFacts {
               HEALTHY,
               "changes",
               Optional.of(
-                  new Facts.Changes(
+                  new HealthSnapshot.Changes(
                       99,
                       GovernanceState.EMPTY,
                       Actors.committee(4, 0),
@@ -237,7 +243,10 @@ public final class SampleFacts {
           with(
               HEALTHY,
               "peers",
-              with(HEALTHY.peers(), "sentries", new Facts.Sentries(List.of(v(8)), List.of(v(9)))));
+              with(
+                  HEALTHY.peers(),
+                  "sentries",
+                  new HealthSnapshot.Sentries(List.of(v(8)), List.of(v(9)))));
       case LINK_SLOW -> with(HEALTHY, "peers", with(HEALTHY.peers(), "slow", SLOW_LINKS));
       case LINKS_MISSING ->
           with(
@@ -254,7 +263,8 @@ public final class SampleFacts {
       case HISTORIES_DIFFER -> joining("dispute", dispute());
       case HISTORY_CONTESTED -> joining("contested", dispute());
       case ATTESTATIONS_MISSING ->
-          upgrades("unattested", Optional.of(new Facts.Unattested(1, List.of(v(3), v(4)))));
+          upgrades(
+              "unattested", Optional.of(new HealthSnapshot.Unattested(1, List.of(v(3), v(4)))));
       case GENESIS_MISSING -> joiner(List.of());
       case INHERITANCE_AWAITED -> with(HEALTHY, "awaited", Optional.of(AWAITED));
       case BLOCK_FROM_FUTURE -> chain("freshness", new Freshness(Freshness.State.CURRENT, -20_001));
@@ -267,29 +277,30 @@ public final class SampleFacts {
     };
   }
 
-  static Facts stalled(List<PublicKey> missing, List<PublicKey> notVoting) {
+  static HealthSnapshot stalled(List<PublicKey> missing, List<PublicKey> notVoting) {
     List<Liveness.Missing> silent =
         missing.stream().map(key -> new Liveness.Missing(key, Optional.of(7_000L))).toList();
     return chain("liveness", new Liveness(9_000, true, 4, silent, notVoting, List.of()));
   }
 
-  static Facts notSigning(int members, PublicKey... absent) {
+  static HealthSnapshot notSigning(int members, PublicKey... absent) {
     Liveness now = new Liveness(400, false, members, List.of(), List.of(), List.of(absent));
     Committee committee = Actors.committee(members, 0);
-    Facts linked =
+    HealthSnapshot linked =
         with(HEALTHY, "peers", with(HEALTHY.peers(), "validators", Set.copyOf(committee.keys())));
     return with(
         linked, "chains", List.of(with(with(ALPHA, "committee", committee), "liveness", now)));
   }
 
-  static Facts seat(boolean held, Optional<String> trouble) {
+  static HealthSnapshot seat(boolean held, Optional<String> trouble) {
     return with(
         HEALTHY,
         "seat",
-        Optional.of(new Facts.Seat(held, trouble, Optional.empty(), false, Optional.empty())));
+        Optional.of(
+            new HealthSnapshot.Seat(held, trouble, Optional.empty(), false, Optional.empty())));
   }
 
-  private static Facts seatWith(String component, String sentence) {
+  private static HealthSnapshot seatWith(String component, String sentence) {
     return with(
         HEALTHY,
         "seat",
@@ -298,45 +309,46 @@ public final class SampleFacts {
             .map(seat -> with(seat, component, Optional.of(sentence))));
   }
 
-  public static Facts disk(long freeMib) {
-    return machine("volumes", List.of(new Facts.Volume("/data", freeMib, 1_000)));
+  public static HealthSnapshot disk(long freeMib) {
+    return machine("volumes", List.of(new HealthSnapshot.Volume("/data", freeMib, 1_000)));
   }
 
-  static Facts chain(String component, Object value) {
+  static HealthSnapshot chain(String component, Object value) {
     return with(HEALTHY, "chains", List.of(with(ALPHA, component, value)));
   }
 
-  static Facts machine(String component, Object value) {
+  static HealthSnapshot machine(String component, Object value) {
     return with(HEALTHY, "machine", with(HEALTHY.machine(), component, value));
   }
 
-  static Facts proposal(String component, Object value) {
+  static HealthSnapshot proposal(String component, Object value) {
     return upgrades("open", List.of(with(UNVOTED, component, value)));
   }
 
-  static Facts upgrades(String component, Object value) {
+  static HealthSnapshot upgrades(String component, Object value) {
     return with(HEALTHY, "upgrades", with(HEALTHY.upgrades(), component, value));
   }
 
   private static Dispute dispute() {
-    Anchor block = new Anchor(40, UNVOTED.id());
+    BlockId block = new BlockId(40, UNVOTED.id());
     return new Dispute(
         new History(AWAITED.chain(), List.of(block), Optional.empty()),
         new History(AWAITED.chain(), List.of(), Optional.of(block)));
   }
 
-  private static Facts joining(String component, Object value) {
-    return with(HEALTHY, "joining", with(Facts.Joining.DONE, component, Optional.of(value)));
+  private static HealthSnapshot joining(String component, Object value) {
+    return with(
+        HEALTHY, "joining", with(HealthSnapshot.Joining.DONE, component, Optional.of(value)));
   }
 
-  private static Facts joiner(List<PublicKey> unpinned) {
+  private static HealthSnapshot joiner(List<PublicKey> unpinned) {
     Pins pins = new Pins(NetworkId.TESTNET, 0, new TreeSet<>(List.of(v(1), v(2), v(3))));
-    Facts.Search search = new Facts.Search(pins, 0, "0 of 3 needed", unpinned);
+    HealthSnapshot.Search search = new HealthSnapshot.Search(pins, 0, "0 of 3 needed", unpinned);
     return with(with(HEALTHY, "chains", List.of()), "search", Optional.of(search));
   }
 
-  static Facts barred(Facts facts, Bar bar) {
-    var own = new Facts.Signing(0, 0, 0, Optional.empty(), Optional.of(bar));
+  static HealthSnapshot barred(HealthSnapshot facts, Bar bar) {
+    var own = new HealthSnapshot.Signing(0, 0, 0, Optional.empty(), Optional.of(bar));
     return with(
         facts, "chains", List.of(with(facts.chains().getFirst(), "signing", Optional.of(own))));
   }

@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Test;
 
 class StalledUpgradeTest {
   private static final List<PublicKey> ABSENT = List.of(Actors.v(3), Actors.v(4));
-  private static final Facts UNATTESTED =
-      SampleFacts.upgrades("unattested", Optional.of(new Facts.Unattested(1, ABSENT)));
+  private static final HealthSnapshot UNATTESTED =
+      SampleFacts.upgrades("unattested", Optional.of(new HealthSnapshot.Unattested(1, ABSENT)));
 
-  private static Facts with(Facts facts, String component, Object value) {
+  private static HealthSnapshot with(HealthSnapshot facts, String component, Object value) {
     return Records.with(facts, "upgrades", Records.with(facts.upgrades(), component, value));
   }
 
-  private static void namesTheAbsent(Facts facts, ConditionCode code) {
+  private static void namesTheAbsent(HealthSnapshot facts, ConditionCode code) {
     assertThat(
             UpgradeRules.evaluate(facts).filter(one -> one.code() == code).map(Condition::sentence))
         .singleElement()
@@ -34,13 +34,13 @@ class StalledUpgradeTest {
     namesTheAbsent(
         with(UNATTESTED, "open", List.of(SampleFacts.UNVOTED)), ConditionCode.PREFLIGHT_FAILED);
     namesTheAbsent(
-        with(UNATTESTED, "pending", Optional.of(Facts.Pending.CERTIFICATE)),
+        with(UNATTESTED, "pending", Optional.of(HealthSnapshot.Pending.CERTIFICATE)),
         ConditionCode.UPGRADE_STALLED);
   }
 
   @Test
   void waitingForTheNewAlphaIsAStallOnlyIfItMakesNoBlocks() {
-    Optional<Facts.Pending> alpha = Optional.of(Facts.Pending.ALPHA);
+    Optional<HealthSnapshot.Pending> alpha = Optional.of(HealthSnapshot.Pending.ALPHA);
     assertThat(UpgradeRules.evaluate(SampleFacts.upgrades("pending", alpha))).isEmpty();
     namesTheAbsent(
         with(SampleFacts.stalled(ABSENT, List.of()), "pending", alpha),

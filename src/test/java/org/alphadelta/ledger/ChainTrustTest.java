@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
@@ -82,7 +82,7 @@ class ChainTrustTest {
 
   @Test
   void aChainSplitsOnlyOnce() {
-    Anchor early = new Anchor(ACTIVATION - 1, hash("early"));
+    BlockId early = new BlockId(ACTIVATION - 1, hash("early"));
     assertThat(
             List.of(
                 judge(with(LATE, "nextCommittee", FOUNDERS.hash()), STAYERS, ALPHA_SPLIT),

@@ -18,7 +18,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.ValidatorId;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Member;
@@ -70,11 +70,11 @@ class ChangeRulesTest {
     chains = TestChains.with(committee(4, 1), Records.with(PARAMETERS, "votingPeriod", 80L));
     Hash id = propose(1, add(6));
     chains.alphaBlock();
-    Anchor first = change(id).challenges().getLast();
+    BlockId first = change(id).challenges().getLast();
     assertThat(first.hash()).isEqualTo(chains.alphaHeads.get((int) first.height()).hash());
     assertThat(refusal(1, new Payload.ConfirmSync(id, first)))
         .isEqualTo("confirmation-not-awaited");
-    assertThat(refusal(6, new Payload.ConfirmSync(id, new Anchor(first.height(), id))))
+    assertThat(refusal(6, new Payload.ConfirmSync(id, new BlockId(first.height(), id))))
         .isEqualTo("not-in-sync");
 
     chains.alphaTo(first.height() + 64);

@@ -15,7 +15,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Ballot;
-import org.alphadelta.governance.Closing;
+import org.alphadelta.governance.ClosedProposal;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalTerms;
@@ -55,7 +55,7 @@ class ClosedProposalsTest {
     assertThat(loaded).isEqualTo(governance());
     assertThat(loaded.open()).map(Proposal::id).containsExactly(open);
     assertThat(loaded.lastClosedOf(v(1))).contains(4L);
-    assertThat(loaded.newestClosed()).map(Closing::height).containsExactly(4L, 2L);
+    assertThat(loaded.newestClosed()).map(ClosedProposal::height).containsExactly(4L, 2L);
   }
 
   @Test

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 import org.junit.jupiter.api.Test;
@@ -199,7 +199,7 @@ class DeltaAnchorTest {
   }
 
   private static Block withUnknownAnchor(Block block, long height) {
-    return edit(block, "anchor", Optional.of(new Anchor(height, OTHER)));
+    return edit(block, "anchor", Optional.of(new BlockId(height, OTHER)));
   }
 
   /** Returns the block that a proposer builds if this is the latest Alpha block that it has. */

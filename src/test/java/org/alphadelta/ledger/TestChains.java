@@ -24,7 +24,7 @@ import org.alphadelta.core.Quorum;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.AncestorProof;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
@@ -127,7 +127,7 @@ public final class TestChains {
             committee,
             deltaState,
             deltaMin,
-            Optional.of(new Anchor(0, alpha.hash())));
+            Optional.of(new BlockId(0, alpha.hash())));
     return List.of(
         new ChainOrigin(alpha, PARAMETERS, committee, alphaState),
         new ChainOrigin(delta, PARAMETERS, committee, deltaState));
@@ -138,7 +138,7 @@ public final class TestChains {
       Committee committee,
       ChainState state,
       long deltaMin,
-      Optional<Anchor> anchor) {
+      Optional<BlockId> anchor) {
     return new GenesisHeader(
         NetworkId.TESTNET,
         0,
@@ -364,6 +364,6 @@ public final class TestChains {
         headers.stream().limit(under - 1).map(one -> MerkleTree.leaf(one.hash().bytes())).toList();
     int index = (int) height - 1;
     return new AncestorProof(
-        Anchor.of(headers.get(index)), headers.getLast(), MerkleTree.paths(leaves).apply(index));
+        BlockId.of(headers.get(index)), headers.getLast(), MerkleTree.paths(leaves).apply(index));
   }
 }

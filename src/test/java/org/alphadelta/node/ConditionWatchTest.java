@@ -10,7 +10,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.governance.Actors;
-import org.alphadelta.health.Facts;
+import org.alphadelta.health.HealthSnapshot;
 import org.alphadelta.health.SampleFacts;
 import org.alphadelta.runtime.Pairs;
 import org.alphadelta.store.disk.FileDisk;
@@ -30,8 +30,8 @@ class ConditionWatchTest {
             stop -> {});
     TestInbox<NodeJournal.Command> journal = TestInbox.create();
     ConditionWatch watch = new ConditionWatch(setup, journal.getRef(), new NodeFeed());
-    Facts low = SampleFacts.disk(500);
-    Facts lostDatabase = SampleFacts.causing(ConditionCode.DATABASE_TROUBLE);
+    HealthSnapshot low = SampleFacts.disk(500);
+    HealthSnapshot lostDatabase = SampleFacts.causing(ConditionCode.DATABASE_TROUBLE);
 
     assertThat(watch.update(SampleFacts.disk(1), ValidatorNames.NONE)).isNotEmpty();
     assertThat(watch.update(Records.with(low, "seat", lostDatabase.seat()), ValidatorNames.NONE))

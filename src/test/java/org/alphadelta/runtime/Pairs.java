@@ -31,6 +31,7 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.chain.RulesVersion;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.Attestation;
+import org.alphadelta.genesis.FollowPolicy;
 import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.GenesisAccount;
 import org.alphadelta.genesis.GenesisGenerator;
@@ -38,7 +39,6 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SignedAttestation;
-import org.alphadelta.genesis.Standings;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.Actors;
@@ -302,9 +302,11 @@ public final class Pairs {
             .orElse(Bytes.EMPTY));
   }
 
-  /** Returns the standings of a node that runs {@code pair} and follows no upgrade by itself. */
-  public static Standings staying(GenesisPair pair) {
-    return new Standings(
+  /**
+   * Returns the follow policy of a node that runs {@code pair} and follows no upgrade by itself.
+   */
+  public static FollowPolicy staying(GenesisPair pair) {
+    return new FollowPolicy(
         new FollowRule(false, Optional.empty(), any -> true, Optional.empty(), false),
         Optional.empty(),
         pins(pair),

@@ -24,7 +24,7 @@ import org.alphadelta.governance.Approval;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ChangeProposal;
 import org.alphadelta.governance.ChangeStatus;
-import org.alphadelta.governance.Closure;
+import org.alphadelta.governance.ClosedAt;
 import org.alphadelta.governance.GovernanceContext;
 import org.alphadelta.governance.GovernanceOutcome;
 import org.alphadelta.governance.GovernanceState;
@@ -193,7 +193,7 @@ final class VotingReplay implements SpecReplay {
       return Map.of();
     }
     long until =
-        governance().closure(upgrade.id()).map(Closure::height).orElse(chains.alpha.nextHeight());
+        governance().closure(upgrade.id()).map(ClosedAt::height).orElse(chains.alpha.nextHeight());
     return Map.of(
         "age", (int) (until - upgrade.createdAtHeight()),
         "electorate", keys(chains.alpha.committees().at(upgrade.createdAtHeight())::contains),

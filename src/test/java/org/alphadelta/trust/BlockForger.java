@@ -9,7 +9,7 @@ import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.Member;
@@ -49,7 +49,7 @@ record BlockForger(Keyring keys, int index, NamedRandom dice) {
   }
 
   /** Adds blocks that keep the committee, unless the chain has ended. */
-  ChainVersion blocks(ChainVersion start, Optional<Anchor> anchor) {
+  ChainVersion blocks(ChainVersion start, Optional<BlockId> anchor) {
     ChainVersion chain = start;
     for (int left = dice.between(1, 2); left > 0 && !chain.committee().isEmpty(); left--) {
       chain = block(chain, anyHeightAfter(chain), chain.committee(), Optional.empty(), anchor);
@@ -83,7 +83,7 @@ record BlockForger(Keyring keys, int index, NamedRandom dice) {
               delta.height() + 1,
               end.next(),
               end.header().upgrade(),
-              Optional.of(Anchor.of(end.header())));
+              Optional.of(BlockId.of(end.header())));
     }
     return delta;
   }
@@ -94,7 +94,7 @@ record BlockForger(Keyring keys, int index, NamedRandom dice) {
       long height,
       Committee next,
       Optional<Hash> upgrade,
-      Optional<Anchor> anchor) {
+      Optional<BlockId> anchor) {
     Committee committee = chain.committee();
     ChainState state = dice.chance(70) ? enriched(chain.state()) : chain.state();
     Header header =

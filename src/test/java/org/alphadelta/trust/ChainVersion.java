@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MerkleTree;
 import org.alphadelta.core.chain.AncestorProof;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
@@ -59,8 +59,8 @@ record ChainVersion(ChainOrigin origin, NavigableMap<Long, Step> steps) {
     return at(height());
   }
 
-  Anchor tip() {
-    return new Anchor(
+  BlockId tip() {
+    return new BlockId(
         height(), last().map(step -> step.block().block().hash()).orElse(id().genesis()));
   }
 
@@ -102,7 +102,7 @@ record ChainVersion(ChainOrigin origin, NavigableMap<Long, Step> steps) {
                       .mapToObj(at -> MerkleTree.leaf(hashAt(at).bytes()))
                       .toList();
               return new AncestorProof(
-                  new Anchor(query.height(), hashAt(query.height())),
+                  new BlockId(query.height(), hashAt(query.height())),
                   step.header(),
                   MerkleTree.paths(leaves).apply((int) query.height() - 1));
             });
@@ -113,7 +113,7 @@ record ChainVersion(ChainOrigin origin, NavigableMap<Long, Step> steps) {
   }
 
   boolean contains(long height, Hash block) {
-    return upTo(height).tip().equals(new Anchor(height, block));
+    return upTo(height).tip().equals(new BlockId(height, block));
   }
 
   /** Returns the last block of each epoch that has ended. */

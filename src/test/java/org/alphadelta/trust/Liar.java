@@ -11,7 +11,7 @@ import org.alphadelta.Records;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.SignedAttestation;
@@ -147,7 +147,7 @@ final class Liar implements Remote {
                           Records.with(
                               proof,
                               "ancestor",
-                              new Anchor(
+                              new BlockId(
                                   proof.ancestor().height(),
                                   new Hash(flipped(proof.ancestor().hash().bytes()))))));
       case GenesisMessage.Attestations all ->

@@ -5,7 +5,7 @@ import static org.alphadelta.core.chain.ChainKind.DELTA;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
@@ -51,7 +51,7 @@ record PairVersion(
   /** Returns the pair as it was when Delta made a block. */
   PairVersion atDelta(long height) {
     return upTo(
-        delta.at(height).flatMap(step -> step.header().anchor()).map(Anchor::height).orElse(0L),
+        delta.at(height).flatMap(step -> step.header().anchor()).map(BlockId::height).orElse(0L),
         height);
   }
 

@@ -18,8 +18,8 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.genesis.UpgradeVerdict;
 import org.alphadelta.home.JournalRepair;
+import org.alphadelta.home.MainnetHandover;
 import org.alphadelta.home.StartCheck;
-import org.alphadelta.home.Takeover;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.chain.ChangeFiles;
 import org.alphadelta.store.chain.InheritanceFiles;
@@ -187,7 +187,7 @@ final class Veteran {
     }
     HomeLayout home = victim.export(directory);
     PairVersion last = truth.get(truth.lastIndex());
-    Takeover takeover = new Takeover(new FileDisk(), home, TestChains.VERIFIER);
+    MainnetHandover handover = new MainnetHandover(new FileDisk(), home, TestChains.VERIFIER);
     new JournalRepair(new FileDisk(), home).accept();
     StartCheck.run(new FileDisk(), home);
     if (last.id().network() == NetworkId.MAINNET) {
@@ -196,11 +196,11 @@ final class Veteran {
         new GenesisCache(new FileDisk(), home, any -> Optional.empty())
             .write(new CachedGenesis(last.pair(), List.of()));
       }
-      takeover.run(settings.pins(), last.id(), Optional.empty(), Retention.STANDARD, 0);
+      handover.run(settings.pins(), last.id(), Optional.empty(), Retention.STANDARD, 0);
       StartCheck.run(new FileDisk(), home);
       coverage.saw("handover");
     }
-    assertThat(takeover.pins(settings.pins(), last.id()).governors())
+    assertThat(handover.pins(settings.pins(), last.id()).governors())
         .isEqualTo(last.pair().committee().keys(Role.GOVERNOR));
   }
 }

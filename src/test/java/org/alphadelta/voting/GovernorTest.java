@@ -24,7 +24,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.crypto.NodeTls;
@@ -538,7 +538,7 @@ class GovernorTest extends RestartedActorTest {
   void refusesAYesOnAProposalWhoseGenesisComesOutDifferent() {
     GenesisHeader alpha = withOtherState(TARGET.alpha().header(), Optional.empty());
     GenesisHeader delta =
-        withOtherState(TARGET.delta().header(), Optional.of(new Anchor(0, alpha.hash())));
+        withOtherState(TARGET.delta().header(), Optional.of(new BlockId(0, alpha.hash())));
     proposal = Pairs.propose(chains, 3, Pairs.terms(SOURCE, TARGET, 40, alpha, delta));
     observe();
     store(TARGET);
@@ -546,7 +546,7 @@ class GovernorTest extends RestartedActorTest {
     assertThat(life.journal(Streams.GOVERNOR)).noneMatch(GovernorEvent.VoteCast.class::isInstance);
   }
 
-  private static GenesisHeader withOtherState(GenesisHeader header, Optional<Anchor> anchor) {
+  private static GenesisHeader withOtherState(GenesisHeader header, Optional<BlockId> anchor) {
     return Records.with(Records.with(header, "stateRoot", header.committee()), "anchor", anchor);
   }
 

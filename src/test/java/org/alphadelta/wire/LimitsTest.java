@@ -25,7 +25,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.ValidatorId;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.DisplayName;
@@ -122,7 +122,7 @@ class LimitsTest {
             hash(3),
             hash(4),
             HEIGHT,
-            Optional.of(new Anchor(0, hash(5))));
+            Optional.of(new BlockId(0, hash(5))));
     assertThat(
             fits(
                 new GenesisMessage.Attestations(

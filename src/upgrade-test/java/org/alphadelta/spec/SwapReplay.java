@@ -26,7 +26,7 @@ import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.consensus.signing.SafetyViolation;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.GenesisPair;
@@ -304,7 +304,7 @@ final class SwapReplay implements SpecReplay {
   private Map<String, Object> describeBlock(ChainKind kind, int height) {
     ChainHead head = source.get(kind).head(realHeight(kind, height));
     return Map.of(
-        "anchor", height(ALPHA, head.anchor().map(Anchor::height).orElse(head.height())),
+        "anchor", height(ALPHA, head.anchor().map(BlockId::height).orElse(head.height())),
         "next", SpecNetwork.keys(head.committee()::contains),
         "accounts", accounts(head.state()));
   }

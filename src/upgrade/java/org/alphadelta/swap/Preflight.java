@@ -18,7 +18,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.home.Takeover;
+import org.alphadelta.home.MainnetHandover;
 import org.alphadelta.ipfs.Gateways;
 import org.alphadelta.runtime.NodeEnvironment;
 import org.alphadelta.store.disk.DiskFailure;
@@ -76,7 +76,7 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, boolean i
         GenesisFiles.read(environment.disk(), environment.home()).pairs().stream()
             .map(GenesisSummary::pair)
             .toList();
-    return Takeover.archiveProblem(environment.disk(), environment.home(), pairs)
+    return MainnetHandover.archiveProblem(environment.disk(), environment.home(), pairs)
         .map(problem -> new Check("archive", Answer.FAILS, String.join(" ", problem.lines())));
   }
 

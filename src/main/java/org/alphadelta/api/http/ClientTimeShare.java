@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.alphadelta.core.MonotonicClock;
-import org.alphadelta.core.TimeDebt;
+import org.alphadelta.core.TokenBucket;
 import org.alphadelta.p2p.budget.CostAccount;
 import org.alphadelta.p2p.budget.GroupedQueue;
 
@@ -48,7 +48,7 @@ final class ClientTimeShare {
   private final MonotonicClock clock;
   private final ReentrantLock lock = new ReentrantLock();
   private final GroupedQueue<Condition> waiting = new GroupedQueue<>();
-  private final TimeDebt debt;
+  private final TokenBucket bucket;
   private long nextNanos;
 
   /**
@@ -59,7 +59,7 @@ final class ClientTimeShare {
     this.part = part;
     this.clock = clock;
     this.nextNanos = clock.nanos();
-    this.debt = new TimeDebt(BURST_NANOS, nextNanos);
+    this.bucket = new TokenBucket(BURST_NANOS, nextNanos);
   }
 
   /**
@@ -100,7 +100,7 @@ final class ClientTimeShare {
     try {
       long now = clock.nanos();
       long price = (long) (part * Math.max(MIN_NANOS, now - begunNanos));
-      nextNanos = now + debt.charge(Math.min(price, LONGEST_NANOS - debt.owedNanos(now)), now);
+      nextNanos = now + bucket.charge(Math.min(price, LONGEST_NANOS - bucket.owedNanos(now)), now);
     } finally {
       wakeFirstAndUnlock();
     }

@@ -21,7 +21,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.AncestorProof;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -129,7 +129,7 @@ public interface ChainApi {
       int epoch,
       Address proposer,
       Optional<Hash> upgrade,
-      Optional<Anchor> anchor,
+      Optional<BlockId> anchor,
       @JsonInclude(NON_ABSENT) Optional<Hash> inherited,
       Bytes canonical) {
     static HeaderJson of(Header h) {

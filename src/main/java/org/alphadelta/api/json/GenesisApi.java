@@ -12,7 +12,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.GenesisHeader;
@@ -53,7 +53,7 @@ public interface GenesisApi {
       Hash committeeHash,
       Hash stateRoot,
       long deltaMinAlphaBlocks,
-      Optional<Anchor> anchor) {
+      Optional<BlockId> anchor) {
     static GenesisHeaderJson of(GenesisHeader h) {
       return new GenesisHeaderJson(
           h.network(),

@@ -18,7 +18,7 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.governance.CastBallot;
 import org.alphadelta.governance.ChangeProposal;
-import org.alphadelta.governance.Closure;
+import org.alphadelta.governance.ClosedAt;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.Readiness;
 import org.alphadelta.ledger.Account;
@@ -180,7 +180,7 @@ public interface StateApi {
         case Mappings.PROPOSALS -> ProposalJson.of(Proposal.CODEC.decode(value).orThrow());
         case Mappings.CHANGES ->
             ChangeJson.of(chain.network(), ChangeProposal.CODEC.decode(value).orThrow());
-        case Mappings.CLOSURES -> new ClosureJson(Closure.CODEC.decode(value).orThrow().height());
+        case Mappings.CLOSURES -> new ClosureJson(ClosedAt.CODEC.decode(value).orThrow().height());
         case Mappings.VOTES ->
             BallotJson.of(
                 new Address(chain.network(), Mappings.voteKey(chain.network(), at.key()).voter()),

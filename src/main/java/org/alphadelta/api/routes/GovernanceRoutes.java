@@ -32,7 +32,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.genesis.Genesis;
-import org.alphadelta.governance.Closing;
+import org.alphadelta.governance.ClosedProposal;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalTerms;
@@ -93,7 +93,7 @@ public final class GovernanceRoutes {
         .newestClosed()
         .skip(skip)
         .limit(MAX_CLOSED)
-        .map(Closing::proposal)
+        .map(ClosedProposal::proposal)
         .forEach(id -> page.put(id, state.proposal(id).orElseThrow()));
     Optional<Long> next = Optional.of(skip + MAX_CLOSED).filter(n -> n < state.closures().size());
     return new ProposalsJson(height, Json.list(page.values(), ProposalJson::of), next);

@@ -54,6 +54,8 @@ final class JsonSchemas {
       Map.of(
           "Ballot",
           "BallotChoice",
+          "BlockId",
+          "Anchor",
           "TransactionStatus",
           "TransactionStage",
           "NumberJson",

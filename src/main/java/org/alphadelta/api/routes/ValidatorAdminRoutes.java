@@ -107,7 +107,7 @@ record ValidatorAdminRoutes(NodeClient client) {
   private Answer ownKeys(Call call) {
     List<PublicKey> own = Json.list(keys().all(), Signer::publicKey);
     LedgerView alpha = client.chain(call, ChainKind.ALPHA);
-    return Answer.ok(KeyNeeds.read(client, alpha, own).json());
+    return Answer.ok(KeyRetention.read(client, alpha, own).json());
   }
 
   private ApplicationJson apply(Call call) {

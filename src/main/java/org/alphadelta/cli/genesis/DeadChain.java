@@ -31,7 +31,7 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.AncestorProof;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
@@ -197,8 +197,8 @@ final class DeadChain {
   }
 
   /** Returns the last block that counts, or the genesis. */
-  Anchor last() {
-    return lastHeader().map(Anchor::of).orElse(new Anchor(0, head.hash()));
+  BlockId last() {
+    return lastHeader().map(BlockId::of).orElse(new BlockId(0, head.hash()));
   }
 
   private AlphaView alphaView() {
@@ -307,7 +307,7 @@ final class DeadChain {
             head.kind(), head.nextHeight(), why.sentence()));
   }
 
-  private void requireAnchor(Anchor anchor) {
+  private void requireAnchor(BlockId anchor) {
     if (anchor.height() > head.height()) {
       throw OperatorError.cannotTell(
           lenientFormat(
@@ -332,7 +332,7 @@ final class DeadChain {
         if (height > head.height()) {
           throw lacks(height, source + " certifies");
         }
-        if (!requireAncestor(new Anchor(height, group.value()), source)) {
+        if (!requireAncestor(new BlockId(height, group.value()), source)) {
           unchecked.add(
               lenientFormat(
                   "%s certifies %s block %s, which the old home no longer has. Only a home with that block can rule out a fork.",
@@ -384,7 +384,7 @@ final class DeadChain {
    * Fails with exit code 3 if the copy has another block at that height. Returns whether hashes
    * link this one to {@link #last}.
    */
-  private boolean requireAncestor(Anchor block, String source) {
+  private boolean requireAncestor(BlockId block, String source) {
     long height = block.height();
     Optional<AncestorProof> proof = store.prove(height, last().height());
     Optional<Rejection> wrong = proof.flatMap(one -> one.check(last()));
@@ -395,10 +395,10 @@ final class DeadChain {
         Streams.concat(
                 Stream.of(last()),
                 changes.history(store.split()).blocks(),
-                lastHeader().map(one -> new Anchor(one.height() - 1, one.previous())).stream(),
+                lastHeader().map(one -> new BlockId(one.height() - 1, one.previous())).stream(),
                 proof.map(AncestorProof::ancestor).stream())
             .filter(known -> known.height() == height)
-            .map(Anchor::hash)
+            .map(BlockId::hash)
             .findFirst();
     if (proven
         .or(() -> store.hash(height))
@@ -447,7 +447,7 @@ final class DeadChain {
   }
 
   /** Fails with exit code 4 if the founders have chosen a block that may come after this copy. */
-  void requireReached(Anchor chosen) {
+  void requireReached(BlockId chosen) {
     if (chosen.height() > head.height() && counts(chosen.height())) {
       throw lacks(chosen.height(), "The founding file names");
     }

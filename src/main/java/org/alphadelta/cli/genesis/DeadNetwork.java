@@ -16,7 +16,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Address;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -116,14 +116,14 @@ record DeadNetwork(
       shell.say("warning: " + file + " has an invalid signature or block. Ask for the original.");
     }
     for (DeadChain chain : chains()) {
-      Anchor block = chosen.block(chain.head().kind());
+      BlockId block = chosen.block(chain.head().kind());
       chain.omissions(block.height()).forEach(line -> shell.say("warning: " + names().in(line)));
     }
     for (DeadChain chain : home.opened()) {
       chain.requireComplete().forEach(line -> shell.say("warning: " + line));
     }
     for (DeadChain chain : chains()) {
-      Anchor block = chosen.block(chain.head().kind());
+      BlockId block = chosen.block(chain.head().kind());
       if (!isOfEarlierChain(block, chain.head().chain())) {
         chain.requireReached(block);
       }
@@ -141,7 +141,7 @@ record DeadNetwork(
   }
 
   /** During an upgrade, the highest line that a founder has printed may be of the source chains. */
-  private boolean isOfEarlierChain(Anchor block, ChainId chain) {
+  private boolean isOfEarlierChain(BlockId block, ChainId chain) {
     return reports.values().stream()
         .flatMap(report -> report.chains().stream())
         .filter(end -> chain.isLaterThan(end.chain()))

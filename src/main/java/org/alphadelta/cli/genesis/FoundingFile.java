@@ -25,7 +25,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Address;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
@@ -78,17 +78,17 @@ public record FoundingFile(
    * @param values all keys and values of the file, because the blocks determine its defaults
    */
   public record Restart(
-      Anchor alpha, Anchor delta, boolean stayers, ForGenesis given, Bytes values) {
+      BlockId alpha, BlockId delta, boolean stayers, ForGenesis given, Bytes values) {
     private static final Pattern BLOCK = Pattern.compile("([0-9]{1,18}) +([0-9a-f]{64})");
 
     /** Returns the line of a founding file that names a chain's last block. */
-    public static String line(ChainKind kind, Anchor block) {
+    public static String line(ChainKind kind, BlockId block) {
       return "restart." + kind.label() + " = " + block.height() + " " + block.hash().hex();
     }
 
     private static Optional<Restart> of(FoundingLines lines, ForGenesis given) {
-      Optional<Anchor> alpha = block(lines, ChainKind.ALPHA);
-      Optional<Anchor> delta = block(lines, ChainKind.DELTA);
+      Optional<BlockId> alpha = block(lines, ChainKind.ALPHA);
+      Optional<BlockId> delta = block(lines, ChainKind.DELTA);
       checkArgument(
           alpha.isPresent() == delta.isPresent(), "give both restart.alpha and restart.delta.");
       checkArgument(
@@ -108,7 +108,7 @@ public record FoundingFile(
                   first, delta.orElseThrow(), stayers.orElse(false), given, lines.canonical()));
     }
 
-    private static Optional<Anchor> block(FoundingLines lines, ChainKind kind) {
+    private static Optional<BlockId> block(FoundingLines lines, ChainKind kind) {
       return lines.value(
           "restart." + kind.label(),
           text ->
@@ -116,11 +116,11 @@ public record FoundingFile(
                   .filter(Matcher::matches)
                   .map(
                       found ->
-                          new Anchor(Digits.toLong(found.group(1)), Hash.ofHex(found.group(2)))),
+                          new BlockId(Digits.toLong(found.group(1)), Hash.ofHex(found.group(2)))),
           "a height and a block hash, as 'adn signer stop' prints them");
     }
 
-    Anchor block(ChainKind kind) {
+    BlockId block(ChainKind kind) {
       return kind == ChainKind.ALPHA ? alpha : delta;
     }
   }

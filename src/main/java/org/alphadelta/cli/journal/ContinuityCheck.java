@@ -61,7 +61,7 @@ final class ContinuityCheck implements RecordSource {
             add(Timeline.Skipped.missing(stream, next[0], entry.sequence() - 1).sentence());
           }
           switch (Timeline.Item.of(stream, entry)) {
-            case Timeline.Told told -> check(next[0], told);
+            case Timeline.Recorded recorded -> check(next[0], recorded);
             case Timeline.Skipped skipped -> add(skipped.sentence());
           }
           next[0] = entry.sequence() + 1;
@@ -69,9 +69,9 @@ final class ContinuityCheck implements RecordSource {
         });
   }
 
-  private void check(long expected, Timeline.Told told) {
-    JournalRecord record = told.record();
-    JournalRecord before = last.put(told.at().stream(), record);
+  private void check(long expected, Timeline.Recorded recorded) {
+    JournalRecord record = recorded.record();
+    JournalRecord before = last.put(recorded.at().stream(), record);
     boolean followsAnother =
         before != null
             && before.sequence() + 1 == record.sequence()
@@ -79,7 +79,7 @@ final class ContinuityCheck implements RecordSource {
     if (followsAnother
         || record.sequence() < expected
         || !record.link().equals(record.expectedLink())) {
-      add(told.at() + " has a broken hash link. Run 'adn journal verify'.");
+      add(recorded.at() + " has a broken hash link. Run 'adn journal verify'.");
     }
   }
 

@@ -41,23 +41,23 @@ final class JournalEvent extends JournalVerb {
     }
     return switch (found.get()) {
       case StoredEntry.Recorded(long sequence, JournalRecord record) ->
-          show(new Timeline.Told(wanted, record));
+          show(new Timeline.Recorded(wanted, record));
       case StoredEntry.Unreadable(long sequence, String why) ->
           throw OperatorError.no(
               "Event " + wanted + " cannot be read (" + why + "). Run 'adn journal verify'.");
     };
   }
 
-  private int show(Timeline.Told told) {
-    JournalRecord record = told.record();
+  private int show(Timeline.Recorded recorded) {
+    JournalRecord record = recorded.record();
     boolean linked = record.link().equals(record.expectedLink());
-    ObjectNode json = RecordJson.write(told, codecs());
+    ObjectNode json = RecordJson.write(recorded, codecs());
     List<String> lines = new ArrayList<>();
-    lines.add(told.at() + ", " + record.manifest());
+    lines.add(recorded.at() + ", " + record.manifest());
     lines.add(Timeline.time(record.timeMillis()));
     lines.add(codecs().sentence(record));
     record.correlation().map(Correlation::toString).ifPresent(s -> lines.add("belongs to " + s));
-    told.cause().ifPresent(cause -> lines.add("caused by " + cause));
+    recorded.cause().ifPresent(cause -> lines.add("caused by " + cause));
     lines.add("link " + record.link() + (linked ? "" : ", expected " + record.expectedLink()));
     lines.add("previous link " + record.previous());
     json.path("event").toPrettyString().lines().forEach(lines::add);

@@ -181,7 +181,7 @@ final class JournalShow extends JournalVerb {
 
   private String json(Item item) {
     return switch (item) {
-      case Timeline.Told told -> RecordJson.write(told, codecs()).toString();
+      case Timeline.Recorded recorded -> RecordJson.write(recorded, codecs()).toString();
       case Timeline.Skipped(EventId at, long end, String why) ->
           Json.write(new Gap(at.stream(), at.sequence(), end, why)).utf8();
     };

@@ -17,7 +17,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Quantities;
-import org.alphadelta.genesis.Standing;
+import org.alphadelta.genesis.PairStatus;
 import org.alphadelta.home.LeftChains;
 import org.alphadelta.home.LeftChains.Stored;
 import org.alphadelta.store.disk.FileDisk;
@@ -100,7 +100,7 @@ public final class BlockDrop extends AdnCommand {
         .filter(
             pair ->
                 names.isEmpty()
-                    ? chains.standing(pair) == Standing.LEFT
+                    ? chains.status(pair) == PairStatus.LEFT
                     : names.contains(name(pair)))
         .filter(pair -> !chains.isGone(pair))
         .toList();

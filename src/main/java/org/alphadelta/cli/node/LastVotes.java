@@ -27,7 +27,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -50,7 +50,7 @@ final class LastVotes {
   private final Set<SignedVote> votes = new LinkedHashSet<>();
   private final Map<Hash, Bytes> bodies = new LinkedHashMap<>();
   private Optional<Block> head = Optional.empty();
-  private Optional<Anchor> split = Optional.empty();
+  private Optional<BlockId> split = Optional.empty();
 
   /** The newest block, and that of the split. */
   private final List<Block> certified = new ArrayList<>();
@@ -72,10 +72,10 @@ final class LastVotes {
     // Without the split, nobody could tell the stayers' blocks from a forgery.
     Optional<SplitProof> split = StoredBlocks.split(store);
     split.map(SplitProof::certificate).ifPresent(last::add);
-    last.split = split.map(proof -> Anchor.of(proof.header()));
+    last.split = split.map(proof -> BlockId.of(proof.header()));
     Set<Long> heights =
         new TreeSet<>(
-            List.of(last.split.map(Anchor::height).orElse(last.finalHeight), last.finalHeight));
+            List.of(last.split.map(BlockId::height).orElse(last.finalHeight), last.finalHeight));
     for (CommittedBlock block :
         new TreeMap<>(StoredBlocks.read(store, heights).blocks()).values()) {
       last.head = Optional.of(block.block());
@@ -151,12 +151,12 @@ final class LastVotes {
     return finalHeight;
   }
 
-  Optional<Anchor> head() {
-    return head.map(block -> Anchor.of(block.header()));
+  Optional<BlockId> head() {
+    return head.map(block -> BlockId.of(block.header()));
   }
 
   /** Returns the block of the split, after which no block counts. */
-  Optional<Anchor> split() {
+  Optional<BlockId> split() {
     return split;
   }
 

@@ -30,7 +30,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.Address;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
@@ -167,14 +167,18 @@ public final class ProofCommand extends CommandGroup {
     private void printForks(List<Fork> forks) {
       record Named(Address address, Fork.Misconduct misconduct, long height, int round) {}
       record Found(
-          ChainIdJson chain, Anchor one, Anchor other, List<Named> culprits, boolean namesEnough) {}
+          ChainIdJson chain,
+          BlockId one,
+          BlockId other,
+          List<Named> culprits,
+          boolean namesEnough) {}
       record Report(List<Found> forks) {}
       List<String> lines = new ArrayList<>();
       List<Found> all = new ArrayList<>();
       for (Fork fork : forks) {
         ChainId chain = fork.one().chain();
-        Anchor one = Anchor.of(fork.one());
-        Anchor other = Anchor.of(fork.other());
+        BlockId one = BlockId.of(fork.one());
+        BlockId other = BlockId.of(fork.other());
         List<Named> named =
             Json.list(
                 fork.culprits(),

@@ -16,7 +16,7 @@ import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.AncestorProof;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.Dispute;
@@ -117,20 +117,20 @@ final class SavedHistory {
     for (Shown block : blocks) {
       Header header = block.header();
       LightClient.require(client.checkAncestor(block.history(), header), file);
-      if (proofs.stream().noneMatch(proof -> proof.ancestor().equals(Anchor.of(header)))) {
+      if (proofs.stream().noneMatch(proof -> proof.ancestor().equals(BlockId.of(header)))) {
         requireTrusted(block);
       }
       LightClient.require(client.checkCaughtUp(claim.chain().kind()), file);
-      requireSame(hashes, Anchor.of(header));
-      requireSame(hashes, new Anchor(header.height() - 1, header.previous()));
+      requireSame(hashes, BlockId.of(header));
+      requireSame(hashes, new BlockId(header.height() - 1, header.previous()));
     }
   }
 
   /** Returns the block that may vouch for the ancestor of a proof. */
-  private Anchor trustedAbove(AncestorProof proof) {
+  private BlockId trustedAbove(AncestorProof proof) {
     long height = proof.ancestor().height();
-    Anchor under = Anchor.of(proof.descendant());
-    Optional<Anchor> checkpoint = client.checkpoint(claim.chain(), height);
+    BlockId under = BlockId.of(proof.descendant());
+    Optional<BlockId> checkpoint = client.checkpoint(claim.chain(), height);
     if (checkpoint.isPresent()) {
       if (checkpoint.get().height() > height && checkpoint.get().height() != under.height()) {
         throw needsProof(height, checkpoint.get());
@@ -138,7 +138,7 @@ final class SavedHistory {
       return checkpoint.get();
     }
     if (blocks.stream()
-        .noneMatch(one -> one.isCertified() && Anchor.of(one.header()).equals(under))) {
+        .noneMatch(one -> one.isCertified() && BlockId.of(one.header()).equals(under))) {
       throw lacks("a certificate of block " + under.height(), "block/" + under.height());
     }
     return under;
@@ -147,16 +147,16 @@ final class SavedHistory {
   /** Fails unless a block needs no proof. */
   private void requireTrusted(Shown block) {
     long height = block.header().height();
-    Optional<Anchor> checkpoint = client.checkpoint(claim.chain(), height);
+    Optional<BlockId> checkpoint = client.checkpoint(claim.chain(), height);
     if (checkpoint.isEmpty() && !block.isCertified()) {
       throw lacks("a certificate or a proof of block " + height, "block/" + height + "/proof");
     }
-    if (checkpoint.filter(known -> !known.equals(Anchor.of(block.header()))).isPresent()) {
+    if (checkpoint.filter(known -> !known.equals(BlockId.of(block.header()))).isPresent()) {
       throw needsProof(height, checkpoint.get());
     }
   }
 
-  private void requireSame(Map<Long, Hash> hashes, Anchor block) {
+  private void requireSame(Map<Long, Hash> hashes, BlockId block) {
     if (!hashes.computeIfAbsent(block.height(), first -> block.hash()).equals(block.hash())) {
       throw OperatorError.no(
           lenientFormat(
@@ -165,7 +165,7 @@ final class SavedHistory {
     }
   }
 
-  private OperatorError needsProof(long height, Anchor checkpoint) {
+  private OperatorError needsProof(long height, BlockId checkpoint) {
     return OperatorError.no(
         lenientFormat(
             "%s: %s: Block %s comes before block %s, which is pinned or changes the committee. Prove it only with /network/%s/block/%s/proof?under=%s.",

@@ -36,8 +36,8 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.MissingKey;
 import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.genesis.FollowPolicy;
 import org.alphadelta.genesis.FollowRule;
-import org.alphadelta.genesis.Standings;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.signer.serve.SignerHome;
@@ -224,15 +224,15 @@ final class SignerRecover extends AdnCommand {
     WayForward way = new WayForward(heights, nodes);
     List<String> notes =
         node.isPresent()
-            ? way.prepare(node.get().home(), standings(node.get(), owner), recovery)
+            ? way.prepare(node.get().home(), followPolicy(node.get(), owner), recovery)
             : way.byHand();
     owner.store(recovery);
     notes.forEach(note -> say("note: " + note));
   }
 
-  /** Returns the standings with which the node of a home will start. */
-  private Standings standings(NodeConfig node, StateOwner owner) throws ConfigException {
-    return new Standings(
+  /** Returns the follow policy with which the node of a home will start. */
+  private FollowPolicy followPolicy(NodeConfig node, StateOwner owner) throws ConfigException {
+    return new FollowPolicy(
         new FollowRule(
             node.settings().get(ConfigKeys.GENESIS_FOLLOW) == NodeConfig.Follow.SUCCESSION,
             Optional.of(owner.origin().validator()),

@@ -25,7 +25,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -139,9 +139,9 @@ final class SignerStop extends AdnCommand {
       List<PublicKey> own = HomeFiles.publicKeys(config);
       List<SignRecord> states = mark(layout);
       List<ChainEnd> ends = new ArrayList<>();
-      List<Anchor> heads = List.of();
+      List<BlockId> heads = List.of();
       for (GenesisPairId pair : pairs) {
-        List<Anchor> stored = new ArrayList<>();
+        List<BlockId> stored = new ArrayList<>();
         for (ChainKind kind : ChainKind.values()) {
           ChainId chain = pair.chain(kind);
           LastVotes votes = LastVotes.read(layout, pair, kind, own);
@@ -157,7 +157,7 @@ final class SignerStop extends AdnCommand {
                   origin
                       .flatMap(known -> state.map(one -> witnesses(known, one, votes, keys)))
                       .orElse(List.of())));
-          stored.add(votes.split().or(votes::head).orElse(new Anchor(0, chain.genesis())));
+          stored.add(votes.split().or(votes::head).orElse(new BlockId(0, chain.genesis())));
           noteStayers(chain, votes);
         }
         heads =
@@ -169,7 +169,7 @@ final class SignerStop extends AdnCommand {
 
   private void noteStayers(ChainId chain, LastVotes votes) {
     if (votes.split().isPresent() && !votes.split().equals(votes.head())) {
-      Anchor head = votes.head().orElseThrow();
+      BlockId head = votes.head().orElseThrow();
       say(
           lenientFormat(
               "note: the blocks of %s after its split do not count. Only a founding file with restart.stayers names the last of them: %s %s",
@@ -213,12 +213,12 @@ final class SignerStop extends AdnCommand {
     return isWhole ? keys : List.of();
   }
 
-  private int report(StopReport report, List<Anchor> heads) throws IOException {
+  private int report(StopReport report, List<BlockId> heads) throws IOException {
     HomeFiles.write(out, report.canonical().toArray(), false);
-    record Report(String file, Optional<Anchor> alpha, Optional<Anchor> delta) {}
+    record Report(String file, Optional<BlockId> alpha, Optional<BlockId> delta) {}
     List<String> lines = new ArrayList<>(List.of("wrote " + out));
-    Optional<Anchor> alpha = heads.stream().findFirst();
-    Optional<Anchor> delta = heads.stream().skip(1).findFirst();
+    Optional<BlockId> alpha = heads.stream().findFirst();
+    Optional<BlockId> delta = heads.stream().skip(1).findFirst();
     alpha.ifPresent(head -> lines.add("restart.alpha = " + head.height() + " " + head.hash()));
     delta.ifPresent(head -> lines.add("restart.delta = " + head.height() + " " + head.hash()));
     if (report.awaitsSigner()) {

@@ -11,9 +11,9 @@ import org.alphadelta.client.RemoteGenesis;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.FollowPolicy;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.Standing;
-import org.alphadelta.genesis.Standings;
+import org.alphadelta.genesis.PairStatus;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.Progression;
@@ -34,14 +34,14 @@ record WayForward(CertifiedHeights heights, List<URI> nodes) {
    * Gives a home the certificates and parameter files of the upgrades that it has missed, and
    * returns what its operator should know.
    */
-  List<String> prepare(HomeLayout home, Standings standings, Recovery recovery) {
-    if (standings.current().isEmpty()) {
+  List<String> prepare(HomeLayout home, FollowPolicy followPolicy, Recovery recovery) {
+    if (followPolicy.current().isEmpty()) {
       return byHand();
     }
     List<String> notes = new ArrayList<>();
     List<UpgradeCertificate> missed =
         heights.upgrades().stream()
-            .filter(one -> standings.of(UpgradeCertificates.source(one)) != Standing.LEFT)
+            .filter(one -> followPolicy.of(UpgradeCertificates.source(one)) != PairStatus.LEFT)
             .toList();
     for (UpgradeCertificate upgrade : missed) {
       GenesisPairId target = UpgradeCertificates.successor(upgrade.terms());
@@ -61,14 +61,14 @@ record WayForward(CertifiedHeights heights, List<URI> nodes) {
     if (!missed.stream()
         .allMatch(
             one ->
-                standings.leavesWhenBarred(one)
+                followPolicy.leavesWhenBarred(one)
                     && recovery.bars(UpgradeCertificates.source(one).chain(ChainKind.DELTA)))) {
       notes.addAll(byHand());
     } else if (!missed.isEmpty()) {
       notes.add(
           lenientFormat(
               "this home is still on %s. Once started, the node moves to %s by itself, even if no peer has the old blocks.%s",
-              standings.current().get(),
+              followPolicy.current().get(),
               heights.pair().id(),
               isHandover() ? " It then exits with code 20, and the mainnet build continues." : ""));
     }

@@ -15,8 +15,8 @@ import org.alphadelta.ledger.LedgerRejections;
 import org.alphadelta.ledger.Payload.TransferPublic;
 import org.alphadelta.ledger.Transaction;
 
-/** Offers one transaction to a node until its fate is proven. It never signs another. */
-record Delivery(Fates fates, Payer payer, boolean waits, Shell shell) {
+/** Offers one transaction to a node until its outcome is proven. It never signs another. */
+record Delivery(OutcomeProver prover, Payer payer, boolean waits, Shell shell) {
   /**
    * The refusals of an honest node that is busy or behind, or that another command has reached
    * first.
@@ -65,21 +65,21 @@ record Delivery(Fates fates, Payer payer, boolean waits, Shell shell) {
             : OperatorError.cannotTell(
                 lenientFormat(
                     "%s The node may have kept transaction %s. %s",
-                    failure.lines().getFirst(), transaction.id(), advice(fates, transaction)));
+                    failure.lines().getFirst(), transaction.id(), advice(prover, transaction)));
       }
-      fates.deadline().note(failure);
+      prover.deadline().note(failure);
       return isBelieved ? Offer.UNSIGNED : Offer.UNSURE;
     }
   }
 
   /**
-   * Returns the fate of an offered transaction. A command that does not wait gets empty once the
+   * Returns the outcome of an offered transaction. A command that does not wait gets empty once the
    * node holds it.
    *
    * @throws OperatorError with exit code 4 if nothing is proven in time, or the fee has risen too
    *     far
    */
-  Optional<Fate> follow(Transaction sent, Offer first) throws InterruptedException {
+  Optional<TxOutcome> follow(Transaction sent, Offer first) throws InterruptedException {
     if (!waits && first == Offer.ACCEPTED) {
       return Optional.empty();
     }
@@ -94,36 +94,36 @@ record Delivery(Fates fates, Payer payer, boolean waits, Shell shell) {
     int polls = 0;
     do {
       try {
-        fates.chains().refresh();
+        prover.chains().refresh();
         boolean isHeld = isPending(sent);
-        Optional<Fate> fate = isHeld ? Optional.empty() : fates.of(sent);
-        if (fate.isEmpty() && !isHeld && polls++ % POLLS_PER_OFFER == 0) {
+        Optional<TxOutcome> outcome = isHeld ? Optional.empty() : prover.of(sent);
+        if (outcome.isEmpty() && !isHeld && polls++ % POLLS_PER_OFFER == 0) {
           payer.send(sent);
           isHeld = true;
         }
-        if (fate.isPresent() || (isHeld && !waits)) {
-          return fate;
+        if (outcome.isPresent() || (isHeld && !waits)) {
+          return outcome;
         }
       } catch (OperatorError failure) {
-        fates.deadline().note(failure);
+        prover.deadline().note(failure);
         // Behind another transfer that is held up, the node objects to the sequence number first.
         if (NodeHttpClient.isRefusal(failure, LedgerRejections.FEE_ABOVE_LIMIT)
             || NodeHttpClient.isRefusal(failure, LedgerRejections.WRONG_SEQUENCE)) {
           requireFeeAccepted(sent);
         }
       }
-    } while (fates.deadline().pause());
-    throw undecided(fates, sent);
+    } while (prover.deadline().pause());
+    throw undecided(prover, sent);
   }
 
   /** Ends the wait once the proven prices exclude a transfer. A later vote can lower them again. */
   private void requireFeeAccepted(Transaction sent) {
     Optional<String> excess =
-        fates
+        prover
             .deadline()
             .attempt(
                 () ->
-                    Optional.of(fates.chains().prove(sent.chain(), sent.sender()))
+                    Optional.of(prover.chains().prove(sent.chain(), sent.sender()))
                         .filter(chain -> chain.account().nextSequence() <= sent.sequence())
                         .flatMap(chain -> Fee.expected(chain, sent)))
             .flatMap(fee -> fee.excess(sent));
@@ -140,8 +140,8 @@ record Delivery(Fates fates, Payer payer, boolean waits, Shell shell) {
    * can still count.
    */
   boolean isPending(Transaction sent) {
-    return fates.chains().runs(sent.chain())
-        && fates
+    return prover.chains().runs(sent.chain())
+        && prover
             .chains()
             .reader(sent.chain())
             .status(sent.id())
@@ -151,16 +151,16 @@ record Delivery(Fates fates, Payer payer, boolean waits, Shell shell) {
             .isPresent();
   }
 
-  static OperatorError undecided(Fates fates, Transaction sent) {
-    return fates.deadline().exceeded("proof of transaction " + sent.id(), advice(fates, sent));
+  static OperatorError undecided(OutcomeProver prover, Transaction sent) {
+    return prover.deadline().exceeded("proof of transaction " + sent.id(), advice(prover, sent));
   }
 
   /** No node need remember the transaction, so the advice carries all of it. */
-  private static String advice(Fates fates, Transaction sent) {
-    return Fates.key(sent).isPresent()
+  private static String advice(OutcomeProver prover, Transaction sent) {
+    return OutcomeProver.key(sent).isPresent()
         ? "Repeat the command, through any node. Its idempotency key pays at most once."
         : "It may be paid, now or later, so do not pay again. Find out with: adn tx show --wait --node URL "
-            + (fates.chains().isPinned() ? "--pins FILE " : "")
+            + (prover.chains().isPinned() ? "--pins FILE " : "")
             + sent.canonical().hex();
   }
 }

@@ -26,7 +26,7 @@ final class Payment {
 
   private record Attempt(Transaction transaction, Fee fee, Delivery.Offer offer) {}
 
-  private record Lost(Transaction transaction, Fate fate) {
+  private record Lost(Transaction transaction, TxOutcome outcome) {
     long maxFee() {
       return ((TransferPublic) transaction.payload()).maxFee();
     }
@@ -40,7 +40,7 @@ final class Payment {
       Supplier<Closeable> lock) {
     this.delivery = preflight.delivery();
     this.preflight = preflight;
-    this.chains = delivery.fates().chains();
+    this.chains = delivery.prover().chains();
     this.options = options;
     this.terms = terms;
     this.lock = lock;
@@ -56,7 +56,7 @@ final class Payment {
 
   /** Pays with the first sequence number that it can get. */
   TransactionReport pay() throws IOException, InterruptedException {
-    Deadline deadline = delivery.fates().deadline();
+    Deadline deadline = delivery.prover().deadline();
     Optional<Lost> lost = Optional.empty();
     PaymentChecks.Look look;
     do {
@@ -76,18 +76,19 @@ final class Payment {
           preflight.isClosed(chain) ? Optional.empty() : attempt(chain, lost);
       if (attempt.isPresent()) {
         Transaction sent = attempt.get().transaction();
-        Optional<Fate> fate = delivery.follow(sent, attempt.get().offer());
-        if (fate.isEmpty()) {
+        Optional<TxOutcome> outcome = delivery.follow(sent, attempt.get().offer());
+        if (outcome.isEmpty()) {
           return TransactionReport.of(sent, Optional.of(attempt.get().fee())).pending();
         }
-        if (fate.get() instanceof Fate.Included || fate.get() instanceof Fate.KeyUsed) {
-          return Verdicts.report(sent, fate.get());
+        if (outcome.get() instanceof TxOutcome.Included
+            || outcome.get() instanceof TxOutcome.KeyUsed) {
+          return Verdicts.report(sent, outcome.get());
         }
-        lost = Optional.of(new Lost(sent, fate.get()));
+        lost = Optional.of(new Lost(sent, outcome.get()));
       }
     } while ((delivery.waits() || !preflight.isClosed(look.chain())) && deadline.pause());
     if (lost.isPresent()) {
-      return Verdicts.report(lost.get().transaction(), lost.get().fate());
+      return Verdicts.report(lost.get().transaction(), lost.get().outcome());
     }
     preflight.requireOpen(look.chain());
     throw deadline.exceeded("the node to take the transfer", PaymentChecks.UNPAID);
@@ -100,7 +101,7 @@ final class Payment {
   private boolean mayFollow(Lost lost, ChainId next) throws InterruptedException {
     ChainId before = lost.transaction().chain();
     if (terms.lastValidHeight() > 0) {
-      return next.equals(before) && lost.fate() instanceof Fate.Replaced;
+      return next.equals(before) && lost.outcome() instanceof TxOutcome.Replaced;
     }
     return next.equals(before)
         || (next.network() == before.network() && preflight.read(() -> chains.inherits(before)));
@@ -111,7 +112,7 @@ final class Payment {
     options.requireNetwork(chain.id(), chains.node());
     Closeable held = lock.get();
     try (held) {
-      Deadline deadline = delivery.fates().deadline();
+      Deadline deadline = delivery.prover().deadline();
       Optional<Fee> expected = deadline.attempt(() -> Optional.of(Fee.expected(chain, terms)));
       Optional<AccountJson> sender =
           deadline.attempt(() -> Optional.of(chain.reader().available(chain.owner())));
@@ -150,7 +151,7 @@ final class Payment {
     if (terms.idempotent()) {
       return next;
     }
-    return lost.fate() instanceof Fate.Replaced ? Math.max(next, number + 1) : number;
+    return lost.outcome() instanceof TxOutcome.Replaced ? Math.max(next, number + 1) : number;
   }
 
   private Transaction draft(ProvenChain chain, long sequence, long maxFee) {

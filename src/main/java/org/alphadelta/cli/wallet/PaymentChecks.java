@@ -26,10 +26,10 @@ record PaymentChecks(Delivery delivery, int keySince, boolean afterSplit) {
   static final String UNPAID = "This command has paid nothing.";
 
   /** The running chain, and the receipt of a transfer's idempotency key. */
-  record Look(ProvenChain chain, Optional<Fate> receipt) {}
+  record Look(ProvenChain chain, Optional<TxOutcome> receipt) {}
 
   private ProvenChains chains() {
-    return delivery.fates().chains();
+    return delivery.prover().chains();
   }
 
   /** Reads from the node, and waits for it to restart, catch up or open a chain. */
@@ -43,7 +43,7 @@ record PaymentChecks(Delivery delivery, int keySince, boolean afterSplit) {
         chains().refresh();
         return request.get();
       } catch (OperatorError failure) {
-        if (!isPatient || !delivery.fates().deadline().pause()) {
+        if (!isPatient || !delivery.prover().deadline().pause()) {
           throw new OperatorError(
               failure.undecided().exitCode(), failure.lines().getFirst() + " " + UNPAID);
         }
@@ -74,17 +74,17 @@ record PaymentChecks(Delivery delivery, int keySince, boolean afterSplit) {
             : read(() -> search.get().elsewhere(kind), false));
   }
 
-  /** Sends exactly this transaction, unless its fate is known already. */
+  /** Sends exactly this transaction, unless its outcome is known already. */
   TransactionReport sendOnly(Transaction transaction) throws InterruptedException {
     Look look = look(transaction.chain().kind(), transaction.payload());
     ProvenChain chain = look.chain();
     boolean isHere = chain.id().equals(transaction.chain());
-    Optional<Fate> fate =
+    Optional<TxOutcome> outcome =
         look.receipt().isPresent() || (isHere && afterSplit)
             ? look.receipt()
-            : read(() -> delivery.fates().of(transaction), delivery.waits());
-    if (fate.isPresent()) {
-      return Verdicts.report(transaction, fate.get());
+            : read(() -> delivery.prover().of(transaction), delivery.waits());
+    if (outcome.isPresent()) {
+      return Verdicts.report(transaction, outcome.get());
     }
     requireOpen(chain);
     Optional<Fee> fee = read(() -> Fee.expected(chain, transaction));

@@ -26,22 +26,22 @@ record ReceiptSearch(ProvenChains chains, List<PublicKey> senders, Bytes nonce, 
    * Searches beyond the running chain. Fails with exit code 4 unless every predecessor is accounted
    * for.
    */
-  Optional<Fate> elsewhere(ChainKind kind) {
+  Optional<TxOutcome> elsewhere(ChainKind kind) {
     return beforeResets(kind).or(() -> onOtherChain(kind));
   }
 
-  Optional<Fate> on(ProvenChain chain) {
+  Optional<TxOutcome> on(ProvenChain chain) {
     return senders.stream()
-        .<Fate>flatMap(
+        .<TxOutcome>flatMap(
             sender ->
                 chain
                     .receipt(sender, nonce)
-                    .map(found -> new Fate.KeyUsed(chain, sender, found))
+                    .map(found -> new TxOutcome.KeyUsed(chain, sender, found))
                     .stream())
         .findFirst();
   }
 
-  private Optional<Fate> beforeResets(ChainKind kind) {
+  private Optional<TxOutcome> beforeResets(ChainKind kind) {
     List<GenesisHeader> line = chains.lineage();
     for (int i = 0; i < line.size() && line.get(i).generation() > since; i++) {
       GenesisHeader genesis = line.get(i);
@@ -52,7 +52,7 @@ record ReceiptSearch(ProvenChains chains, List<PublicKey> senders, Bytes nonce, 
       } else if (line.get(i + 1).network() != genesis.network()) {
         break;
       } else if (!genesis.inherits()) {
-        Optional<Fate> found = atSplit(line.get(i + 1), kind, genesis);
+        Optional<TxOutcome> found = atSplit(line.get(i + 1), kind, genesis);
         if (found.isPresent()) {
           return found;
         }
@@ -61,7 +61,7 @@ record ReceiptSearch(ProvenChains chains, List<PublicKey> senders, Bytes nonce, 
     return Optional.empty();
   }
 
-  private Optional<Fate> atSplit(GenesisHeader source, ChainKind kind, GenesisHeader target) {
+  private Optional<TxOutcome> atSplit(GenesisHeader source, ChainKind kind, GenesisHeader target) {
     try {
       GenesisPair pair =
           RemoteGenesis.earlier(chains.node(), source.network(), source.generation())
@@ -87,7 +87,7 @@ record ReceiptSearch(ProvenChains chains, List<PublicKey> senders, Bytes nonce, 
   /**
    * This only catches a mistake, so a chain that is stalled or not open must not stop the payment.
    */
-  private Optional<Fate> onOtherChain(ChainKind kind) {
+  private Optional<TxOutcome> onOtherChain(ChainKind kind) {
     try {
       return on(
           chains.prove(

@@ -72,7 +72,8 @@ final class SendOptions {
               + ". Give that generation or an earlier one.");
     }
     return new PaymentChecks(
-        new Delivery(new Fates(chains, inclusion.start()), payer, inclusion.isWanted(), shell),
+        new Delivery(
+            new OutcomeProver(chains, inclusion.start()), payer, inclusion.isWanted(), shell),
         keySince,
         afterSplit);
   }

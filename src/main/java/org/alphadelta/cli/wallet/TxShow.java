@@ -85,11 +85,11 @@ final class TxShow extends AdnCommand {
     given.ifPresent(transaction -> lookup.requireRelated(transaction.chain()));
     TransactionLookup.Found found =
         given.map(lookup::of).orElseGet(() -> lookup.of(id(new HashPrefix(digits), lookup)));
-    Fates fates = new Fates(chains, inclusion.start());
+    OutcomeProver prover = new OutcomeProver(chains, inclusion.start());
     TransactionReport report =
         inclusion.isWanted() && found.report().content().isPresent()
-            ? awaited(found.report().content().get(), fates)
-            : checked(found, fates);
+            ? awaited(found.report().content().get(), prover)
+            : checked(found, prover);
     if (report.status().isEmpty()) {
       say("note: " + chains.node() + " has no record of this transaction.");
     }
@@ -140,36 +140,36 @@ final class TxShow extends AdnCommand {
     return decoded;
   }
 
-  private static TransactionReport awaited(Transaction transaction, Fates fates)
+  private static TransactionReport awaited(Transaction transaction, OutcomeProver prover)
       throws InterruptedException {
     do {
-      Optional<Fate> fate =
-          fates
+      Optional<TxOutcome> outcome =
+          prover
               .deadline()
               .attempt(
                   () -> {
-                    fates.chains().refresh();
-                    return fates.of(transaction);
+                    prover.chains().refresh();
+                    return prover.of(transaction);
                   });
-      if (fate.isPresent()) {
-        return Verdicts.lookedUp(transaction, fate.get());
+      if (outcome.isPresent()) {
+        return Verdicts.lookedUp(transaction, outcome.get());
       }
-    } while (fates.deadline().pause());
-    throw Delivery.undecided(fates, transaction);
+    } while (prover.deadline().pause());
+    throw Delivery.undecided(prover, transaction);
   }
 
   /** Without pins, the node's word on a block is enough. A drop is final only with proof. */
-  private TransactionReport checked(TransactionLookup.Found found, Fates fates) {
+  private TransactionReport checked(TransactionLookup.Found found, OutcomeProver prover) {
     TransactionReport claim = found.report();
     Optional<Long> height = claim.status().flatMap(TransactionReport.Status::height);
     if (height.isPresent()) {
       return wantsProof()
           ? Verdicts.report(
-              Fates.inBlock(fates.chains().prove(found.chain()), height.get(), claim.id()))
+              OutcomeProver.inBlock(prover.chains().prove(found.chain()), height.get(), claim.id()))
           : claim;
     }
-    Supplier<Optional<Fate>> fate = () -> claim.content().flatMap(fates::of);
-    return (wantsProof() ? fate.get() : fates.deadline().attempt(fate))
+    Supplier<Optional<TxOutcome>> outcome = () -> claim.content().flatMap(prover::of);
+    return (wantsProof() ? outcome.get() : prover.deadline().attempt(outcome))
         .map(end -> Verdicts.lookedUp(claim.content().orElseThrow(), end))
         .orElse(claim);
   }

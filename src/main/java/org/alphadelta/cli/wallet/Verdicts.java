@@ -17,28 +17,28 @@ import org.alphadelta.ledger.Receipt;
 import org.alphadelta.ledger.Transaction;
 import org.alphadelta.ledger.pool.DropReasons;
 
-/** Turns a {@link Fate} into a report. */
+/** Turns a {@link TxOutcome} into a report. */
 final class Verdicts {
   private Verdicts() {}
 
   /** Fails with exit code 3 if the transfer's idempotency key has paid on other terms. */
-  static TransactionReport report(Transaction sent, Fate fate) {
-    return switch (fate) {
-      case Fate.Included included -> report(included);
-      case Fate.KeyUsed used -> ofReceipt(sent, used);
-      case Fate.Replaced(Optional<Fate.Included> rival) ->
+  static TransactionReport report(Transaction sent, TxOutcome outcome) {
+    return switch (outcome) {
+      case TxOutcome.Included included -> report(included);
+      case TxOutcome.KeyUsed used -> ofReceipt(sent, used);
+      case TxOutcome.Replaced(Optional<TxOutcome.Included> rival) ->
           dropped(
               sent,
               DropReasons.SEQUENCE_USED.code(),
               rival
                   .map(Verdicts::describe)
                   .orElse("Another transaction has used its sequence number."));
-      case Fate.Expired expired ->
+      case TxOutcome.Expired expired ->
           dropped(
               sent,
               LedgerRejections.TRANSACTION_EXPIRED,
               "The chain has reached its last valid height without it.");
-      case Fate.Missed(Optional<Fate.Included> late) ->
+      case TxOutcome.Missed(Optional<TxOutcome.Included> late) ->
           late.map(Verdicts::report)
               .orElseGet(
                   () ->
@@ -49,9 +49,11 @@ final class Verdicts {
     };
   }
 
-  /** Like {@link #report(Transaction, Fate)}, but a key that has paid on other terms is a drop. */
-  static TransactionReport lookedUp(Transaction sent, Fate fate) {
-    return fate instanceof Fate.KeyUsed used
+  /**
+   * Like {@link #report(Transaction, TxOutcome)}, but a key that has paid on other terms is a drop.
+   */
+  static TransactionReport lookedUp(Transaction sent, TxOutcome outcome) {
+    return outcome instanceof TxOutcome.KeyUsed used
             && !used.receipt().matches((TransferPublic) sent.payload())
         ? dropped(
             sent,
@@ -59,10 +61,10 @@ final class Verdicts {
             "Transaction "
                 + used.receipt().transaction()
                 + " has used its idempotency key on other terms.")
-        : report(sent, fate);
+        : report(sent, outcome);
   }
 
-  static TransactionReport report(Fate.Included found) {
+  static TransactionReport report(TxOutcome.Included found) {
     Block block = found.block();
     ProvenChain chain = found.chain();
     return TransactionReport.of(found.transaction(), Fee.paid(chain, block, found.transaction()))
@@ -77,7 +79,7 @@ final class Verdicts {
                 true));
   }
 
-  private static String describe(Fate.Included rival) {
+  private static String describe(TxOutcome.Included rival) {
     Transaction other = rival.transaction();
     return lenientFormat(
         "Transaction %s in block %s has used its sequence number.%s",
@@ -105,7 +107,7 @@ final class Verdicts {
                 true));
   }
 
-  private static TransactionReport ofReceipt(Transaction sent, Fate.KeyUsed used) {
+  private static TransactionReport ofReceipt(Transaction sent, TxOutcome.KeyUsed used) {
     Receipt receipt = used.receipt();
     TransferPublic terms = (TransferPublic) sent.payload();
     if (!receipt.matches(terms) || receipt.chain().kind() != sent.chain().kind()) {
@@ -122,11 +124,13 @@ final class Verdicts {
                     .filter(chain -> chain.id().equals(receipt.chain()))
                     .map(
                         chain ->
-                            report(Fates.inBlock(chain, receipt.height(), receipt.transaction()))))
+                            report(
+                                OutcomeProver.inBlock(
+                                    chain, receipt.height(), receipt.transaction()))))
         .orElseGet(() -> withoutBlock(terms, used));
   }
 
-  private static TransactionReport withoutBlock(TransferPublic terms, Fate.KeyUsed used) {
+  private static TransactionReport withoutBlock(TransferPublic terms, TxOutcome.KeyUsed used) {
     Receipt receipt = used.receipt();
     var known =
         new TransferPublic(

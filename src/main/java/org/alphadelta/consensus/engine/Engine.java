@@ -55,7 +55,7 @@ public final class Engine {
 
   private final EngineConfig config;
   private final Optional<SigningOwner> signer;
-  private final EffectWriter writer;
+  private final DriverRunner runner;
   private final Replay replay;
   private final MessageValidator validator;
   private final NextHeightBuffer nextHeight;
@@ -83,9 +83,9 @@ public final class Engine {
             held -> SigningOwner.of(config.chain(), held, storage.signState(), storage.signer()));
     MessageProofs proofs = new MessageProofs(config.chain(), verifier);
     this.silent = new SilentMembers(proofs);
-    this.writer = new EffectWriter(config, storage, signer, silent);
-    this.replay = new Replay(storage.log(), signer, writer, proofs);
-    this.validator = new MessageValidator(writer, config, verifier, names, signer);
+    this.runner = new DriverRunner(config, storage, signer, silent);
+    this.replay = new Replay(storage.log(), signer, runner, proofs);
+    this.validator = new MessageValidator(runner, config, verifier, names, signer);
     this.departed = new DepartedKeys(config.chain(), verifier);
   }
 
@@ -97,17 +97,17 @@ public final class Engine {
     if (stopped) {
       return List.of();
     }
-    writer.begin();
+    runner.begin();
     try {
       take(input);
       collect();
       current.ifPresent(this::decideRecalled);
       if (current.isPresent() && !current.get().isClosed()) {
         current.get().awaitsSigner = awaitsSigner();
-        writer.prune(current.get());
+        runner.prune(current.get());
       }
       askForMissing();
-      return writer.end();
+      return runner.end();
     } catch (SafetyViolation e) {
       return stop(e.reason());
     } catch (IOException e) {
@@ -203,7 +203,7 @@ public final class Engine {
             .filter(commit -> height.bodies.containsKey(commit.value()))
             .isPresent()) {
       height.decision = height.recalledCommit;
-      writer.announce(height);
+      runner.announce(height);
     }
   }
 
@@ -221,7 +221,7 @@ public final class Engine {
         }
         // A validator that had stayed after an upgrade may be at a later height when it follows.
         current.filter(height -> height.number > in.height()).ifPresent(HeightState::close);
-        writer.emit(new Effect.Marked(in.height()));
+        runner.emit(new Effect.Marked(in.height()));
       }
       case EngineInput.Membership in -> {
         departed.update(in.departed());
@@ -257,7 +257,7 @@ public final class Engine {
    * also runs while no height is in progress.
    */
   private void accuseDeparted(ConsensusMessage message) {
-    departed.in(message).forEach(evidence -> writer.emit(new Effect.EvidenceFound(evidence)));
+    departed.in(message).forEach(evidence -> runner.emit(new Effect.EvidenceFound(evidence)));
   }
 
   private void start(EngineInput.StartHeight in) throws IOException, SafetyViolation {
@@ -274,11 +274,11 @@ public final class Engine {
     validateAgain(height);
     startPauseTimer(height);
     if (height.decision.isPresent()) {
-      writer.announce(height);
+      runner.announce(height);
     } else if (self.isPresent() && !signer.get().hasSigned() && !height.exchanged(self.get())) {
       height.exchange();
-      writer.append(new LogEntry.Acting(false));
-      writer.drive(height, new DriverInput.Act(false));
+      runner.append(new LogEntry.Acting(false));
+      runner.drive(height, new DriverInput.Act(false));
       query(height);
     } else {
       if (self.isPresent() && !signer.get().isAwaited() && silent.pollOwnSilence()) {
@@ -301,7 +301,7 @@ public final class Engine {
     if (config.timeoutsAt(height).pauseMillis() == 0) {
       height.elapsePause();
     } else if (!height.isPauseOver()) {
-      writer.schedule(height, TimeoutKind.PAUSE, 0);
+      runner.schedule(height, TimeoutKind.PAUSE, 0);
     }
   }
 
@@ -320,8 +320,8 @@ public final class Engine {
       }
       // Before the first round, prevotes count only towards a round skip. As a certificate, they
       // also make the driver request the block and keep the polka for later rounds.
-      writer.append(new LogEntry.PolkaReceived(polka.get()));
-      writer.drive(height, new DriverInput.PolkaSeen(polka.get()));
+      runner.append(new LogEntry.PolkaReceived(polka.get()));
+      runner.drive(height, new DriverInput.PolkaSeen(polka.get()));
     }
     act(height);
   }
@@ -335,10 +335,10 @@ public final class Engine {
     boolean resumed = height.driver.round().round().isPresent();
     height.outputs.addAll(height.unsigned);
     height.unsigned.clear();
-    writer.append(new LogEntry.Acting(true));
-    writer.drive(height, new DriverInput.Act(true));
+    runner.append(new LogEntry.Acting(true));
+    runner.drive(height, new DriverInput.Act(true));
     if (resumed) {
-      OwnMessages.repeat(height).forEach(writer::emit);
+      OwnMessages.repeat(height).forEach(runner::emit);
     }
   }
 
@@ -350,12 +350,12 @@ public final class Engine {
     for (var body : new TreeMap<>(height.bodies).entrySet()) {
       Hash value = body.getKey();
       if (height.driver.validated(value) && !height.driver.isValid(value)) {
-        writer.drop(height, value);
-        writer.append(new LogEntry.BodyReceived(value, body.getValue()));
+        runner.drop(height, value);
+        runner.append(new LogEntry.BodyReceived(value, body.getValue()));
         height.bodies.put(value, body.getValue());
       }
-      if (!height.driver.validated(value) && BlockRoom.reserved(height).contains(value)) {
-        writer.emit(height.validation(value));
+      if (!height.driver.validated(value) && BodyRetention.reserved(height).contains(value)) {
+        runner.emit(height.validation(value));
       }
     }
   }
@@ -392,7 +392,7 @@ public final class Engine {
       height
           .requests
           .elapsed(timeout.round(), height.driver)
-          .ifPresent(next -> writer.request(height, next));
+          .ifPresent(next -> runner.request(height, next));
       return;
     }
     if (timeout.round() != height.timedRound()) {
@@ -403,11 +403,11 @@ public final class Engine {
       actAfterPause(height);
     } else if (timeout.kind() == TimeoutKind.REPAIR) {
       repair(height);
-    } else if (writer.wasCutShortInVain(height, timeout)) {
-      writer.schedule(height, timeout.kind(), timeout.round());
+    } else if (runner.wasCutShortInVain(height, timeout)) {
+      runner.schedule(height, timeout.kind(), timeout.round());
     } else if (height.is(HeightState.Phase.ACTING) && height.driver.awaits(timeout)) {
-      writer.append(new LogEntry.Elapsed(timeout));
-      writer.drive(height, new DriverInput.Elapsed(timeout));
+      runner.append(new LogEntry.Elapsed(timeout));
+      runner.drive(height, new DriverInput.Elapsed(timeout));
     }
   }
 
@@ -434,7 +434,7 @@ public final class Engine {
   private void repair(HeightState height) {
     signer.ifPresent(SigningOwner::stalled);
     if (height.is(HeightState.Phase.ACTING)) {
-      OwnMessages.repeatWithoutBody(height).forEach(writer::emit);
+      OwnMessages.repeatWithoutBody(height).forEach(runner::emit);
       height.driver.missing().forEach(height::lack);
     }
     query(height);
@@ -442,8 +442,8 @@ public final class Engine {
 
   private void query(HeightState height) {
     height.ask();
-    writer.emit(new Effect.Broadcast(new ConsensusMessage.HeightQuery(height.number)));
-    writer.schedule(height, TimeoutKind.REPAIR, height.timedRound());
+    runner.emit(new Effect.Broadcast(new ConsensusMessage.HeightQuery(height.number)));
+    runner.schedule(height, TimeoutKind.REPAIR, height.timedRound());
   }
 
   /**
@@ -453,7 +453,7 @@ public final class Engine {
    */
   private void meet(HeightState height, PeerIdentity peer) {
     if (height.isAsking() && peer.validator().filter(height.committee::contains).isPresent()) {
-      writer.emit(new Effect.Send(peer, new ConsensusMessage.HeightQuery(height.number)));
+      runner.emit(new Effect.Send(peer, new ConsensusMessage.HeightQuery(height.number)));
     }
   }
 
@@ -461,14 +461,14 @@ public final class Engine {
     Optional<HeightState> acting =
         open(in.height())
             .filter(height -> height.is(HeightState.Phase.ACTING))
-            .filter(height -> height.driver.awaits(in.round()) && BlockRoom.hasRoom(height));
+            .filter(height -> height.driver.awaits(in.round()) && BodyRetention.hasRoom(height));
     if (acting.isEmpty()) {
       return;
     }
     HeightState height = acting.get();
-    writer.append(new LogEntry.Built(in.round(), in.value(), in.body()));
+    runner.append(new LogEntry.Built(in.round(), in.value(), in.body()));
     height.bodies.put(in.value(), in.body());
-    writer.drive(height, new DriverInput.Built(in.round(), in.value()));
+    runner.drive(height, new DriverInput.Built(in.round(), in.value()));
   }
 
   private void valueValidated(EngineInput.ValueValidated in) throws IOException, SafetyViolation {
@@ -478,8 +478,8 @@ public final class Engine {
             .filter(height -> !height.driver.validated(in.value()));
     if (awaiting.isPresent()) {
       HeightState height = awaiting.get();
-      writer.append(new LogEntry.Judged(in.value(), in.refusal().isEmpty()));
-      writer.drive(height, new DriverInput.Validated(in.value(), Validity.of(in.refusal())));
+      runner.append(new LogEntry.Judged(in.value(), in.refusal().isEmpty()));
+      runner.drive(height, new DriverInput.Validated(in.value(), Validity.of(in.refusal())));
     }
   }
 
@@ -504,13 +504,13 @@ public final class Engine {
             height
                 .missing
                 .keySet()
-                .removeIf(value -> BlockRoom.hasRoom(height) || !height.misses(value)));
+                .removeIf(value -> BodyRetention.hasRoom(height) || !height.misses(value)));
   }
 
   private void askForMissing(HeightState height) {
     height.missing.forEach(
         (Hash value, List<PublicKey> holders) -> {
-          if (!BlockRoom.reserved(height).contains(value)) {
+          if (!BodyRetention.reserved(height).contains(value)) {
             return;
           }
           if (height.lacks(value)) {
@@ -518,11 +518,11 @@ public final class Engine {
             height
                 .requests
                 .need(value, holders, height.driver)
-                .ifPresent(request -> writer.request(height, request));
+                .ifPresent(request -> runner.request(height, request));
           } else if (height.bodies.containsKey(value)
               && !height.driver.validated(value)
               && height.needsValidation(value)) {
-            writer.emit(height.validation(value));
+            runner.emit(height.validation(value));
           }
         });
   }

@@ -168,11 +168,11 @@ final class HeightState {
 
   /** Returns whether consensus needs this block, and has room for its missing body. */
   boolean lacks(Hash value) {
-    return misses(value) && BlockRoom.hasRoom(this);
+    return misses(value) && BodyRetention.hasRoom(this);
   }
 
   boolean misses(Hash value) {
-    return !bodies.containsKey(value) && BlockRoom.reserved(this).contains(value);
+    return !bodies.containsKey(value) && BodyRetention.reserved(this).contains(value);
   }
 
   void drop(Hash value) {

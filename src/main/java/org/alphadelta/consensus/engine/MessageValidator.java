@@ -45,7 +45,7 @@ final class MessageValidator {
    */
   static final int MAX_WAITING_VOTES = 256;
 
-  private final EffectWriter writer;
+  private final DriverRunner runner;
   private final EngineConfig config;
   private final MessageProofs proofs;
   private final ValueIdCheck names;
@@ -55,12 +55,12 @@ final class MessageValidator {
   private boolean refused;
 
   MessageValidator(
-      EffectWriter writer,
+      DriverRunner runner,
       EngineConfig config,
       SignatureVerifier verifier,
       ValueIdCheck names,
       Optional<SigningOwner> signer) {
-    this.writer = writer;
+    this.runner = runner;
     this.config = config;
     this.proofs = new MessageProofs(config.chain(), verifier);
     this.names = names;
@@ -123,8 +123,8 @@ final class MessageValidator {
       }
     }
     height.accuse(vote);
-    writer.append(new LogEntry.VoteReceived(signed));
-    writer.drive(height, new DriverInput.VoteSeen(signed));
+    runner.append(new LogEntry.VoteReceived(signed));
+    runner.drive(height, new DriverInput.VoteSeen(signed));
   }
 
   /**
@@ -174,8 +174,8 @@ final class MessageValidator {
         }
       }
       SignedProposal proven = proofs.proven(height, signed);
-      writer.append(new LogEntry.ProposalReceived(proven));
-      writer.drive(height, new DriverInput.ProposalSeen(proven));
+      runner.append(new LogEntry.ProposalReceived(proven));
+      runner.drive(height, new DriverInput.ProposalSeen(proven));
     } else if (held && signed.polka().isPresent()) {
       // The first copy may have come from a member that had removed the polka.
       onPolka(height, peer, signed.polka().get());
@@ -205,13 +205,13 @@ final class MessageValidator {
                     new SignedVote(certificate.vote(one.validator()), one.signature())));
       }
     }
-    writer.append(new LogEntry.PolkaReceived(certificate));
-    writer.drive(height, new DriverInput.PolkaSeen(certificate));
+    runner.append(new LogEntry.PolkaReceived(certificate));
+    runner.drive(height, new DriverInput.PolkaSeen(certificate));
   }
 
   private void onBody(HeightState height, PeerIdentity peer, Hash value, Bytes body)
       throws IOException, SafetyViolation {
-    if (height.bodies.containsKey(value) || !BlockRoom.admits(height, value, body)) {
+    if (height.bodies.containsKey(value) || !BodyRetention.admits(height, value, body)) {
       return;
     }
     boolean needed = height.lacks(value);
@@ -219,17 +219,17 @@ final class MessageValidator {
       refuse(peer, ConsensusRejections.bodyMismatch(value));
       return;
     }
-    writer.append(new LogEntry.BodyReceived(value, body));
+    runner.append(new LogEntry.BodyReceived(value, body));
     height.bodies.put(value, body);
     if (needed) {
-      writer.emit(height.validation(value));
+      runner.emit(height.validation(value));
     }
   }
 
   private void onValueRequest(HeightState height, PeerIdentity peer, Hash value) {
     Optional<Bytes> body = Optional.ofNullable(height.bodies.get(value));
     if (body.isPresent() && height.limits.servesValue(peer, value)) {
-      writer.emit(
+      runner.emit(
           new Effect.Send(
               peer, new ConsensusMessage.ValueResponse(height.number, value, body.get())));
     }
@@ -257,7 +257,7 @@ final class MessageValidator {
           peer.name(), new EngineInput.Receive(peer, new ConsensusMessage.HeightQuery(asked)));
       if (!height.quotaTimerRuns) {
         height.quotaTimerRuns = true;
-        writer.schedule(height, TimeoutKind.QUOTA, 0);
+        runner.schedule(height, TimeoutKind.QUOTA, 0);
       }
       return;
     }
@@ -266,10 +266,10 @@ final class MessageValidator {
             ? height.driver.answer(MAX_ANSWER_VOTES)
             : new ConsensusMessage.HeightAnswer(
                 asked, List.of(), waiting(height, peer, next, asked), List.of());
-    writer.emit(new Effect.Send(peer, answer));
+    runner.emit(new Effect.Send(peer, answer));
     if (peer.validator().filter(height::awaitsAnswer).isPresent()) {
       // The peer may not have been connected when this node sent its query.
-      writer.emit(new Effect.Send(peer, new ConsensusMessage.HeightQuery(height.number)));
+      runner.emit(new Effect.Send(peer, new ConsensusMessage.HeightQuery(height.number)));
     }
   }
 
@@ -335,6 +335,6 @@ final class MessageValidator {
 
   private void refuse(PeerIdentity peer, Rejection reason) {
     refused = true;
-    writer.emit(new Effect.PeerRefused(peer, reason));
+    runner.emit(new Effect.PeerRefused(peer, reason));
   }
 }

@@ -65,7 +65,7 @@ final class NextHeightBuffer {
         && whole.body().isPresent()) {
       int room =
           sender.equals(proposers.proposer(whole.height(), 0, committee))
-              ? BlockRoom.BLOCK_BYTES
+              ? BodyRetention.BLOCK_BYTES
               : SMALL_BODY_BYTES;
       if (whole.body().get().length() > room || here.stream().anyMatch(NextHeightBuffer::hasBody)) {
         here.add(new EngineInput.Receive(in.peer(), whole.withoutBody()));

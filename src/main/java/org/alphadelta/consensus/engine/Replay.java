@@ -26,15 +26,15 @@ import org.alphadelta.core.Rejection;
 final class Replay {
   private final ConsensusLog log;
   private final Optional<SigningOwner> signer;
-  private final EffectWriter writer;
+  private final DriverRunner runner;
   private final MessageProofs proofs;
 
   Replay(
-      ConsensusLog log, Optional<SigningOwner> signer, EffectWriter writer, MessageProofs proofs) {
+      ConsensusLog log, Optional<SigningOwner> signer, DriverRunner runner, MessageProofs proofs) {
     this.log = log;
     this.proofs = proofs;
     this.signer = signer;
-    this.writer = writer;
+    this.runner = runner;
   }
 
   void of(HeightState height) throws IOException, SafetyViolation {
@@ -47,11 +47,11 @@ final class Replay {
               + "). Refusing to sign; see docs/monitoring/damage.md");
     }
     if (log.height() < height.number) {
-      writer.startHeight(height.number);
+      runner.startHeight(height.number);
     } else {
       ConsensusLog.Entries entries = log.entries();
       for (Optional<LogEntry> entry = entries.next(); entry.isPresent(); entry = entries.next()) {
-        writer.count(entry.get());
+        runner.count(entry.get());
         replay(height, entry.get());
       }
     }
@@ -62,8 +62,8 @@ final class Replay {
               .startHeight(height.number, height.own, height.forgottenOwn + height.own.size());
       if (missing.isPresent()) {
 
-        writer.own(height, missing.get());
-        writer.pump(height);
+        runner.own(height, missing.get());
+        runner.pump(height);
       }
     }
   }
@@ -80,25 +80,25 @@ final class Replay {
 
   private void replay(HeightState height, LogEntry entry) throws IOException, SafetyViolation {
     switch (entry) {
-      case LogEntry.Acting e -> writer.drive(height, new DriverInput.Act(e.acting()));
-      case LogEntry.VoteReceived e -> writer.drive(height, new DriverInput.VoteSeen(e.vote()));
+      case LogEntry.Acting e -> runner.drive(height, new DriverInput.Act(e.acting()));
+      case LogEntry.VoteReceived e -> runner.drive(height, new DriverInput.VoteSeen(e.vote()));
       case LogEntry.ProposalReceived e ->
-          writer.drive(height, new DriverInput.ProposalSeen(e.proposal()));
+          runner.drive(height, new DriverInput.ProposalSeen(e.proposal()));
       case LogEntry.PolkaReceived e ->
-          writer.drive(height, new DriverInput.PolkaSeen(e.certificate()));
+          runner.drive(height, new DriverInput.PolkaSeen(e.certificate()));
       case LogEntry.BodyReceived e -> height.bodies.put(e.value(), e.body());
       case LogEntry.Judged e ->
-          writer.drive(height, new DriverInput.Validated(e.value(), validity(e)));
-      case LogEntry.Elapsed e -> writer.drive(height, new DriverInput.Elapsed(e.timeout()));
+          runner.drive(height, new DriverInput.Validated(e.value(), validity(e)));
+      case LogEntry.Elapsed e -> runner.drive(height, new DriverInput.Elapsed(e.timeout()));
       case LogEntry.Built e -> {
         height.bodies.put(e.value(), e.body());
-        writer.drive(height, new DriverInput.Built(e.round(), e.value()));
+        runner.drive(height, new DriverInput.Built(e.round(), e.value()));
       }
       case LogEntry.BodyDropped e -> height.drop(e.value());
       case LogEntry.RoundCheckpoint e -> height.restore(e);
       case LogEntry.Own e -> {
         height.signed(e.message());
-        writer.drive(height, new DriverInput.OwnSigned(e.message()));
+        runner.drive(height, new DriverInput.OwnSigned(e.message()));
       }
     }
   }
@@ -132,12 +132,12 @@ final class Replay {
       }
       if (own.position().height() == height.number && !height.isClosed()) {
         skipsRounds |= height.driver.round().isLater(own.position().round());
-        writer.publish(height, own);
+        runner.publish(height, own);
       } else if (own instanceof OwnMessage.OfVote) {
-        writer.broadcast(height, own);
+        runner.broadcast(height, own);
       }
     }
-    writer.pump(height);
+    runner.pump(height);
     for (SignedVote vote : memory.roundVotes()) {
       if (!height.driver.holds(vote)
           && passes(proofs.refusal(height, new OwnMessage.OfVote(vote)))) {
@@ -148,12 +148,12 @@ final class Replay {
       apply(height, new LogEntry.Acting(true)); // starts the timers of the restored round
     } else if (height.is(HeightState.Phase.EXCHANGING) && skipsRounds) {
       // The timer of the earlier round is void, and a lost query must still be repeated.
-      writer.schedule(height, TimeoutKind.REPAIR, height.timedRound());
+      runner.schedule(height, TimeoutKind.REPAIR, height.timedRound());
     }
   }
 
   private boolean passes(Optional<Rejection> refusal) {
-    refusal.ifPresent(reason -> writer.emit(new Effect.Withheld(reason)));
+    refusal.ifPresent(reason -> runner.emit(new Effect.Withheld(reason)));
     return refusal.isEmpty();
   }
 
@@ -180,7 +180,7 @@ final class Replay {
 
   private void apply(HeightState height, LogEntry entry) throws IOException, SafetyViolation {
     if (!height.isClosed()) {
-      writer.append(entry);
+      runner.append(entry);
       replay(height, entry);
     }
   }

@@ -22,7 +22,7 @@ import org.alphadelta.core.codec.Field;
  */
 @Encoded(maxBytes = AncestorProof.MAX_BYTES)
 public record AncestorProof(
-    @Field(1) Anchor ancestor,
+    @Field(1) BlockId ancestor,
     @Field(2) Header descendant,
     @Field(value = 3, max = BlockTree.MAX_DEPTH) List<Hash> path)
     implements Canonical {
@@ -51,7 +51,7 @@ public record AncestorProof(
    *     ancestor, it needs only what {@link BlockTree#read} needs for the tree before the ancestor.
    */
   public static AncestorProof of(
-      Anchor ancestor, Header descendant, LongFunction<List<Hash>> completed) {
+      BlockId ancestor, Header descendant, LongFunction<List<Hash>> completed) {
     long blocks = descendant.height() - 1;
     long index = ancestor.height() - 1;
     List<Hash> path = new ArrayList<>();
@@ -76,9 +76,9 @@ public record AncestorProof(
   }
 
   /** Returns empty if {@link #ancestor} is proven to precede the known block. */
-  public Optional<Rejection> check(Anchor known) {
+  public Optional<Rejection> check(BlockId known) {
     boolean holds =
-        Anchor.of(descendant).equals(known)
+        BlockId.of(descendant).equals(known)
             && MerkleTree.rootOfPath(
                     MerkleTree.leaf(ancestor.hash().bytes()),
                     ancestor.height() - 1,
@@ -98,7 +98,7 @@ public record AncestorProof(
   }
 
   /** Returns the rejection of a header whose hash is not the proven one. */
-  public static Rejection notAncestor(Header header, Anchor checkpoint) {
+  public static Rejection notAncestor(Header header, BlockId checkpoint) {
     return Rejection.of(
         NOT_ANCESTOR,
         "Block "

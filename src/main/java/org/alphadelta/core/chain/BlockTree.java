@@ -64,7 +64,7 @@ public record BlockTree(
    *
    * @param completed returns the same for an earlier height; see {@link #read}
    */
-  public static List<Hash> completedBy(Anchor block, LongFunction<List<Hash>> completed) {
+  public static List<Hash> completedBy(BlockId block, LongFunction<List<Hash>> completed) {
     List<Hash> roots = new ArrayList<>(List.of(MerkleTree.leaf(block.hash().bytes())));
     for (long size = 1; size < Long.lowestOneBit(block.height()); size *= 2) {
       Hash left = completed.apply(block.height() - size).getFirst();
@@ -80,7 +80,7 @@ public record BlockTree(
 
   /** Returns the tree that also has the next block. */
   public BlockTree with(Hash block) {
-    Anchor next = new Anchor(height + 1, block);
+    BlockId next = new BlockId(height + 1, block);
     List<Hash> grown = new ArrayList<>(subtrees.subList(0, Long.bitCount(next.height()) - 1));
     grown.add(completedBy(next, end -> List.of(subtree(end))).getFirst());
     return new BlockTree(next.height(), grown);

@@ -26,7 +26,7 @@ public record GenesisHeader(
     @Field(6) Hash committee,
     @Field(7) Hash stateRoot,
     @Field(8) long deltaMinAlphaBlocks,
-    @Field(9) Optional<Anchor> anchor)
+    @Field(9) Optional<BlockId> anchor)
     implements Canonical {
   /**
    * Stands in for the state root of a genesis that inherits its accounts, because that root is not

@@ -36,7 +36,7 @@ public record Header(
     @Field(8) Hash nextCommittee,
     @Field(9) PublicKey proposer,
     @Field(10) Optional<Hash> upgrade,
-    @Field(11) Optional<Anchor> anchor,
+    @Field(11) Optional<BlockId> anchor,
     @Field(12) Optional<Hash> inherited,
     @Field(13) int epoch,
     @Field(14) Hash ancestorRoot)

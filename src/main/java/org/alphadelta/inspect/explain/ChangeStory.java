@@ -26,9 +26,9 @@ import org.alphadelta.journal.Streams;
 
 /** Explains a validator change, or all changes that concern one validator. */
 public final class ChangeStory {
-  private record Told(JournalRecord record, ChangeEvent event, Optional<Hash> change) {}
+  private record RecordedChange(JournalRecord record, ChangeEvent event, Optional<Hash> change) {}
 
-  private final List<Told> told = new ArrayList<>();
+  private final List<RecordedChange> recorded = new ArrayList<>();
   private final EventCodecs codecs;
 
   private ChangeStory(RecordSource source, EventCodecs codecs) {
@@ -38,7 +38,8 @@ public final class ChangeStory {
             codecs,
             (record, event) -> {
               if (event instanceof ChangeEvent known) {
-                told.add(new Told(record, known, record.correlation().map(Correlation::id)));
+                recorded.add(
+                    new RecordedChange(record, known, record.correlation().map(Correlation::id)));
               }
             });
   }
@@ -56,8 +57,8 @@ public final class ChangeStory {
 
   private Story ofChange(ChangeProposed proposed) {
     // This validator's request has no id. It is the last one before the proposal that matches.
-    Optional<Told> request =
-        told.stream()
+    Optional<RecordedChange> request =
+        recorded.stream()
             .takeWhile(one -> !one.event().equals(proposed))
             .filter(
                 one ->
@@ -112,13 +113,17 @@ public final class ChangeStory {
   }
 
   private <E> List<E> events(Class<E> type) {
-    return told.stream().map(Told::event).filter(type::isInstance).map(type::cast).toList();
+    return recorded.stream()
+        .map(RecordedChange::event)
+        .filter(type::isInstance)
+        .map(type::cast)
+        .toList();
   }
 
-  private Story story(Predicate<Told> belongs) {
+  private Story story(Predicate<RecordedChange> belongs) {
     Story.Draft draft = new Story.Draft(codecs);
-    told.stream().filter(belongs).forEach(one -> draft.say(one.record()));
-    told.reversed().stream()
+    recorded.stream().filter(belongs).forEach(one -> draft.say(one.record()));
+    recorded.reversed().stream()
         .filter(belongs)
         .filter(one -> verdict(one.event()).isPresent())
         .findFirst()

@@ -44,9 +44,9 @@ public final class RecordJson {
    * Like {@link #write(JournalRecord, EventCodecs)}, with the names that a cluster gives to a
    * machine's streams.
    */
-  public static ObjectNode write(Timeline.Told told, EventCodecs codecs) {
-    ObjectNode json = write(told.record(), codecs).put("stream", told.at().stream());
-    told.cause().ifPresent(cause -> json.put("cause", cause.toString()));
+  public static ObjectNode write(Timeline.Recorded recorded, EventCodecs codecs) {
+    ObjectNode json = write(recorded.record(), codecs).put("stream", recorded.at().stream());
+    recorded.cause().ifPresent(cause -> json.put("cause", cause.toString()));
     return json;
   }
 

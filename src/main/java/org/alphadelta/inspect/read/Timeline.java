@@ -55,7 +55,9 @@ public final class Timeline implements Iterator<Timeline.Item> {
     }
 
     default Optional<JournalRecord> readable() {
-      return this instanceof Told told ? Optional.of(told.record()) : Optional.empty();
+      return this instanceof Recorded journaled
+          ? Optional.of(journaled.record())
+          : Optional.empty();
     }
 
     default Optional<EventId> cause() {
@@ -64,7 +66,7 @@ public final class Timeline implements Iterator<Timeline.Item> {
 
     default String sentence(EventCodecs codecs) {
       return switch (this) {
-        case Told told -> codecs.sentence(told.record());
+        case Recorded journaled -> codecs.sentence(journaled.record());
         case Skipped skipped -> skipped.sentence();
       };
     }
@@ -72,13 +74,13 @@ public final class Timeline implements Iterator<Timeline.Item> {
     static Item of(String stream, StoredEntry entry) {
       EventId at = new EventId(stream, entry.sequence());
       return switch (entry) {
-        case StoredEntry.Recorded recorded -> new Told(at, recorded.record());
+        case StoredEntry.Recorded recorded -> new Recorded(at, recorded.record());
         case StoredEntry.Unreadable lost -> new Skipped(at, at.sequence(), lost.why());
       };
     }
   }
 
-  public record Told(EventId at, JournalRecord record) implements Item {}
+  public record Recorded(EventId at, JournalRecord record) implements Item {}
 
   /** A range of unreadable records, from {@code at} to {@code last} inclusive. */
   public record Skipped(EventId at, long last, String why) implements Item {

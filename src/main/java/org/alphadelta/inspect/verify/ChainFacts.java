@@ -59,7 +59,7 @@ final class ChainFacts {
   private final RecordedGovernance governance;
   private final Hash chain;
   private final EventId last;
-  private final Map<String, Told<Fact>> recordedFacts = new TreeMap<>();
+  private final Map<String, RecordedEvent<Fact>> recordedFacts = new TreeMap<>();
 
   /**
    * The highest block height that the journal's events mention. All governance activity on chain up
@@ -84,19 +84,19 @@ final class ChainFacts {
     }
   }
 
-  private void remember(Told<? extends GovernorEvent> told) {
-    if (told.event().chain().equals(chain)) {
+  private void remember(RecordedEvent<? extends GovernorEvent> journaled) {
+    if (journaled.event().chain().equals(chain)) {
       Fact fact =
-          switch (told.event()) {
+          switch (journaled.event()) {
             case GovernorEvent.ProposalRecorded e -> Fact.of(e.proposal());
             case GovernorEvent.VoteRecorded e ->
                 Fact.of(new VoteKey(e.proposal(), e.voter()), e.cast());
             case GovernorEvent.ReadinessRecorded e ->
                 Fact.of(new VoteKey(e.proposal(), e.voter()), e.readiness());
             case GovernorEvent.StatusRecorded e -> Fact.of(e.proposal(), e.height(), e.status());
-            default -> throw new IllegalArgumentException("not a fact of the chain: " + told);
+            default -> throw new IllegalArgumentException("not a fact of the chain: " + journaled);
           };
-      recordedFacts.put(fact.name(), new Told<>(told.at(), fact));
+      recordedFacts.put(fact.name(), new RecordedEvent<>(journaled.at(), fact));
       observed = Math.max(observed, fact.height());
     }
   }
@@ -106,17 +106,18 @@ final class ChainFacts {
     if (observed > alpha.height()) {
       alpha.lacks(last, observed, true, findings);
     }
-    Map<String, Told<Fact>> unmatched = new TreeMap<>(recordedFacts);
+    Map<String, RecordedEvent<Fact>> unmatched = new TreeMap<>(recordedFacts);
     for (Fact fact : facts(state)) {
       compare(fact, findings);
       unmatched.remove(fact.name());
     }
     unmatched.values().stream()
-        .filter(told -> told.event().height() <= alpha.height())
+        .filter(journaled -> journaled.event().height() <= alpha.height())
         .forEach(
-            told ->
+            journaled ->
                 findings.wrong(
-                    told.at(), "the chain does not contain the recorded " + told.event().name()));
+                    journaled.at(),
+                    "the chain does not contain the recorded " + journaled.event().name()));
   }
 
   /**
@@ -148,7 +149,7 @@ final class ChainFacts {
 
   private void compare(Fact fact, Findings findings) {
     String name = fact.name();
-    Told<Fact> entry = recordedFacts.get(name);
+    RecordedEvent<Fact> entry = recordedFacts.get(name);
     boolean recorded = fact.height() <= observed;
     if (entry == null && recorded) {
       findings.wrong(last, "the journal lacks the " + name + " at height " + fact.height());

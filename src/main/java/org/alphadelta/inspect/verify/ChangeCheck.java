@@ -27,8 +27,8 @@ import org.alphadelta.journal.JournalRecord;
  */
 final class ChangeCheck implements SemanticCheck {
 
-  private final Map<Hash, List<Told<Step>>> steps = new TreeMap<>();
-  private final Map<Hash, Told<DeltaFollowed>> closings = new TreeMap<>();
+  private final Map<Hash, List<RecordedEvent<Step>>> steps = new TreeMap<>();
+  private final Map<Hash, RecordedEvent<DeltaFollowed>> closings = new TreeMap<>();
 
   @Override
   public void see(JournalRecord record, Canonical event, Consumer<String> wrong) {
@@ -41,10 +41,10 @@ final class ChangeCheck implements SemanticCheck {
           }
           steps
               .computeIfAbsent(step.id(), first -> new ArrayList<>())
-              .add(new Told<>(record.id(), step));
+              .add(new RecordedEvent<>(record.id(), step));
         }
         case DeltaFollowed delta -> {
-          if (closings.put(delta.id(), new Told<>(record.id(), delta)) != null
+          if (closings.put(delta.id(), new RecordedEvent<>(record.id(), delta)) != null
               || last(delta.id()).filter(ChangeEffective.class::isInstance).isEmpty()) {
             wrong.accept(
                 "Delta follows change " + delta.id() + " twice, or before it is effective");
@@ -55,7 +55,7 @@ final class ChangeCheck implements SemanticCheck {
   }
 
   private Optional<Step> last(Hash change) {
-    return Optional.ofNullable(steps.get(change)).map(told -> told.getLast().event());
+    return Optional.ofNullable(steps.get(change)).map(recorded -> recorded.getLast().event());
   }
 
   private static boolean mayFollow(Optional<Step> last, Step next) {
@@ -77,8 +77,8 @@ final class ChangeCheck implements SemanticCheck {
       CommitteeHistory committees,
       HeldChain alpha,
       Findings findings) {
-    for (List<Told<Step>> told : steps.values()) {
-      Step first = told.getFirst().event();
+    for (List<RecordedEvent<Step>> recorded : steps.values()) {
+      Step first = recorded.getFirst().event();
       if (!first.chain().equals(chain)) {
         continue;
       }
@@ -87,14 +87,15 @@ final class ChangeCheck implements SemanticCheck {
               .get(first.id())
               .map(one -> ChangeEvent.steps(chain, one, committees))
               .orElse(List.of());
-      for (int i = 0; i < told.size(); i++) {
-        Step step = told.get(i).event();
+      for (int i = 0; i < recorded.size(); i++) {
+        Step step = recorded.get(i).event();
         long block = step instanceof ChangeEffective ? step.height() - 1 : step.height();
         if (i >= real.size() && block > alpha.height()) {
-          alpha.lacks(told.get(i).at(), block, true, findings);
+          alpha.lacks(recorded.get(i).at(), block, true, findings);
         } else if (i >= real.size() || !real.get(i).equals(step)) {
           findings.wrong(
-              told.get(i).at(), "the chain's state does not have this step of change " + step.id());
+              recorded.get(i).at(),
+              "the chain's state does not have this step of change " + step.id());
         }
       }
     }
@@ -109,7 +110,7 @@ final class ChangeCheck implements SemanticCheck {
       CommitteeHistory delta,
       HeldChain held,
       Findings findings) {
-    for (Told<DeltaFollowed> closing : closings.values()) {
+    for (RecordedEvent<DeltaFollowed> closing : closings.values()) {
       DeltaFollowed event = closing.event();
       if (event.chain().equals(chain)) {
         changes

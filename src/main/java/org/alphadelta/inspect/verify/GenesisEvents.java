@@ -19,7 +19,7 @@ import org.alphadelta.journal.Streams;
  */
 final class GenesisEvents {
 
-  private final List<Told<GenesisPairId>> accepted = new ArrayList<>();
+  private final List<RecordedEvent<GenesisPairId>> accepted = new ArrayList<>();
   private final List<SignedAttestation> attested = new ArrayList<>();
 
   void see(JournalRecord record, Canonical event) {
@@ -30,8 +30,8 @@ final class GenesisEvents {
 
   private void see(EventId at, GenesisEvent event) {
     switch (event) {
-      case GenesisEvent.GenesisImported e -> accepted.add(new Told<>(at, e.pair()));
-      case GenesisEvent.GenesisAccepted e -> accepted.add(new Told<>(at, e.pair()));
+      case GenesisEvent.GenesisImported e -> accepted.add(new RecordedEvent<>(at, e.pair()));
+      case GenesisEvent.GenesisAccepted e -> accepted.add(new RecordedEvent<>(at, e.pair()));
       case GenesisEvent.GenesisAttested e -> attested.add(e.attestation());
       case GenesisEvent.AttestedTwice e -> {}
       case GenesisEvent.CacheQuarantined e -> {}
@@ -51,7 +51,7 @@ final class GenesisEvents {
       List<GenesisPairId> joinable,
       List<SignedAttestation> slots,
       Findings findings) {
-    for (Told<GenesisPairId> entry : accepted) {
+    for (RecordedEvent<GenesisPairId> entry : accepted) {
       // A joining node may follow an upgrade certificate before it has stored the accepted pair.
       boolean passed =
           accepted.stream().anyMatch(later -> later.event().isLaterThan(entry.event()))

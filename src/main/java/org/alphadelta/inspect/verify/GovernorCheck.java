@@ -93,7 +93,7 @@ final class GovernorCheck implements SemanticCheck {
                     lenientFormat(
                         "found a vote at height %s, expected %s to %s",
                         height, open.createdAtHeight(), open.votingEndsHeight())));
-    Told<VoteRecorded> replaced = facts.votes.get(e.voter());
+    RecordedEvent<VoteRecorded> replaced = facts.votes.get(e.voter());
     if (replaced != null) {
       VoteRecorded old = replaced.event();
       require(
@@ -196,7 +196,7 @@ final class GovernorCheck implements SemanticCheck {
   /** Checks that an event's proposal was recorded on the same chain, and returns its facts. */
   private ProposalFacts known(GovernorEvent event, Hash proposal, Consumer<String> wrong) {
     ProposalFacts facts = before.of(proposal);
-    Hash chain = facts.recorded.map(told -> told.event().chain()).orElse(event.chain());
+    Hash chain = facts.recorded.map(recorded -> recorded.event().chain()).orElse(event.chain());
     require(
         chain.equals(event.chain()),
         wrong,

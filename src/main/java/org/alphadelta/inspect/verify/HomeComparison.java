@@ -28,8 +28,8 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.genesis.GenesisEvent;
+import org.alphadelta.genesis.PairStatus;
 import org.alphadelta.genesis.Pins;
-import org.alphadelta.genesis.Standing;
 import org.alphadelta.genesis.Trust;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
@@ -176,7 +176,7 @@ final class HomeComparison implements SemanticCheck {
     return pairs.stream()
         .map(GenesisSummary::pair)
         .filter(pair -> pair.alpha().equals(alpha))
-        .anyMatch(pair -> Standing.of(pair, current) == Standing.LEFT);
+        .anyMatch(pair -> PairStatus.of(pair, current) == PairStatus.LEFT);
   }
 
   private static void accepted(
@@ -345,13 +345,13 @@ final class HomeComparison implements SemanticCheck {
 
   private void blocks(GenesisSummary pair, List<BlockClaim> claims, Findings findings) {
     Hash chain = pair.pair().alpha();
-    List<Told<VoteRecorded>> votes =
+    List<RecordedEvent<VoteRecorded>> votes =
         governance.all().stream()
             .filter(facts -> !facts.hasFailed())
             .flatMap(facts -> facts.votes.values().stream())
             .filter(vote -> vote.event().chain().equals(chain))
             .toList();
-    List<Told<ProposalApproved>> approvals =
+    List<RecordedEvent<ProposalApproved>> approvals =
         governance.all().stream()
             .flatMap(facts -> facts.approval().stream())
             .filter(a -> a.event().chain().equals(chain))
@@ -366,7 +366,7 @@ final class HomeComparison implements SemanticCheck {
     HeldChain heldAlpha = HeldChain.read(alpha, ChainKind.ALPHA, isShared);
     HeldChain heldDelta =
         HeldChain.read(home.blocks(pair.pair(), ChainKind.DELTA), ChainKind.DELTA, isShared);
-    for (Told<VoteRecorded> vote : votes) {
+    for (RecordedEvent<VoteRecorded> vote : votes) {
       // The committees above the stored blocks are unknown, and so is the vote's block.
       if (vote.event().cast().height() <= heldAlpha.height() + 1) {
         ProposalFacts.checkVoter(vote, committees.at(vote.event().cast().height()), findings);
@@ -405,7 +405,7 @@ final class HomeComparison implements SemanticCheck {
   }
 
   private void vote(
-      Told<VoteRecorded> vote, StoredBlocks blocks, HeldChain alpha, Findings findings) {
+      RecordedEvent<VoteRecorded> vote, StoredBlocks blocks, HeldChain alpha, Findings findings) {
     VoteRecorded cast = vote.event();
     long height = cast.cast().height();
     Optional<CommittedBlock> block = Optional.ofNullable(blocks.blocks().get(height));
@@ -434,7 +434,7 @@ final class HomeComparison implements SemanticCheck {
   }
 
   private static void approval(
-      Told<ProposalApproved> approval, StoredBlocks blocks, Findings findings) {
+      RecordedEvent<ProposalApproved> approval, StoredBlocks blocks, Findings findings) {
     ProposalApproved approved = approval.event();
     Optional.ofNullable(blocks.blocks().get(approved.height()))
         .map(block -> block.block().header())

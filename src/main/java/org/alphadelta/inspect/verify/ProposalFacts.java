@@ -41,34 +41,36 @@ import org.alphadelta.inspect.read.Findings;
  * signed votes and so cannot be forged.
  */
 final class ProposalFacts {
-  Optional<Told<ProposalRecorded>> recorded = Optional.empty();
+  Optional<RecordedEvent<ProposalRecorded>> recorded = Optional.empty();
   Optional<TallyRecorded> tally = Optional.empty();
-  Optional<Told<StatusRecorded>> status = Optional.empty();
-  Optional<Told<RatifierEvent>> decision = Optional.empty();
+  Optional<RecordedEvent<StatusRecorded>> status = Optional.empty();
+  Optional<RecordedEvent<RatifierEvent>> decision = Optional.empty();
 
   /** The last vote of each voter. */
-  final Map<PublicKey, Told<VoteRecorded>> votes = new TreeMap<>();
+  final Map<PublicKey, RecordedEvent<VoteRecorded>> votes = new TreeMap<>();
 
-  final Map<PublicKey, Told<ReadinessRecorded>> ready = new TreeMap<>();
+  final Map<PublicKey, RecordedEvent<ReadinessRecorded>> ready = new TreeMap<>();
 
   /** Every ballot that this validator has decided to cast. */
   final Set<Ballot> ownBallots = EnumSet.noneOf(Ballot.class);
 
   Optional<Proposal> proposal() {
-    return recorded.map(told -> told.event().proposal());
+    return recorded.map(journaled -> journaled.event().proposal());
   }
 
-  Optional<Told<ProposalApproved>> approval() {
+  Optional<RecordedEvent<ProposalApproved>> approval() {
     return decision.flatMap(
-        told ->
-            told.event() instanceof ProposalApproved approved
-                ? Optional.of(new Told<>(told.at(), approved))
+        journaled ->
+            journaled.event() instanceof ProposalApproved approved
+                ? Optional.of(new RecordedEvent<>(journaled.at(), approved))
                 : Optional.empty());
   }
 
   /** Returns whether the proposal has ended without approval. */
   boolean hasFailed() {
-    return status.filter(told -> told.event().status() != ProposalStatus.APPROVED).isPresent();
+    return status
+        .filter(journaled -> journaled.event().status() != ProposalStatus.APPROVED)
+        .isPresent();
   }
 
   /**
@@ -80,7 +82,7 @@ final class ProposalFacts {
 
   BallotCount count(Role role) {
     BallotCount count = BallotCount.NONE;
-    for (Told<VoteRecorded> vote : votes.values()) {
+    for (RecordedEvent<VoteRecorded> vote : votes.values()) {
       if (vote.event().role() == role) {
         count = count.plus(vote.event().cast().ballot());
       }
@@ -89,7 +91,8 @@ final class ProposalFacts {
   }
 
   /** Reports a voter that lacks its recorded role in the committee. Returns whether it has it. */
-  static boolean checkVoter(Told<VoteRecorded> vote, Committee committee, Findings findings) {
+  static boolean checkVoter(
+      RecordedEvent<VoteRecorded> vote, Committee committee, Findings findings) {
     VoteRecorded cast = vote.event();
     boolean isMember = committee.role(cast.voter()).equals(Optional.of(cast.role()));
     if (!isMember) {
@@ -105,12 +108,12 @@ final class ProposalFacts {
    * is reconstructed as the Yes voters plus the validators that stay on the old chain. Requires
    * {@link #isComplete}.
    */
-  void justify(Told<ProposalApproved> approval, Findings findings) {
+  void justify(RecordedEvent<ProposalApproved> approval, Findings findings) {
     Committee stayers = approval.event().stayers();
     List<Member> members = new ArrayList<>(stayers.members());
     SortedSet<PublicKey> yes = new TreeSet<>();
     boolean isConsistent = true;
-    for (Told<VoteRecorded> vote : votes.values()) {
+    for (RecordedEvent<VoteRecorded> vote : votes.values()) {
       VoteRecorded cast = vote.event();
       if (cast.cast().ballot() != Ballot.YES) {
         isConsistent &= checkVoter(vote, stayers, findings);
@@ -147,7 +150,7 @@ final class ProposalFacts {
       committed.removeIf(
           key ->
               Optional.ofNullable(ready.get(key))
-                  .filter(told -> Approval.matches(terms, told.event().readiness()))
+                  .filter(journaled -> Approval.matches(terms, journaled.event().readiness()))
                   .isEmpty());
     }
     Approval counted = Approval.of(terms, committee, yes, committed);
@@ -179,7 +182,7 @@ final class ProposalFacts {
           recorded.orElseThrow().at(),
           "the proposal's terms differ from those in the upgrade certificate");
     }
-    Optional<Told<ProposalApproved>> approval = approval();
+    Optional<RecordedEvent<ProposalApproved>> approval = approval();
     if (approval.isPresent()
         && !(approval.get().event().block().equals(certificate.activation().hash())
             && approval.get().event().stayers().equals(certificate.stayers()))) {
@@ -196,7 +199,7 @@ final class ProposalFacts {
   private void compareVotes(UpgradeCertificate certificate, Findings findings) {
     Map<PublicKey, Hash> signed = new TreeMap<>();
     certificate.yesVotes().forEach(v -> signed.put(v.transaction().sender(), v.id()));
-    for (Told<VoteRecorded> vote : votes.values()) {
+    for (RecordedEvent<VoteRecorded> vote : votes.values()) {
       CastBallot cast = vote.event().cast();
       Optional<Hash> certified = Optional.ofNullable(signed.remove(vote.event().voter()));
       Optional<Hash> claimed =

@@ -106,7 +106,8 @@ final class RatifierCheck implements SemanticCheck {
     }
   }
 
-  private void justify(ProposalFacts facts, Told<ProposalApproved> approval, Findings findings) {
+  private void justify(
+      ProposalFacts facts, RecordedEvent<ProposalApproved> approval, Findings findings) {
     if (facts.isComplete()) {
       facts.justify(approval, findings);
     } else if (hasHome) {

@@ -41,15 +41,17 @@ public final class RecordedGovernance {
       lastEvents.put(governor.chain(), at);
     }
     switch (event) {
-      case ProposalRecorded e -> add(e.proposal().id()).recorded = Optional.of(new Told<>(at, e));
-      case VoteRecorded e -> add(e.proposal()).votes.put(e.voter(), new Told<>(at, e));
-      case ReadinessRecorded e -> add(e.proposal()).ready.put(e.voter(), new Told<>(at, e));
+      case ProposalRecorded e ->
+          add(e.proposal().id()).recorded = Optional.of(new RecordedEvent<>(at, e));
+      case VoteRecorded e -> add(e.proposal()).votes.put(e.voter(), new RecordedEvent<>(at, e));
+      case ReadinessRecorded e ->
+          add(e.proposal()).ready.put(e.voter(), new RecordedEvent<>(at, e));
       case TallyRecorded e -> add(e.proposal()).tally = Optional.of(e);
       case GovernorEvent.VoteCast e -> add(e.proposal()).ownBallots.add(e.ballot());
-      case RatifierEvent e -> add(e.proposal()).decision = Optional.of(new Told<>(at, e));
+      case RatifierEvent e -> add(e.proposal()).decision = Optional.of(new RecordedEvent<>(at, e));
       case StatusRecorded e -> {
         ProposalFacts facts = add(e.proposal());
-        facts.status = Optional.of(new Told<>(at, e));
+        facts.status = Optional.of(new RecordedEvent<>(at, e));
         if (facts.hasFailed() && !keepsAllVotes) {
           facts.votes.clear();
         }

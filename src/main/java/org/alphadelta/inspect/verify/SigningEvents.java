@@ -36,7 +36,7 @@ final class SigningEvents {
 
   private final HomeLayout home;
   private final Map<Path, Known> states = new TreeMap<>();
-  private final List<Told<SignedAttestation>> attestations = new ArrayList<>();
+  private final List<RecordedEvent<SignedAttestation>> attestations = new ArrayList<>();
 
   /**
    * The journal event for the node's last stop, present only if the node has not started since. In
@@ -54,7 +54,7 @@ final class SigningEvents {
   void see(JournalRecord record, Canonical event) {
     EventId at = record.id();
     if (event instanceof GenesisAttested e) {
-      attestations.add(new Told<>(at, e.attestation()));
+      attestations.add(new RecordedEvent<>(at, e.attestation()));
     } else if (event instanceof NodeEvent seen) {
       see(at, seen);
     }
@@ -136,7 +136,7 @@ final class SigningEvents {
                             at,
                             "no event records the creation of the signing state "
                                 + entry.path().getFileName())));
-    for (Told<SignedAttestation> attested : attestations) {
+    for (RecordedEvent<SignedAttestation> attested : attestations) {
       if (entries.stream().noneMatch(entry -> holds(entry, attested.event()))) {
         findings.wrong(attested.at(), "the recorded attestation is missing from signing/");
       }

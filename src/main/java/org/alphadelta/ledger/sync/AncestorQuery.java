@@ -5,14 +5,14 @@ import static com.google.common.base.Preconditions.checkArgument;
 import java.util.Optional;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.AncestorProof;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.ledger.BlockStore;
 
 /** Asks which block precedes the {@code known} block at a lower {@code height}. */
-public record AncestorQuery(@Field(1) ChainId chain, @Field(2) long height, @Field(3) Anchor known)
+public record AncestorQuery(@Field(1) ChainId chain, @Field(2) long height, @Field(3) BlockId known)
     implements Canonical {
 
   public AncestorQuery {

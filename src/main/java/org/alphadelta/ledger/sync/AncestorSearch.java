@@ -10,7 +10,7 @@ import java.util.SequencedSet;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.AncestorProof;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 
 /**
@@ -65,7 +65,7 @@ public final class AncestorSearch<P> {
    *
    * @param height from 1 to the checkpoint's height
    */
-  public Optional<Hash> hashAt(long height, Anchor checkpoint) {
+  public Optional<Hash> hashAt(long height, BlockId checkpoint) {
     if (height == checkpoint.height()) {
       clear();
       return Optional.of(checkpoint.hash());

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
@@ -71,14 +71,14 @@ public record PairSnapshot(@Field(1) StateSnapshot alpha, @Field(2) StateSnapsho
    * after it.
    */
   private Optional<Rejection> checkFit(ChainTrust ofAlpha) {
-    Anchor anchor = delta.header().anchor().orElseThrow();
+    BlockId anchor = delta.header().anchor().orElseThrow();
     Hash beforeSplit =
         delta
             .split()
             .map(split -> split.header().committee())
             .orElse(delta.header().nextCommittee());
     boolean fits =
-        (anchor.height() > alpha.header().height() || anchor.equals(Anchor.of(alpha.header())))
+        (anchor.height() > alpha.header().height() || anchor.equals(BlockId.of(alpha.header())))
             && beforeSplit.equals(ofAlpha.committees().at(anchor.height() + 1).hash())
             && alpha.split().filter(split -> !isClosedAt(split)).isEmpty();
     return fits
@@ -96,6 +96,6 @@ public record PairSnapshot(@Field(1) StateSnapshot alpha, @Field(2) StateSnapsho
         .split()
         .filter(closing -> closing.stayers().equals(activation.stayers()))
         .flatMap(closing -> closing.header().anchor())
-        .equals(Optional.of(Anchor.of(activation.header())));
+        .equals(Optional.of(BlockId.of(activation.header())));
   }
 }

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.runtime.Pace;
+import org.alphadelta.runtime.RateLimiter;
 import org.alphadelta.wire.Cost;
 import org.alphadelta.wire.PeerClass;
 
@@ -55,8 +55,10 @@ public final class Handshakes<C, P> {
 
   private final GroupedQueue<C> waiting = new GroupedQueue<>();
   private final Map<P, Running> running = new LinkedHashMap<>();
-  private final Pace<Object> ofHosts = new Pace<>(Duration.ofMillis(PACE_MILLIS), BURST_OF_KNOWN);
-  private final Pace<Object> ofValidators = new Pace<>(Duration.ofSeconds(1), BURST_OF_VALIDATOR);
+  private final RateLimiter<Object> ofHosts =
+      new RateLimiter<>(Duration.ofMillis(PACE_MILLIS), BURST_OF_KNOWN);
+  private final RateLimiter<Object> ofValidators =
+      new RateLimiter<>(Duration.ofSeconds(1), BURST_OF_VALIDATOR);
   private long nextMillis;
 
   public Handshakes(long nowMillis) {
@@ -85,12 +87,12 @@ public final class Handshakes<C, P> {
    * rate limit too, because an untrusted peer may have the same IP address.
    */
   public boolean admitsKnown(Object payer, long nowMillis) {
-    Pace<Object> pace = payer instanceof AddressRange ? ofHosts : ofValidators;
-    pace.forgetIdle(nowMillis);
-    if (count(true) >= MAX_PER_KIND || !pace.allows(payer, nowMillis)) {
+    RateLimiter<Object> limiter = payer instanceof AddressRange ? ofHosts : ofValidators;
+    limiter.forgetIdle(nowMillis);
+    if (count(true) >= MAX_PER_KIND || !limiter.allows(payer, nowMillis)) {
       return false;
     }
-    pace.count(payer, nowMillis);
+    limiter.count(payer, nowMillis);
     return true;
   }
 

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import org.alphadelta.core.TimeDebt;
+import org.alphadelta.core.TokenBucket;
 import org.alphadelta.wire.PeerClass;
 
 /**
@@ -61,11 +61,11 @@ public final class WorkBudget {
    * CostAccount}.
    */
   private static final class Spending {
-    private final Map<CostAccount, TimeDebt> accounts = new HashMap<>();
-    private final TimeDebt all;
+    private final Map<CostAccount, TokenBucket> accounts = new HashMap<>();
+    private final TokenBucket all;
 
     Spending(long now) {
-      all = new TimeDebt(BURST_NANOS, now);
+      all = new TokenBucket(BURST_NANOS, now);
     }
 
     /**
@@ -73,19 +73,19 @@ public final class WorkBudget {
      * shares. Returns the nanoseconds that the peer must wait until neither is overdrawn.
      */
     long shared(CostAccount holder, long slice, long now) {
-      TimeDebt own = of(holder, now);
+      TokenBucket own = of(holder, now);
       long owed = own.charge(slice * sharers(holder, now), now);
       return own.charge(Math.max(0, all.charge(slice, now) - owed), now);
     }
 
-    TimeDebt of(CostAccount holder, long now) {
-      TimeDebt known = accounts.get(holder);
+    TokenBucket of(CostAccount holder, long now) {
+      TokenBucket known = accounts.get(holder);
       if (known != null) {
         return known;
       }
       // An account with full credit is the same as a new account, so it can be dropped.
-      accounts.values().removeIf(debt -> debt.owedNanos(now) == -BURST_NANOS);
-      return accounts.computeIfAbsent(holder, unknown -> new TimeDebt(BURST_NANOS, now));
+      accounts.values().removeIf(bucket -> bucket.owedNanos(now) == -BURST_NANOS);
+      return accounts.computeIfAbsent(holder, unknown -> new TokenBucket(BURST_NANOS, now));
     }
 
     /**
@@ -97,7 +97,7 @@ public final class WorkBudget {
     private long sharers(CostAccount holder, long now) {
       Set<Object> groups = new HashSet<>(Set.of(holder.group()));
       long ofItsGroup = 1;
-      for (Map.Entry<CostAccount, TimeDebt> entry : accounts.entrySet()) {
+      for (Map.Entry<CostAccount, TokenBucket> entry : accounts.entrySet()) {
         CostAccount other = entry.getKey();
         if (entry.getValue().owedNanos(now) > 0 && !other.equals(holder)) {
           groups.add(other.group());

@@ -15,7 +15,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.p2p.EndpointKey;
 import org.alphadelta.p2p.PeerConnection;
 import org.alphadelta.p2p.budget.AddressRange;
-import org.alphadelta.runtime.Pace;
+import org.alphadelta.runtime.RateLimiter;
 import org.alphadelta.runtime.SignatureChecks;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.GoodbyeReason;
@@ -41,7 +41,7 @@ final class AddressGossip {
   private final AddressBook book;
   private final OwnEndpoints own;
   private final SignatureChecks checks;
-  private final Pace<EndpointKey> pace = new Pace<>(PACE, BURST);
+  private final RateLimiter<EndpointKey> limiter = new RateLimiter<>(PACE, BURST);
   private final Map<EndpointKey, Waiting> waiting = new TreeMap<>();
 
   AddressGossip(AddressBook book, OwnEndpoints own, SignatureChecks checks) {
@@ -105,16 +105,16 @@ final class AddressGossip {
 
   /** Stores and forwards the waiting endpoints that are due. Returns whether there were any. */
   boolean release(Supplier<List<PeerConnection>> connections, long nowMillis) {
-    pace.forgetIdle(nowMillis);
+    limiter.forgetIdle(nowMillis);
     Map<PeerConnection, List<SignedEndpoint>> bySender = new LinkedHashMap<>();
     for (Waiting next : List.copyOf(waiting.values())) {
       EndpointKey author = EndpointKey.of(next.signed());
-      if (pace.allows(author, nowMillis)) {
+      if (limiter.allows(author, nowMillis)) {
         waiting.remove(author);
         List<SignedEndpoint> learned =
             book.learn(List.of(next.signed()), sender(next.from()), nowMillis);
         if (!learned.isEmpty()) {
-          pace.count(author, nowMillis);
+          limiter.count(author, nowMillis);
           bySender.computeIfAbsent(next.from(), first -> new ArrayList<>()).addAll(learned);
         }
       }

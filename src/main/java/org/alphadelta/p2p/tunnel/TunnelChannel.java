@@ -10,7 +10,7 @@ import org.alphadelta.wire.TunnelMessage.Cause;
 import org.alphadelta.wire.TunnelMessage.TunnelData;
 
 /** This node's end of a tunnel, which behaves like a non-blocking socket. Thread-safe. */
-public final class TunnelChannel extends Half implements ByteChannel {
+public final class TunnelChannel extends TunnelHalf implements ByteChannel {
 
   private final Object lock;
   private ByteBuffer unread = ByteBuffer.allocate(0);
@@ -53,7 +53,7 @@ public final class TunnelChannel extends Half implements ByteChannel {
   }
 
   private PeerMemory.Holder memory() {
-    return ((Carrier.Leg) other()).memory;
+    return ((TunnelMultiplexer.Leg) other()).memory;
   }
 
   private void wakeIfReady() {

@@ -16,7 +16,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.p2p.tunnel.Neighbors.Distance;
 import org.alphadelta.p2p.tunnel.Neighbors.Route;
 import org.alphadelta.runtime.BoundedMap;
-import org.alphadelta.runtime.Pace;
+import org.alphadelta.runtime.RateLimiter;
 import org.alphadelta.wire.TunnelMessage.Routes;
 
 /**
@@ -92,7 +92,7 @@ public final class TunnelPlan {
   private final Map<PublicKey, Long> lastGuardedMillis = new HashMap<>();
 
   /** A member that keeps coming and going, or changing its wishes, changes the routes as often. */
-  private final Pace<Neighbor> pace = new Pace<>(Duration.ofSeconds(1), 8);
+  private final RateLimiter<Neighbor> limiter = new RateLimiter<>(Duration.ofSeconds(1), 8);
 
   /** The neighbors that still take this node for a standby, and would refuse to relay. */
   private final Set<Neighbor> unaware = new HashSet<>();
@@ -178,7 +178,7 @@ public final class TunnelPlan {
   }
 
   private void announce(Neighbors neighbors, Set<PublicKey> wanted, long nowMillis) {
-    pace.forgetIdle(nowMillis);
+    limiter.forgetIdle(nowMillis);
     announced.keySet().removeIf(peer -> !neighbors.all().contains(peer));
     if (wanted.isEmpty()
         && announced.isEmpty()
@@ -195,8 +195,8 @@ public final class TunnelPlan {
     for (Neighbor peer : neighbors.all()) {
       Routes routes = announcements.apply(peer);
       if (!routes.equals(announced.getOrDefault(peer, Routes.NONE))
-          && pace.allows(peer, nowMillis)) {
-        pace.count(peer, nowMillis);
+          && limiter.allows(peer, nowMillis)) {
+        limiter.count(peer, nowMillis);
         announced.put(peer, routes);
         peer.send(routes, () -> {});
       }

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.runtime.Pace;
+import org.alphadelta.runtime.RateLimiter;
 
 /** Limits how many tunnels each member has open through this node, and how fast it opens them. */
 final class TunnelQuota {
@@ -24,23 +24,23 @@ final class TunnelQuota {
 
   private static final int MAX_BURST = 128;
 
-  record Limit(int open, Duration pace) {}
+  record Limit(int open, Duration interval) {}
 
   /** The tunnels that one account opens to one target. */
   record Key(PublicKey account, PublicKey target) {}
 
   private final Multiset<Key> open = HashMultiset.create();
-  private final Map<Limit, Pace<Key>> paces = new HashMap<>();
+  private final Map<Limit, RateLimiter<Key>> limiters = new HashMap<>();
 
   /** Counts a new tunnel, or returns false if it exceeds the limit. */
   boolean take(Key key, Limit limit, long nowMillis) {
-    Pace<Key> pace =
-        paces.computeIfAbsent(
-            limit, first -> new Pace<>(first.pace(), Math.min(first.open(), MAX_BURST)));
-    if (open.count(key) >= limit.open() || !pace.allows(key, nowMillis)) {
+    RateLimiter<Key> limiter =
+        limiters.computeIfAbsent(
+            limit, first -> new RateLimiter<>(first.interval(), Math.min(first.open(), MAX_BURST)));
+    if (open.count(key) >= limit.open() || !limiter.allows(key, nowMillis)) {
       return false;
     }
-    pace.count(key, nowMillis);
+    limiter.count(key, nowMillis);
     open.add(key);
     return true;
   }
@@ -50,6 +50,6 @@ final class TunnelQuota {
   }
 
   void forgetPaid(long nowMillis) {
-    paces.values().forEach(pace -> pace.forgetIdle(nowMillis));
+    limiters.values().forEach(limiter -> limiter.forgetIdle(nowMillis));
   }
 }

@@ -8,7 +8,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.TimeDebt;
+import org.alphadelta.core.TokenBucket;
 import org.alphadelta.p2p.budget.CostOwner;
 import org.alphadelta.p2p.budget.PeerMemory;
 import org.alphadelta.p2p.budget.WorkBudget;
@@ -36,7 +36,7 @@ public final class Tunnels {
   private final MonotonicClock clock;
   private final PeerMemory memory;
   private final BiConsumer<Neighbor, TunnelChannel> accepted;
-  private final Map<Neighbor, Carrier> carriers = new HashMap<>();
+  private final Map<Neighbor, TunnelMultiplexer> multiplexers = new HashMap<>();
   private final TunnelQuota quota = new TunnelQuota();
 
   /**
@@ -44,7 +44,7 @@ public final class Tunnels {
    * tunnels get no credit that take more than an equal part. Its other tunnels and its links stay
    * as fast as before, because the data may be that of others.
    */
-  private final Map<PublicKey, TimeDebt> debts = new HashMap<>();
+  private final Map<PublicKey, TokenBucket> buckets = new HashMap<>();
 
   private Neighbors neighbors = Neighbors.NONE;
 
@@ -67,15 +67,15 @@ public final class Tunnels {
   public synchronized void update(Neighbors now) {
     neighbors = now;
     quota.forgetPaid(clock.millis());
-    debts.values().removeIf(debt -> debt.owedNanos(clock.nanos()) == -WorkBudget.BURST_NANOS);
-    for (Neighbor neighbor : List.copyOf(carriers.keySet())) {
+    buckets.values().removeIf(bucket -> bucket.owedNanos(clock.nanos()) == -WorkBudget.BURST_NANOS);
+    for (Neighbor neighbor : List.copyOf(multiplexers.keySet())) {
       if (!now.all().contains(neighbor)) {
-        carrier(neighbor).legs().forEach(leg -> leg.closed(Cause.ENDED));
-        carriers.remove(neighbor);
+        multiplexer(neighbor).legs().forEach(leg -> leg.closed(Cause.ENDED));
+        multiplexers.remove(neighbor);
       } else if (neighbor.account().isEmpty()) {
-        carrier(neighbor).legs().forEach(leg -> leg.end(Cause.UNTRUSTED));
+        multiplexer(neighbor).legs().forEach(leg -> leg.end(Cause.UNTRUSTED));
       } else {
-        carrier(neighbor).legs().forEach(Carrier.Leg::giveCredit);
+        multiplexer(neighbor).legs().forEach(TunnelMultiplexer.Leg::giveCredit);
       }
     }
   }
@@ -83,7 +83,7 @@ public final class Tunnels {
   /** Opens a tunnel through a neighbor. Nothing but the handshake shows who is at its other end. */
   synchronized TunnelChannel open(Neighbor relay, PublicKey target, boolean anyRoute) {
     TunnelChannel channel = new TunnelChannel(this);
-    Half.join(carrier(relay).open(target, target, anyRoute), channel, () -> {});
+    TunnelHalf.join(multiplexer(relay).open(target, target, anyRoute), channel, () -> {});
     return channel;
   }
 
@@ -106,14 +106,14 @@ public final class Tunnels {
 
   /** The operator's own machines pay nothing, because the origin of their data has paid there. */
   private void received(Neighbor from, TunnelData data) {
-    Optional<Carrier.Leg> leg = leg(from, data.id());
+    Optional<TunnelMultiplexer.Leg> leg = leg(from, data.id());
     if (!from.isOwnSentry() && !from.isPrivatePeer()) {
       long nanos = Cost.FRAME.toNanos() + Cost.decodingNanos(data.content().length());
       Optional<PublicKey> account = from.account();
       if (leg.isPresent() && account.isPresent()) {
         long price = Math.max(MIN_DATA_NANOS, nanos);
-        if (debts
-                .computeIfAbsent(account.get(), first -> newDebt(WorkBudget.BURST_NANOS))
+        if (buckets
+                .computeIfAbsent(account.get(), first -> newBucket(WorkBudget.BURST_NANOS))
                 .charge(price, clock.nanos())
             > 0) {
           leg.get().excess.charge(price * legCount(account), clock.nanos());
@@ -126,25 +126,25 @@ public final class Tunnels {
   }
 
   private long legCount(Optional<PublicKey> account) {
-    return carriers.values().stream()
-        .filter(carrier -> carrier.neighbor().account().equals(account))
-        .mapToLong(Carrier::legCount)
+    return multiplexers.values().stream()
+        .filter(multiplexer -> multiplexer.neighbor().account().equals(account))
+        .mapToLong(TunnelMultiplexer::legCount)
         .sum();
   }
 
-  TimeDebt newDebt(long burstNanos) {
-    return new TimeDebt(burstNanos, clock.nanos());
+  TokenBucket newBucket(long burstNanos) {
+    return new TokenBucket(burstNanos, clock.nanos());
   }
 
-  boolean isThrottled(Neighbor neighbor, Carrier.Leg leg) {
+  boolean isThrottled(Neighbor neighbor, TunnelMultiplexer.Leg leg) {
     return isInDebt(neighbor) && leg.excess.owedNanos(clock.nanos()) > 0;
   }
 
   boolean isInDebt(Neighbor neighbor) {
     return neighbor
         .account()
-        .map(debts::get)
-        .filter(debt -> debt.owedNanos(clock.nanos()) > 0)
+        .map(buckets::get)
+        .filter(bucket -> bucket.owedNanos(clock.nanos()) > 0)
         .isPresent();
   }
 
@@ -154,7 +154,7 @@ public final class Tunnels {
     if (account.isEmpty()) {
       return Optional.of(Cause.UNTRUSTED);
     }
-    if (!carrier(from).isFree(open.id())) {
+    if (!multiplexer(from).isFree(open.id())) {
       leg(from, open.id()).ifPresent(leg -> leg.closed(Cause.VIOLATION));
       return Optional.of(Cause.VIOLATION);
     }
@@ -167,11 +167,12 @@ public final class Tunnels {
     if (!quota.take(key, endsHere ? TunnelQuota.ACCEPTED : TunnelQuota.RELAYED, clock.millis())) {
       return Optional.of(Cause.OVER_QUOTA);
     }
-    Half next =
+    TunnelHalf next =
         endsHere
             ? new TunnelChannel(this)
-            : carrier(any(onward)).open(key.account(), key.target(), false);
-    Half.join(carrier(from).add(open.id(), key.account()), next, () -> quota.release(key));
+            : multiplexer(any(onward)).open(key.account(), key.target(), false);
+    TunnelHalf.join(
+        multiplexer(from).add(open.id(), key.account()), next, () -> quota.release(key));
     if (next instanceof TunnelChannel channel) {
       channel.chargeHandshake();
       accepted.accept(from, channel);
@@ -185,19 +186,20 @@ public final class Tunnels {
   }
 
   /** Returns the memory for the data that a leg receives. The budget may end the tunnel. */
-  PeerMemory.Holder memoryOf(Carrier.Leg leg, PublicKey opener) {
+  PeerMemory.Holder memoryOf(TunnelMultiplexer.Leg leg, PublicKey opener) {
     return memory.open(CostOwner.validator(opener), PeerMemory.Kind.TUNNEL, () -> evict(leg));
   }
 
-  private synchronized void evict(Carrier.Leg leg) {
+  private synchronized void evict(TunnelMultiplexer.Leg leg) {
     leg.end(Cause.BACKLOG);
   }
 
-  private Optional<Carrier.Leg> leg(Neighbor neighbor, long id) {
-    return Optional.ofNullable(carriers.get(neighbor)).flatMap(carrier -> carrier.leg(id));
+  private Optional<TunnelMultiplexer.Leg> leg(Neighbor neighbor, long id) {
+    return Optional.ofNullable(multiplexers.get(neighbor))
+        .flatMap(multiplexer -> multiplexer.leg(id));
   }
 
-  private Carrier carrier(Neighbor neighbor) {
-    return carriers.computeIfAbsent(neighbor, first -> new Carrier(this, first));
+  private TunnelMultiplexer multiplexer(Neighbor neighbor) {
+    return multiplexers.computeIfAbsent(neighbor, first -> new TunnelMultiplexer(this, first));
   }
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisPair;
@@ -32,7 +32,7 @@ public final class GenesisCopies {
                 deltas.stream()
                     .flatMap(delta -> files.read(delta).stream())
                     .filter(
-                        delta -> delta.header().anchor().equals(Optional.of(new Anchor(0, alpha))))
+                        delta -> delta.header().anchor().equals(Optional.of(new BlockId(0, alpha))))
                     .findFirst()
                     .map(delta -> new GenesisPair(first, delta)));
   }

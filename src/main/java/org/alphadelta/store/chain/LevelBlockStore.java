@@ -19,7 +19,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.AncestorProof;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
@@ -424,7 +424,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
       return known.map(
           top ->
               AncestorProof.of(
-                  Anchor.of(ancestor.orElseThrow()),
+                  BlockId.of(ancestor.orElseThrow()),
                   top,
                   end -> TreeRecords.unpack(get(BlockKeys.subtrees(end)).orElseThrow())));
     } catch (NoSuchElementException missing) {

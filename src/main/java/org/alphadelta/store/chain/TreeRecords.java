@@ -7,7 +7,7 @@ import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.ledger.Block;
@@ -26,7 +26,7 @@ final class TreeRecords {
     for (Block block : blocks) {
       List<Hash> roots =
           BlockTree.completedBy(
-              new Anchor(block.height(), block.hash()),
+              new BlockId(block.height(), block.hash()),
               end -> added.computeIfAbsent(end, stored::apply));
       added.put(block.height(), roots);
       put(batch, block.height(), roots);
@@ -37,7 +37,7 @@ final class TreeRecords {
   static void begin(WriteBatch batch, BlockTree ancestors, Header header) {
     LongFunction<List<Hash>> frontier = end -> List.of(ancestors.subtree(end));
     BlockTree.ends(ancestors.height()).forEach(end -> put(batch, end, frontier.apply(end)));
-    put(batch, header.height(), BlockTree.completedBy(Anchor.of(header), frontier));
+    put(batch, header.height(), BlockTree.completedBy(BlockId.of(header), frontier));
   }
 
   private static void put(WriteBatch batch, long height, List<Hash> roots) {

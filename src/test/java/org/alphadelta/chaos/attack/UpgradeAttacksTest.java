@@ -46,16 +46,16 @@ class UpgradeAttacksTest {
   private static final GenesisPair TARGET =
       Forgeries.successor(GENESIS, GENESIS.committee(), same -> same);
 
-  private List<Standing.OpenProposal> open = List.of();
+  private List<AttackerState.OpenProposal> open = List.of();
 
-  private final Standing.Source chain =
-      new Standing.Source() {
+  private final AttackerState.Source chain =
+      new AttackerState.Source() {
         @Override
         public void refresh(Context context) {}
 
         @Override
-        public Optional<Standing> latest() {
-          return Optional.of(new Standing(SEQUENCE, open));
+        public Optional<AttackerState> latest() {
+          return Optional.of(new AttackerState(SEQUENCE, open));
         }
       };
 
@@ -73,7 +73,7 @@ class UpgradeAttacksTest {
 
   /** Opens a proposal whose voting ends at height 2. */
   private void opens(Optional<Ballot> ownVote) {
-    open = List.of(new Standing.OpenProposal(ID, Actors.v(1), 2, ID, ownVote));
+    open = List.of(new AttackerState.OpenProposal(ID, Actors.v(1), 2, ID, ownVote));
   }
 
   /** Lets the node vote at a height, and returns what it gossips to each peer there. */
@@ -166,7 +166,7 @@ class UpgradeAttacksTest {
 
     open =
         List.of(
-            new Standing.OpenProposal(
+            new AttackerState.OpenProposal(
                 ID, Actors.v(4), 7, terms.alphaExpectedHash(), Optional.empty()));
     host.says("v1", new GenesisMessage.ParametersResponse(terms.alphaParams(), Bytes.EMPTY));
     host.says("v2", new GenesisMessage.ParametersResponse(terms.alphaParams(), Bytes.EMPTY));

@@ -45,7 +45,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
@@ -176,7 +176,7 @@ public final class HandMadeRun {
           ChainName old = ChainName.of(PairName.SOURCE, kind);
           boolean isAlpha = kind == ChainKind.ALPHA;
           long last = isAlpha ? height : chains.get(old).height();
-          Anchor block = new Anchor(last, chains.get(old).at(last).orElseThrow().hash());
+          BlockId block = new BlockId(last, chains.get(old).at(last).orElseThrow().hash());
           Hash root =
               chains
                   .get(old)
@@ -322,8 +322,8 @@ public final class HandMadeRun {
   /** Returns a block that is valid only in its height, anchor and committee. */
   Block sketch(ChainName chain, long height, long anchor, SignedTransaction... transactions) {
     Hash committee = genesis(chain).header().committee();
-    Optional<Anchor> to =
-        Optional.of(new Anchor(anchor, A)).filter(any -> chain.kind() == ChainKind.DELTA);
+    Optional<BlockId> to =
+        Optional.of(new BlockId(anchor, A)).filter(any -> chain.kind() == ChainKind.DELTA);
     Hash root = Block.transactionRoot(List.of(transactions));
     return new Block(
         new Header(

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ValidatorChange;
@@ -47,7 +47,7 @@ class ParameterRulesTest {
                 Stream.concat(
                     from(1, new Payload.ProposeChange(change)),
                     from(3, new Payload.VoteOnChange(id, Ballot.YES))),
-            8L, from(answers, new Payload.ConfirmSync(id, new Anchor(call, HandMadeRun.A))));
+            8L, from(answers, new Payload.ConfirmSync(id, new BlockId(call, HandMadeRun.A))));
     for (long height = 1; height < last; height++) {
       run.decide(
           ALPHA,

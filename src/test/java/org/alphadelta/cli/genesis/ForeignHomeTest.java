@@ -22,7 +22,7 @@ import org.alphadelta.cli.InputFile;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
@@ -577,7 +577,7 @@ class ForeignHomeTest extends RestartScene {
       AccountsRoot accounts = pair.of(head.kind()).parameters().stored().orElseThrow();
       assertThat(accounts.root()).isEqualTo(head.state().accountsRoot());
       assertThat(accounts.restart().map(AccountsRoot.Restart::block))
-          .contains(new Anchor(head.height(), head.hash()));
+          .contains(new BlockId(head.height(), head.hash()));
     }
     return found;
   }

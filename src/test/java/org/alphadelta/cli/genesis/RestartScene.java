@@ -19,7 +19,7 @@ import org.alphadelta.cli.InputFile;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.SignedVote;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.DisplayName;
@@ -139,8 +139,8 @@ abstract class RestartScene {
         List.of(
             "network = testnet",
             "governors = alice, bob",
-            FoundingFile.Restart.line(ALPHA, new Anchor(alpha.height(), alpha.hash())),
-            FoundingFile.Restart.line(DELTA, new Anchor(delta.height(), delta.hash())),
+            FoundingFile.Restart.line(ALPHA, new BlockId(alpha.height(), alpha.hash())),
+            FoundingFile.Restart.line(DELTA, new BlockId(delta.height(), delta.hash())),
             more));
   }
 

@@ -17,7 +17,7 @@ import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
@@ -91,7 +91,7 @@ class RestartTest extends RestartScene {
 
     for (ChainHead head : List.of(chains.alpha, chains.delta)) {
       GenesisParameters restarted = pair.of(head.kind()).parameters();
-      var last = new AccountsRoot.Restart(head.chain(), new Anchor(2, head.hash()), 1);
+      var last = new AccountsRoot.Restart(head.chain(), new BlockId(2, head.hash()), 1);
       assertThat(restarted.stored())
           .contains(new AccountsRoot(head.state().accountsRoot(), 2, Optional.of(last)));
       assertThat(restarted.chain()).isEqualTo(Records.with(OLD_PARAMETERS, "memoByteFee", 3L));

@@ -47,7 +47,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.AncestorProof;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -286,7 +286,7 @@ class ProofCommandTest {
     Head head = new Head(ALPHA.to(1, 2, 3), 99);
     JsonNode forged = json(BlockJson.of(ALPHA.block(5)));
     AncestorProof real = TestChains.prove(CHAINS.alphaBlocks, 5, ACTIVATION);
-    Anchor other = Anchor.of(ALPHA.block(5).block().header());
+    BlockId other = BlockId.of(ALPHA.block(5).block().header());
 
     assertThat(verdict(head, head.page(0), BlockJson.of(ALPHA.block(5))))
         .isEqualTo(Trust.BEFORE_CHECKPOINT);
@@ -318,7 +318,7 @@ class ProofCommandTest {
     JsonNode signed = json(BlockJson.of(rewritten.getLast(), true));
     AncestorProof proof = TestChains.prove(rewritten, 5, LATEST);
 
-    assertThat(proof.check(Anchor.of(top.header()))).isEmpty();
+    assertThat(proof.check(BlockId.of(top.header()))).isEmpty();
     assertThat(exitCode(entry, signed)).isZero();
     assertThat(exitCode(entry, signed, proof(proof))).isEqualTo(3);
   }

@@ -31,7 +31,7 @@ import org.alphadelta.cli.StubServer;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
@@ -142,7 +142,7 @@ class ProposalVerifyTest {
   void showDoesNotBelieveFilesThatContradictTheTerms() throws IOException {
     GenesisHeader alpha = withOtherState(TARGET.alpha().header());
     GenesisHeader delta =
-        Records.with(TARGET.delta().header(), "anchor", Optional.of(new Anchor(0, alpha.hash())));
+        Records.with(TARGET.delta().header(), "anchor", Optional.of(new BlockId(0, alpha.hash())));
     Hash id = serveProposal(propose(Pairs.terms(SOURCE, TARGET, ACTIVATION, alpha, delta)));
 
     JsonNode shown = show(id, "--params", parameters, "-o", "json").json();
@@ -208,7 +208,7 @@ class ProposalVerifyTest {
     GenesisHeader alpha = withOtherState(TARGET.alpha().header());
     GenesisHeader delta = TARGET.delta().header();
     GenesisHeader anchored =
-        Records.with(delta, "anchor", Optional.of(new Anchor(0, alpha.hash())));
+        Records.with(delta, "anchor", Optional.of(new BlockId(0, alpha.hash())));
     Hash id = serve(propose(Pairs.terms(SOURCE, TARGET, ACTIVATION, alpha, anchored)));
     refused(id, 3, "alpha state_root");
 

@@ -20,7 +20,7 @@ import org.alphadelta.Records;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.AncestorProof;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
@@ -116,7 +116,7 @@ class PaymentTest extends WalletFixture {
   void aReceiptOfTheOldNetworkCountsEvenBeforeTheFirstBlockOfARestart() throws Exception {
     JsonNode paid = node.pay("key", ONCE).json();
     TestChains old = node.chains();
-    var last = new AccountsRoot.Restart(old.alpha.chain(), new Anchor(5, old.alpha.hash()), 1);
+    var last = new AccountsRoot.Restart(old.alpha.chain(), new BlockId(5, old.alpha.hash()), 1);
     var accounts = new AccountsRoot(old.alpha.state().accountsRoot(), 2, Optional.of(last));
     GenesisPair pair =
         GenesisGenerator.pair(

@@ -174,7 +174,7 @@ class LongHeightTest {
 
   @Test
   void ignoresABodyThatIsTooLargeToBeValid() {
-    Bytes large = Bytes.of(new byte[BlockRoom.BLOCK_BYTES + 1]);
+    Bytes large = Bytes.of(new byte[BodyRetention.BLOCK_BYTES + 1]);
     stage.hearsProposal(0, large);
     assertThat(held(List.of(large))).isEmpty();
   }
@@ -192,7 +192,7 @@ class LongHeightTest {
   /** A machine that takes over a cluster's seat has just these entries, and the signing state. */
   @Test
   void keepsTheLockedBlockIfNothingAfterItsPrecommitBecameDurable() {
-    Bytes full = Bytes.of(new byte[BlockRoom.BLOCK_BYTES]);
+    Bytes full = Bytes.of(new byte[BodyRetention.BLOCK_BYTES]);
     stage.hearsProposal(0, BODY_A).hearsVotes(PREVOTE, 0, Optional.of(A), 0, 1);
     stage
         .powerLossAfterSignature()

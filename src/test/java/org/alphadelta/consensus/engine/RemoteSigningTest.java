@@ -384,7 +384,7 @@ class RemoteSigningTest {
   }
 
   private static Bytes fullBlock(int number) {
-    return Bytes.of(ByteBuffer.allocate(BlockRoom.BLOCK_BYTES).putInt(number).array());
+    return Bytes.of(ByteBuffer.allocate(BodyRetention.BLOCK_BYTES).putInt(number).array());
   }
 
   private boolean holds(Bytes body) {

@@ -177,18 +177,18 @@ public enum SeededBugs {
   OTHERS_VOTES_NOT_LOGGED(
       "19",
       "others' votes are not logged",
-      edit(MessageValidator.class, "writer.append(new LogEntry.VoteReceived(signed));", "")),
+      edit(MessageValidator.class, "runner.append(new LogEntry.VoteReceived(signed));", "")),
   POLKA_AFTER_PRECOMMIT(
       "19",
       "a value precommit is signed before its polka is durable",
-      edit(EffectWriter.class, "settleBeforeSigning(locks(o));", "settleBeforeSigning(false);")),
+      edit(DriverRunner.class, "settleBeforeSigning(locks(o));", "settleBeforeSigning(false);")),
   PROPOSER_WITHOUT_TIMER(
       "5",
       "the proposer of an old value has no propose timer, and its polka may be lost",
-      edit(EffectWriter.class, "armForOldValue(height, o);", ""),
-      edit(EffectWriter.class, "settleBeforeSigning(locks(o));", "settleBeforeSigning(false);")),
+      edit(DriverRunner.class, "armForOldValue(height, o);", ""),
+      edit(DriverRunner.class, "settleBeforeSigning(locks(o));", "settleBeforeSigning(false);")),
   SENT_BEFORE_SYNC(
-      "19", "messages leave before the log is synced", edit(EffectWriter.class, "log.sync();", "")),
+      "19", "messages leave before the log is synced", edit(DriverRunner.class, "log.sync();", "")),
   SIGN_STATE_IGNORED(
       "21",
       "the sign-state is neither asked nor written",

@@ -31,7 +31,7 @@ class BlockTreeTest {
       Header header = header(height, MerkleTree.root(leaves));
       headers.add(header);
       leaves.add(MerkleTree.leaf(header.hash().bytes()));
-      completed.add(BlockTree.completedBy(Anchor.of(header), this::completed));
+      completed.add(BlockTree.completedBy(BlockId.of(header), this::completed));
     }
   }
 
@@ -79,13 +79,13 @@ class BlockTreeTest {
                 proof(13, 24),
                 Records.with(
                     real, "descendant", Records.with(real.descendant(), "previous", OTHER)),
-                Records.with(real, "ancestor", new Anchor(13, OTHER)),
+                Records.with(real, "ancestor", new BlockId(13, OTHER)),
                 Records.with(real, "path", path.subList(1, path.size())),
                 Records.with(real, "path", longer),
                 Records.with(real, "path", changed)));
     for (int height = 1; height < 23; height++) {
       if (height != 13) {
-        lies.add(Records.with(real, "ancestor", new Anchor(height, block(13).hash())));
+        lies.add(Records.with(real, "ancestor", new BlockId(height, block(13).hash())));
       }
     }
 
@@ -115,8 +115,8 @@ class BlockTreeTest {
     return completed.get((int) height - 1);
   }
 
-  private Anchor block(int height) {
-    return Anchor.of(headers.get(height - 1));
+  private BlockId block(int height) {
+    return BlockId.of(headers.get(height - 1));
   }
 
   private AncestorProof proof(int height, int under) {

@@ -11,7 +11,7 @@ import org.alphadelta.chaos.engine.SimStore;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.AncestorProof;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.TestChains;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class AncestorSearchTest {
     CHAINS.storeAlpha(STORE);
   }
 
-  private static final Anchor TOP = new Anchor(9, hash(9));
+  private static final BlockId TOP = new BlockId(9, hash(9));
 
   private final AncestorSearch<String> search = new AncestorSearch<>(CHAINS.alpha.chain());
 
@@ -50,7 +50,7 @@ class AncestorSearchTest {
   void refusesAFalseProofAndATrueProofOfAnotherHeight() {
     search.hashAt(3, TOP);
     Optional<AncestorProof> forged =
-        STORE.prove(3, 9).map(proof -> Records.with(proof, "ancestor", new Anchor(3, hash(4))));
+        STORE.prove(3, 9).map(proof -> Records.with(proof, "ancestor", new BlockId(3, hash(4))));
 
     assertThat(search.take("forger", ask("forger", 0), forged).map(Rejection::code))
         .hasValue(AncestorProof.WRONG);
@@ -61,7 +61,7 @@ class AncestorSearchTest {
 
   @Test
   void aPeerWithAnotherCheckpointIsOnlyAskedLater() {
-    search.hashAt(1, new Anchor(8, TOP.hash()));
+    search.hashAt(1, new BlockId(8, TOP.hash()));
     AncestorQuery query = ask("honest", 0);
 
     assertThat(query.answer(STORE)).isEmpty();

@@ -30,7 +30,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.ValidatorId;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
@@ -400,7 +400,7 @@ class ChainGuardTest {
             next.hash(),
             Actors.v(2),
             Optional.of(A).filter(id -> upgrades),
-            Optional.of(new Anchor(1, A)).filter(anchor -> genesis.kind() == ChainKind.DELTA),
+            Optional.of(new BlockId(1, A)).filter(anchor -> genesis.kind() == ChainKind.DELTA),
             Optional.empty(),
             epoch,
             A);

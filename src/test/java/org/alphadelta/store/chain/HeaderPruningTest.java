@@ -13,7 +13,7 @@ import org.alphadelta.chaos.engine.SimStore;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.AncestorProof;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.ProposalTerms;
@@ -65,8 +65,8 @@ class HeaderPruningTest {
     }
   }
 
-  private static Anchor block(long height) {
-    return Anchor.of(CHAINS.alphaBlocks.get((int) height - 1).block().header());
+  private static BlockId block(long height) {
+    return BlockId.of(CHAINS.alphaBlocks.get((int) height - 1).block().header());
   }
 
   private static List<Long> withHeaders(BlockStore store) {

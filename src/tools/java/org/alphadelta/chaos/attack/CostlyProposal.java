@@ -42,7 +42,7 @@ final class CostlyProposal extends GovernanceAttack {
   private Optional<GenesisPair> target = Optional.empty();
   private Optional<Turn> last = Optional.empty();
 
-  CostlyProposal(Standing.Source source) {
+  CostlyProposal(AttackerState.Source source) {
     super(
         source,
         NAME,
@@ -90,10 +90,10 @@ final class CostlyProposal extends GovernanceAttack {
   }
 
   private Optional<Hash> own(Turn turn) {
-    return turn.standing().open().stream()
+    return turn.state().open().stream()
         .filter(open -> open.proposer().equals(turn.context().host().signer().publicKey()))
         .filter(open -> target.map(pair -> pair.alpha().hash()).equals(Optional.of(open.alpha())))
-        .map(Standing.OpenProposal::id)
+        .map(AttackerState.OpenProposal::id)
         .findFirst();
   }
 

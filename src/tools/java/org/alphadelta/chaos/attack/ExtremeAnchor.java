@@ -9,7 +9,7 @@ import org.alphadelta.chaos.behavior.Message;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.chaos.scenario.PairName;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.wire.PeerMessage;
@@ -17,10 +17,10 @@ import org.alphadelta.wire.PeerMessage;
 /** Tests the limits on which Alpha block a Delta block may refer to. */
 final class ExtremeAnchor extends Attack {
   /** For each pair, the newest Alpha block that any node has announced. */
-  private final Map<PairName, Anchor> newest = new EnumMap<>(PairName.class);
+  private final Map<PairName, BlockId> newest = new EnumMap<>(PairName.class);
 
   /** For each pair, the anchor of the last Delta block that a peer has proposed. */
-  private final Map<PairName, Anchor> previous = new EnumMap<>(PairName.class);
+  private final Map<PairName, BlockId> previous = new EnumMap<>(PairName.class);
 
   ExtremeAnchor() {
     super(
@@ -39,7 +39,7 @@ final class ExtremeAnchor extends Attack {
         && status.chain() == ChainKind.ALPHA) {
       newest.merge(
           pair,
-          new Anchor(status.height(), status.head()),
+          new BlockId(status.height(), status.head()),
           (a, b) -> a.height() < b.height() ? b : a);
     }
     message

@@ -15,7 +15,7 @@ import org.alphadelta.wire.PeerMessage;
 
 /** Reports a wrong genesis, and keeps the honest node's true report off the chain. */
 final class FalseReadiness extends GovernanceAttack {
-  FalseReadiness(Standing.Source source) {
+  FalseReadiness(AttackerState.Source source) {
     super(
         source,
         "false-readiness",

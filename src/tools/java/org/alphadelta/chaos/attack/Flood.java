@@ -32,7 +32,7 @@ final class Flood extends Attack {
   private static final String TO = "to";
 
   private final FloodKind kind;
-  private final StandingPoll standing = new StandingPoll();
+  private final AttackerStatePoll state = new AttackerStatePoll();
   private final Map<ChainKind, Long> heights = new ConcurrentHashMap<>();
   private final Set<FloodBurst.Defence> recorded = new HashSet<>();
   private Optional<Running> running = Optional.empty();
@@ -75,7 +75,7 @@ final class Flood extends Attack {
       end(context);
     }
     if (needs().contains(Need.MEMBER)) {
-      standing.refresh(context);
+      state.refresh(context);
     }
     if (running.isEmpty()) {
       running = Optional.of(new Running(pair, begin(context, host, pair)));
@@ -93,7 +93,7 @@ final class Flood extends Attack {
             .orElse(self);
     FloodTarget target =
         new FloodTarget(
-            genesis, host.signer(), other, standing::awaitNextSequence, context.draws().state());
+            genesis, host.signer(), other, state::awaitNextSequence, context.draws().state());
     List<ProcessHost.Contact> aimedAt =
         host.contacts().stream().filter(contact -> isVictim(contact.name(), context)).toList();
     return CompletableFuture.supplyAsync(

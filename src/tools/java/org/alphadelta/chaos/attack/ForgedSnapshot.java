@@ -8,7 +8,7 @@ import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Signer;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.Genesis;
@@ -48,14 +48,14 @@ final class ForgedSnapshot extends Attack {
     if (message.content() instanceof StateMessage.SnapshotResponse && asked.isPresent()) {
       Signer signer = context.host().signer();
       StateSnapshot alpha = snapshot(asked.get().alpha(), Optional.empty(), signer);
-      Anchor anchor = new Anchor(HEIGHT, alpha.header().hash());
+      BlockId anchor = new BlockId(HEIGHT, alpha.header().hash());
       StateSnapshot delta = snapshot(asked.get().delta(), Optional.of(anchor), signer);
       message.replace(
           new StateMessage.SnapshotResponse(new PairSnapshot(alpha, delta).canonical()));
     }
   }
 
-  private static StateSnapshot snapshot(Genesis genesis, Optional<Anchor> anchor, Signer signer) {
+  private static StateSnapshot snapshot(Genesis genesis, Optional<BlockId> anchor, Signer signer) {
     ChainId chain = genesis.header().chain();
     ChainState state = ChainState.empty(chain.network(), chain.kind());
     Block block = Forgeries.block(genesis, HEIGHT, state.root(), signer.publicKey(), anchor);

@@ -18,7 +18,7 @@ import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
@@ -141,7 +141,7 @@ final class Forgeries {
    * @param anchor the Alpha block that a Delta block refers to
    */
   static Block block(
-      Genesis genesis, long height, Hash stateRoot, PublicKey proposer, Optional<Anchor> anchor) {
+      Genesis genesis, long height, Hash stateRoot, PublicKey proposer, Optional<BlockId> anchor) {
     GenesisHeader first = genesis.header();
     return new Block(
         new Header(

@@ -20,13 +20,17 @@ import org.alphadelta.wire.PeerMessage;
  * of governance can refuse them. It acts once per Alpha height, when the node first votes there.
  */
 abstract class GovernanceAttack extends Attack {
-  private final Standing.Source source;
+  private final AttackerState.Source source;
   private Optional<ChainName> lastChain = Optional.empty();
   private long lastHeight;
   private boolean due;
 
   GovernanceAttack(
-      Standing.Source source, String name, String description, String mustHold, Need... needs) {
+      AttackerState.Source source,
+      String name,
+      String description,
+      String mustHold,
+      Need... needs) {
     super(name, description, mustHold, CatalogEntry.ON_NODES, needs);
     this.source = source;
   }
@@ -36,14 +40,14 @@ abstract class GovernanceAttack extends Attack {
    *
    * @param height the Alpha height that is being decided. No lower block can take a transaction.
    */
-  record Turn(Context context, PairName pair, long height, Standing standing) {
+  record Turn(Context context, PairName pair, long height, AttackerState state) {
     GenesisPair genesis() {
       return context.host().genesis(pair).orElseThrow();
     }
 
     /** Returns the open proposal that activates first. */
-    Optional<Standing.OpenProposal> proposal() {
-      return standing.open().stream().findFirst();
+    Optional<AttackerState.OpenProposal> proposal() {
+      return state.open().stream().findFirst();
     }
 
     void gossip(String action, List<? extends Payload> payloads) {
@@ -56,10 +60,7 @@ abstract class GovernanceAttack extends Attack {
       for (Payload payload : payloads) {
         signed.add(
             Forgeries.transaction(
-                genesis(),
-                context.host().signer(),
-                standing.nextSequence() + signed.size(),
-                payload));
+                genesis(), context.host().signer(), state.nextSequence() + signed.size(), payload));
       }
       return new PeerMessage.TransactionGossip(signed);
     }
@@ -91,10 +92,10 @@ abstract class GovernanceAttack extends Attack {
   }
 
   private void actIfDue(Context context) {
-    Optional<Standing> standing = source.latest();
-    if (due && standing.isPresent()) {
+    Optional<AttackerState> state = source.latest();
+    if (due && state.isPresent()) {
       due = false;
-      act(new Turn(context, lastChain.orElseThrow().pair(), lastHeight, standing.get()));
+      act(new Turn(context, lastChain.orElseThrow().pair(), lastHeight, state.get()));
     }
   }
 }

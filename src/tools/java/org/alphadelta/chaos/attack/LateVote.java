@@ -7,7 +7,7 @@ import org.alphadelta.ledger.Payload;
 
 /** Votes between the end of voting and the activation height. */
 final class LateVote extends GovernanceAttack {
-  LateVote(Standing.Source source) {
+  LateVote(AttackerState.Source source) {
     super(
         source,
         "late-vote",

@@ -12,7 +12,7 @@ import org.alphadelta.chaos.behavior.Message;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.governance.ProposalRules;
@@ -43,7 +43,7 @@ final class LyingAlpha extends Attack {
           new PeerMessage.ChainStatus(
               ChainKind.ALPHA, status.height() + AHEAD, Forger.wrongHash(), status.clockMillis()));
       ChainName name = ChainName.of(message.transmission().pair(), ChainKind.DELTA);
-      Anchor head = new Anchor(status.height(), status.head());
+      BlockId head = new BlockId(status.height(), status.head());
       context.chain(name).ifPresent(delta -> proposeEarly(context, delta, message.peer(), head));
     } else if (message.block().filter(block -> block.header().anchor().isPresent()).isPresent()) {
       int round = message.proposal().orElseThrow().round();
@@ -55,7 +55,7 @@ final class LyingAlpha extends Attack {
   /**
    * Proposes a first Delta block that only the gate makes invalid, in the first round that it may.
    */
-  private void proposeEarly(Context context, Chain delta, String peer, Anchor alpha) {
+  private void proposeEarly(Context context, Chain delta, String peer, BlockId alpha) {
     Genesis genesis = context.host().genesis(delta.name().pair()).orElseThrow().delta();
     OptionalInt round = turnOf(delta, context.self()::equals, 1, 0);
     if (round.isPresent()
@@ -71,6 +71,6 @@ final class LyingAlpha extends Attack {
 
   private static Block ahead(Block block) {
     long height = block.header().anchor().orElseThrow().height();
-    return Forger.withAnchor(block, new Anchor(height + AHEAD, Forger.wrongHash()));
+    return Forger.withAnchor(block, new BlockId(height + AHEAD, Forger.wrongHash()));
   }
 }

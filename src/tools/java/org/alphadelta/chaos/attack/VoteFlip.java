@@ -10,7 +10,7 @@ import org.alphadelta.ledger.Payload;
 
 /** Changes a vote that may not be changed. */
 final class VoteFlip extends GovernanceAttack {
-  VoteFlip(Standing.Source source) {
+  VoteFlip(AttackerState.Source source) {
     super(
         source,
         "vote-flip",
@@ -25,7 +25,7 @@ final class VoteFlip extends GovernanceAttack {
     turn.proposal().ifPresent(proposal -> flip(turn, proposal));
   }
 
-  private static void flip(Turn turn, Standing.OpenProposal proposal) {
+  private static void flip(Turn turn, AttackerState.OpenProposal proposal) {
     if (proposal.hasYes()) {
       turn.gossip(
           "votes No after its Yes", List.of(new Payload.CastVote(proposal.id(), Ballot.NO)));

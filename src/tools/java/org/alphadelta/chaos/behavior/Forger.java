@@ -20,7 +20,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Header;
@@ -174,7 +174,7 @@ public final class Forger {
           this == NEXT_COMMITTEE ? WRONG_HASH : h.nextCommittee(),
           this == PROPOSER ? KeyPair.ofSeed(WRONG_HASH.bytes()).publicKey() : h.proposer(),
           this == UPGRADE ? Optional.of(WRONG_HASH) : h.upgrade(),
-          h.anchor().map(own -> this == ANCHOR ? new Anchor(own.height(), WRONG_HASH) : own),
+          h.anchor().map(own -> this == ANCHOR ? new BlockId(own.height(), WRONG_HASH) : own),
           h.inherited(),
           this == EPOCH ? h.epoch() + 1 : h.epoch(),
           this == ANCESTORS ? WRONG_HASH : h.ancestorRoot());
@@ -187,7 +187,7 @@ public final class Forger {
   }
 
   /** Returns a Delta block that refers to another Alpha block. */
-  public static Block withAnchor(Block block, Anchor anchor) {
+  public static Block withAnchor(Block block, BlockId anchor) {
     return with(block, block.header().timeMillis(), Optional.of(anchor));
   }
 
@@ -217,7 +217,7 @@ public final class Forger {
         List.of());
   }
 
-  private static Block with(Block block, long timeMillis, Optional<Anchor> anchor) {
+  private static Block with(Block block, long timeMillis, Optional<BlockId> anchor) {
     Header h = block.header();
     return new Block(
         new Header(

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.SignatureVerifier;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.Genesis;
@@ -111,7 +111,7 @@ final class ChainReplay implements AlphaView {
     Waiting next = waiting.get(height() + 1);
     while (next != null
         && !awaitsAccounts()
-        && next.block().block().header().anchor().map(Anchor::height).orElse(0L)
+        && next.block().block().header().anchor().map(BlockId::height).orElse(0L)
             <= alpha.height()) {
       waiting.remove(height() + 1);
       executed.accept(execute(next, alpha));
@@ -169,7 +169,7 @@ final class ChainReplay implements AlphaView {
             Map.entry(
                 "anchor",
                 h.anchor()
-                    .map(Anchor::hash)
+                    .map(BlockId::hash)
                     .equals(
                         h.anchor().flatMap(own -> alpha.at(own.height())).map(AlphaBlock::hash))))
         .filter(field -> !field.getValue())

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.ledger.ChainState;
@@ -48,6 +48,6 @@ public record FinalBlock(
    * Returns the height of the Alpha block that a Delta block refers to, or 0 for an Alpha block.
    */
   public long anchor() {
-    return header().anchor().map(Anchor::height).orElse(0L);
+    return header().anchor().map(BlockId::height).orElse(0L);
   }
 }

@@ -17,7 +17,7 @@ import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.Receipt;
@@ -112,7 +112,7 @@ final class PaymentFacts {
   private static boolean counts(ChainName chain, long height, RunFacts run) {
     return height
         <= run.restartOf(chain)
-            .map(Anchor::height)
+            .map(BlockId::height)
             .orElse(run.chain(chain).split().orElse(Long.MAX_VALUE));
   }
 

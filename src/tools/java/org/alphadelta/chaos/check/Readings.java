@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Payload;
@@ -50,7 +50,7 @@ public final class Readings {
   }
 
   private static long anchor(Header header) {
-    return header.anchor().map(Anchor::height).orElse(header.height());
+    return header.anchor().map(BlockId::height).orElse(header.height());
   }
 
   public Optional<Hash> hash(ChainName chain, long height) {

@@ -14,7 +14,7 @@ import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisParameters;
@@ -73,7 +73,7 @@ final class RestartRules extends NamedProperty {
       if (run.life().isRestart(chain.name().pair())) {
         findings.checked();
         ObservedChain old = run.chain(chain.name().previous().orElseThrow());
-        Anchor last = run.restartOf(old.name()).orElse(new Anchor(0, old.id().genesis()));
+        BlockId last = run.restartOf(old.name()).orElse(new BlockId(0, old.id().genesis()));
         defect(chain.genesis().parameters(), old, last)
             .ifPresent(
                 what ->
@@ -90,7 +90,7 @@ final class RestartRules extends NamedProperty {
     }
   }
 
-  private Optional<String> defect(GenesisParameters genesis, ObservedChain old, Anchor last) {
+  private Optional<String> defect(GenesisParameters genesis, ObservedChain old, BlockId last) {
     if (last.height() < held.getOrDefault(old.name(), 0L)) {
       return Optional.of("loses a later block that a survivor had");
     }
@@ -112,7 +112,7 @@ final class RestartRules extends NamedProperty {
 
   /** Such a block was on a lost node only, or was certified when the lost nodes came back. */
   private void checkLaterBlocks(
-      ObservedChain old, Anchor last, RunFacts run, PropertyFindings findings) {
+      ObservedChain old, BlockId last, RunFacts run, PropertyFindings findings) {
     for (long height = last.height() + 1; height <= old.height(); height++) {
       CommittedBlock later = old.block(height).orElseThrow();
       for (VoteSignature one :

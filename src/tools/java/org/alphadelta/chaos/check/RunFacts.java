@@ -26,7 +26,7 @@ import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.genesis.AccountsRoot;
@@ -158,7 +158,7 @@ public final class RunFacts {
   }
 
   /** Returns the block of a chain from which a restart has begun, if one has. */
-  Optional<Anchor> restartOf(ChainName old) {
+  Optional<BlockId> restartOf(ChainName old) {
     return old.pair()
         .next()
         .map(next -> chains.get(ChainName.of(next, old.kind())))

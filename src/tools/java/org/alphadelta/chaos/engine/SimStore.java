@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.AncestorProof;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
@@ -55,7 +55,7 @@ public class SimStore implements BlockStore {
     }
     for (CommittedBlock one : batch.committed()) {
       blocks.add(one);
-      subtrees.add(BlockTree.completedBy(Anchor.of(one.block().header()), this::subtrees));
+      subtrees.add(BlockTree.completedBy(BlockId.of(one.block().header()), this::subtrees));
     }
     CertifiedBlock block = batch.last();
     split = split.or(() -> SplitProof.of(block, next, state));
@@ -96,7 +96,7 @@ public class SimStore implements BlockStore {
         .flatMap(
             known ->
                 header(height)
-                    .map(block -> AncestorProof.of(Anchor.of(block), known, this::subtrees)));
+                    .map(block -> AncestorProof.of(BlockId.of(block), known, this::subtrees)));
   }
 
   @Override

@@ -13,7 +13,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.Signer;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -74,7 +74,7 @@ final class FloodGovernance {
 
   private static ProposalTerms terms(ChainId source, Committee target, long activation) {
     GenesisHeader alpha = header(source, target, Optional.empty());
-    GenesisHeader delta = header(source, target, Optional.of(new Anchor(0, alpha.hash())));
+    GenesisHeader delta = header(source, target, Optional.of(new BlockId(0, alpha.hash())));
     return new ProposalTerms(
         source.network(),
         alpha.network(),
@@ -94,7 +94,7 @@ final class FloodGovernance {
         Optional.empty());
   }
 
-  private static GenesisHeader header(ChainId source, Committee target, Optional<Anchor> anchor) {
+  private static GenesisHeader header(ChainId source, Committee target, Optional<BlockId> anchor) {
     return new GenesisHeader(
         source.network(),
         source.generation() + 1,

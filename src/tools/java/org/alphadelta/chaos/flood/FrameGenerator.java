@@ -26,7 +26,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -152,7 +152,7 @@ final class FrameGenerator {
       return SignedEndpoint.sign(draw(Endpoint.class), key);
     } else if (type == AncestorQuery.class) {
       return new AncestorQuery(
-          id, 1, new Anchor(Math.max(2, height - 2), FloodStatements.anyHash(random)));
+          id, 1, new BlockId(Math.max(2, height - 2), FloodStatements.anyHash(random)));
     } else if (type == SignedVote.class) {
       Vote vote = draw(Vote.class);
       return new SignedVote(vote, key.sign(vote.signingBytes(id)));
@@ -188,7 +188,7 @@ final class FrameGenerator {
     }
     Class<?> element = (Class<?>) container.getActualTypeArguments()[0];
     if (component.getType() == Optional.class) {
-      return (element == Bytes.class || element == Hash.class || element == Anchor.class)
+      return (element == Bytes.class || element == Hash.class || element == BlockId.class)
               && random.nextBoolean()
           ? Optional.of(value(element, ""))
           : Optional.empty();

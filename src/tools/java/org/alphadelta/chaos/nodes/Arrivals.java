@@ -18,7 +18,7 @@ import org.alphadelta.consensus.message.SigningStep;
  * start takes no time. Here it would otherwise decide whether a node meets the rules aimed at it.
  * The same goes for the time that a signal takes.
  */
-record Arrivals(RunContext run, Nodes nodes, Brake brake, RuleSchedule schedule) {
+record Arrivals(RunContext run, Nodes nodes, HeightBarrier barrier, RuleSchedule schedule) {
   /** How long a node that is up again may take to sign. A fault may keep it from signing. */
   private static final long MAX_CATCH_UP_MILLIS = 10_000;
 
@@ -41,8 +41,8 @@ record Arrivals(RunContext run, Nodes nodes, Brake brake, RuleSchedule schedule)
         String reason = node.home().name() + " on " + chain;
         lastHeight(node, chain)
             .ifPresentOrElse(
-                height -> brake.hold(reason, new Brake.AtHeight(chain, height)),
-                () -> brake.release(reason));
+                height -> barrier.hold(reason, new HeightBarrier.AtHeight(chain, height)),
+                () -> barrier.release(reason));
       }
     }
   }
@@ -55,13 +55,14 @@ record Arrivals(RunContext run, Nodes nodes, Brake brake, RuleSchedule schedule)
             .flatMap(Trigger::signs)
             .filter(signs -> signs != SigningStep.PROPOSAL);
     if (step.isEmpty() || rule.node().isEmpty() || !schedule.isWaiting(rule)) {
-      brake.release(rule.id());
+      barrier.release(rule.id());
       return;
     }
     ChainName chain = rule.window().counted();
     Position before = new Position(RuleSchedule.firstHeight(rule), 0, SigningStep.NONE);
     Position signed = Comparators.max(before, nodes.get(rule.node().get()).lastSigned(chain));
-    brake.hold(rule.id(), new Brake.BeforeVote(rule.node().get(), chain, step.get(), signed));
+    barrier.hold(
+        rule.id(), new HeightBarrier.BeforeVote(rule.node().get(), chain, step.get(), signed));
   }
 
   private OptionalLong lastHeight(SupervisedNode node, ChainName chain) {

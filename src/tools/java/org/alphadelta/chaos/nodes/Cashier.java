@@ -39,7 +39,7 @@ final class Cashier {
   record Bill(ChainKind chain, Trader from, Trader to, long credits, Optional<String> key) {}
 
   private final RunContext run;
-  private final Crew crew;
+  private final OperatorDriver driver;
   private final Keepers keepers;
   private final AtomicLong payments = new AtomicLong();
   private final Map<ChainName, Long> paidUpTo = new ConcurrentHashMap<>();
@@ -47,9 +47,9 @@ final class Cashier {
   /** The chains on which each idempotency key was first used. */
   private final Map<String, PairName> keysSince = new ConcurrentHashMap<>();
 
-  Cashier(RunContext run, Crew crew, Keepers keepers) {
+  Cashier(RunContext run, OperatorDriver driver, Keepers keepers) {
     this.run = run;
-    this.crew = crew;
+    this.driver = driver;
     this.keepers = keepers;
   }
 
@@ -59,7 +59,7 @@ final class Cashier {
    * again.
    */
   int pay(Bill bill, String node, Duration timeout, StringWriter err) {
-    PairName pair = crew.place(node);
+    PairName pair = driver.place(node);
     PairName first =
         bill.key().map(key -> keysSince.computeIfAbsent(key, unused -> pair)).orElse(pair);
     return keepers.inherits(pair, first) || keepers.pinned(pair) == keepers.pinned(first)
@@ -116,7 +116,7 @@ final class Cashier {
     String account =
         "/network/program/%s/mapping/%s/%s"
             .formatted(Mappings.program(kind), Mappings.ACCOUNT, cheat);
-    crew.bringAbout(
+    driver.bringAbout(
         "a deposit after the split",
         () ->
             run.homes()
@@ -169,7 +169,7 @@ final class Cashier {
   }
 
   private Address address(Trader trader, String node) {
-    return new Address(run.homes().pair(crew.place(node)).network(), trader.key());
+    return new Address(run.homes().pair(driver.place(node)).network(), trader.key());
   }
 
   private URI url(String node) {

@@ -17,7 +17,7 @@ import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
@@ -92,7 +92,7 @@ final class ChainWatch {
       activations.putIfAbsent(chain.pair(), header);
     }
     if (!header.committee().equals(header.nextCommittee())) {
-      changed.put(chain, header.anchor().map(Anchor::height).orElse(header.height()));
+      changed.put(chain, header.anchor().map(BlockId::height).orElse(header.height()));
     }
     for (SignedTransaction included : block.transactions()) {
       Transaction sent = included.transaction();

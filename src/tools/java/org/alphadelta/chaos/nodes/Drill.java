@@ -37,7 +37,7 @@ final class Drill {
   private static final int PATIENCE_BLOCKS = 30;
 
   private final RunContext run;
-  private final Crew crew;
+  private final OperatorDriver driver;
   private final Stage stage;
   private final List<String> members;
   private final int quorum;
@@ -47,10 +47,10 @@ final class Drill {
 
   private final List<String> stopped = new ArrayList<>();
 
-  Drill(RunContext run, Crew crew) {
+  Drill(RunContext run, OperatorDriver driver) {
     this.run = run;
-    this.crew = crew;
-    this.stage = crew.stage();
+    this.driver = driver;
+    this.stage = driver.stage();
     this.members = stage.committee().members();
     this.quorum = 2 * members.size() / 3 + 1;
     this.running =
@@ -64,7 +64,7 @@ final class Drill {
     if (honest.size() < quorum) {
       throw NotDone.stalled();
     }
-    crew.awaitWorking(honest);
+    driver.awaitWorking(honest);
     Collections.rotate(honest, draws.of("first").below(honest.size()));
     List<String> kept = honest.subList(0, quorum);
     stop(node -> members.contains(node) && !kept.contains(node));
@@ -73,9 +73,9 @@ final class Drill {
     }
     String last = kept.getLast();
     List<String> witnesses = kept.subList(0, quorum - 1);
-    Optional<SignerHost> signer = crew.services().signer(last);
+    Optional<SignerHost> signer = driver.services().signer(last);
     if (signer.isPresent()) {
-      signer.get().holdDown(Crew.OPERATOR);
+      signer.get().holdDown(OperatorDriver.OPERATOR);
       demand(last, status -> raised(status, "signer-away", ""));
     }
     stop(last::equals);
@@ -83,24 +83,24 @@ final class Drill {
     // The standbys of a stalled validator must raise the alarm too.
     witnesses.stream()
         .filter(stage::isClustered)
-        .flatMap(node -> crew.machines(node).stream())
+        .flatMap(node -> driver.machines(node).stream())
         .forEach(
             one ->
-                crew.await(
+                driver.await(
                     "the alarm of " + one.name(),
-                    () -> Crew.conditions(one).anyMatch("chain-stalled"::equals)));
+                    () -> OperatorDriver.conditions(one).anyMatch("chain-stalled"::equals)));
     // No operator can stop an outsider, which stays a peer.
     if (quorum > 1 && !hasOutsiders() && draws.of("alone").below(running.size()) == 0) {
 
       String alone = kept.getFirst();
       stop(node -> !node.equals(alone));
-      NodeHome holder = crew.holder(alone);
-      crew.machines(alone).stream().filter(one -> !one.equals(holder)).forEach(crew::stop);
+      NodeHome holder = driver.holder(alone);
+      driver.machines(alone).stream().filter(one -> !one.equals(holder)).forEach(driver::stop);
       demand(alone, Drill::isolated);
-      crew.machines(alone).forEach(crew::start);
+      driver.machines(alone).forEach(driver::start);
     }
-    signer.ifPresent(host -> host.release(Crew.OPERATOR));
-    stopped.forEach(node -> crew.machines(node).forEach(crew::start));
+    signer.ifPresent(host -> host.release(OperatorDriver.OPERATOR));
+    stopped.forEach(node -> driver.machines(node).forEach(driver::start));
   }
 
   private boolean hasOutsiders() {
@@ -110,7 +110,7 @@ final class Drill {
 
   private void stop(Predicate<String> which) {
     for (String node : running.stream().filter(which).toList()) {
-      crew.machines(node).reversed().forEach(crew::stop);
+      driver.machines(node).reversed().forEach(driver::stop);
       running.remove(node);
       stopped.add(node);
     }
@@ -120,8 +120,9 @@ final class Drill {
     Runnable ask =
         () ->
             check.accept(
-                crew.holder(node).member().node().get("/v1/node/status", StatusJson.class));
-    Duration patience = PATIENCE.plusMillis(PATIENCE_BLOCKS * crew.inForce().blockIntervalMillis());
+                driver.holder(node).member().node().get("/v1/node/status", StatusJson.class));
+    Duration patience =
+        PATIENCE.plusMillis(PATIENCE_BLOCKS * driver.inForce().blockIntervalMillis());
     if (!Waiting.until(patience, POLL, () -> NodeAudit.flaw(ask).isEmpty())) {
       NodeAudit.flaw(ask)
           .ifPresent(
@@ -203,7 +204,7 @@ final class Drill {
           absent());
     }
     expectNone(status, "margin-lost|node-behind|no-committee-peers");
-    LiveMember machine = crew.holder(node).member();
+    LiveMember machine = driver.holder(node).member();
     expect(
         "whether it is ready",
         machine.ask("/readyz", ReadyJson.class).filter(ReadyJson::ready).isPresent(),

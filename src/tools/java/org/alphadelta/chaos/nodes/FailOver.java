@@ -41,22 +41,22 @@ final class FailOver {
   private static final String HOLD = "(fail-over)";
 
   private final RunContext run;
-  private final Crew crew;
+  private final OperatorDriver driver;
   private final String node;
   private final Cluster cluster;
   private final NodeHome holder;
   private final List<NodeHome> standbys;
 
-  FailOver(RunContext run, Crew crew, String node) {
+  FailOver(RunContext run, OperatorDriver driver, String node) {
     this.run = run;
-    this.crew = crew;
+    this.driver = driver;
     this.node = node;
-    this.cluster = crew.services().cluster(node);
-    crew.await(
+    this.cluster = driver.services().cluster(node);
+    driver.await(
         "a machine of " + node + " to take the seat",
-        () -> crew.machines(node).stream().anyMatch(Cluster::holdsSeat));
-    this.holder = crew.holder(node);
-    this.standbys = crew.machines(node).stream().filter(one -> !one.equals(holder)).toList();
+        () -> driver.machines(node).stream().anyMatch(Cluster::holdsSeat));
+    this.holder = driver.holder(node);
+    this.standbys = driver.machines(node).stream().filter(one -> !one.equals(holder)).toList();
   }
 
   /** Returns what this computer lacks for a fault, if anything. */
@@ -81,14 +81,14 @@ final class FailOver {
     settle.run();
     try {
       switch (fault) {
-        case KILL -> displace(() -> crew.kill(holder), () -> crew.start(holder));
+        case KILL -> displace(() -> driver.kill(holder), () -> driver.start(holder));
         case PAUSE -> pause(operation.arguments().duration("pause").orElse(Duration.ZERO));
         case DATABASE_CUT ->
             displace(cluster.toDatabase(holder)::cut, cluster.toDatabase(holder)::heal);
         case PEERS_CUT ->
             displace(
-                () -> crew.tell(holder, one -> one.cutOff(true)),
-                () -> crew.tell(holder, one -> one.cutOff(false)));
+                () -> driver.tell(holder, one -> one.cutOff(true)),
+                () -> driver.tell(holder, one -> one.cutOff(false)));
         case MACHINES_CUT -> cutMachines();
         case DATABASE_RESTART -> survive(cluster::restartDatabase);
         case DATABASE_RESTORE -> restore(cluster.database()::save);
@@ -101,8 +101,8 @@ final class FailOver {
         case CLOCK -> setClock(standbys.getFirst());
         case FULL_DISK -> fillDisk(standbys.getFirst());
         case SECOND_START -> startAgain();
-        case MOVE -> displace(() -> crew.seat(standbys.getFirst()), () -> {});
-        case RESTART -> displace(() -> crew.stop(holder), () -> crew.start(holder));
+        case MOVE -> displace(() -> driver.seat(standbys.getFirst()), () -> {});
+        case RESTART -> displace(() -> driver.stop(holder), () -> driver.start(holder));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -113,7 +113,7 @@ final class FailOver {
   /** Injects a fault during which another machine must sign. */
   private void displace(Runnable fault, Runnable repair) {
     fault.run();
-    crew.await(
+    driver.await(
         "another machine of " + node + " to take the seat",
         () -> standbys.stream().anyMatch(Cluster::holdsSeat));
     awaitSignatures();
@@ -129,9 +129,9 @@ final class FailOver {
   private void pause(Duration least) {
     long wakeMillis = run.loop().nowMillis() + least.toMillis();
     displace(
-        () -> crew.tell(holder, one -> one.freeze(HOLD)),
+        () -> driver.tell(holder, one -> one.freeze(HOLD)),
         () -> Waiting.until(least, () -> run.loop().nowMillis() >= wakeMillis));
-    crew.tell(holder, one -> one.thaw(HOLD));
+    driver.tell(holder, one -> one.thaw(HOLD));
   }
 
   /** Akka's split-brain resolver removes one side from the cluster. Signing goes on. */
@@ -142,7 +142,7 @@ final class FailOver {
     // Simulated machines have no membership.
     survive(
         () ->
-            crew.await(
+            driver.await(
                 "a machine of " + node + " to drop out",
                 () ->
                     Simulation.isActive()
@@ -152,7 +152,7 @@ final class FailOver {
   }
 
   private long dropOuts() {
-    return crew.machines(node).stream()
+    return driver.machines(node).stream()
         .flatMap(one -> run.logged(one.name()).lines())
         .filter(line -> line.contains("has dropped out of its cluster"))
         .count();
@@ -169,14 +169,15 @@ final class FailOver {
     cluster.save(Cluster.Copy.PROMOTION);
     awaitSignatures();
     if (losesHolder) {
-      crew.kill(holder);
+      driver.kill(holder);
     }
     cluster.restore(Cluster.Copy.PROMOTION);
     if (losesHolder) {
       // A signer has every signature, so nothing needs to be recovered.
-      Maintenance survivor = new Maintenance(run, crew, standbys.getFirst());
+      Maintenance survivor = new Maintenance(run, driver, standbys.getFirst());
       displace(
-          crew.stage().hasSigner(node) ? () -> {} : survivor::recover, () -> crew.start(holder));
+          driver.stage().hasSigner(node) ? () -> {} : survivor::recover,
+          () -> driver.start(holder));
     } else {
       survive(() -> {});
     }
@@ -193,8 +194,8 @@ final class FailOver {
     try (ClusterDatabase second = cluster.database().standby(cluster.database().port())) {
       second.promote();
       misled.redirect(second.port());
-      for (NodeHome machine : crew.machines(node)) {
-        crew.await(
+      for (NodeHome machine : driver.machines(node)) {
+        driver.await(
             machine.name() + " to warn of two primaries",
             () -> machine.member().status().toString().contains("two database servers"));
       }
@@ -209,7 +210,7 @@ final class FailOver {
       displace(
           () -> way.redirect(pooler.port()),
           () ->
-              crew.await(
+              driver.await(
                   holder.name() + " to refuse the pooler",
                   () -> holder.member().status().toString().contains("pooler")));
       way.redirect(cluster.database().port());
@@ -221,15 +222,15 @@ final class FailOver {
    * seat.
    */
   private void startSeated(NodeHome machine) {
-    crew.start(machine);
-    crew.awaitWorking(List.of(node));
-    crew.seat(machine);
+    driver.start(machine);
+    driver.awaitWorking(List.of(node));
+    driver.seat(machine);
     awaitSignatures();
   }
 
   private void setClock(NodeHome machine) {
     SettableClock clock = SettableClock.at(machine.beside("clock")).orElseThrow();
-    crew.stop(machine);
+    driver.stop(machine);
     run.processes().setVariables(machine.name(), clock.environment());
     startSeated(machine);
     for (int hours : List.of(1, -1, 0)) {
@@ -241,22 +242,22 @@ final class FailOver {
   }
 
   private void fillDisk(NodeHome machine) {
-    crew.stop(machine);
+    driver.stop(machine);
     SmallDisk disk = cluster.mount(machine);
     startSeated(machine);
-    crew.tell(machine, one -> one.expectExit(ExitCode.NO_ROOM));
-    crew.end(machine, any -> run.loop().inBackground("full disk", disk::fill));
+    driver.tell(machine, one -> one.expectExit(ExitCode.NO_ROOM));
+    driver.end(machine, any -> run.loop().inBackground("full disk", disk::fill));
     awaitSignatures();
     cluster.unmount();
-    crew.start(machine);
+    driver.start(machine);
   }
 
   /** Starts a copy of the holder's home on other ports. */
   private void startAgain() {
     Path copy = holder.beside("again");
-    crew.tell(holder, one -> one.freeze(HOLD));
+    driver.tell(holder, one -> one.freeze(HOLD));
     run.terminal().shell("rm -rf %s; cp -a %s %s", copy, holder.path(), copy);
-    crew.tell(holder, one -> one.thaw(HOLD));
+    driver.tell(holder, one -> one.thaw(HOLD));
     run.terminal()
         .configure(
             copy,
@@ -273,9 +274,9 @@ final class FailOver {
         run.terminal()
             .on(holder.build())
             .start(run.processes(), name, run.log(name), "start --home %s", copy);
-    survive(() -> crew.await("the exit of " + name, () -> !again.isAlive()));
+    survive(() -> driver.await("the exit of " + name, () -> !again.isAlive()));
     String words = Processes.exitReason(run.log(name));
-    crew.record(
+    driver.record(
         new Event.Inspected(
             holder.name(),
             "cluster.second-start-refused",
@@ -284,8 +285,8 @@ final class FailOver {
   }
 
   private void awaitJoined() {
-    List<NodeHome> all = crew.machines(node);
-    crew.await(
+    List<NodeHome> all = driver.machines(node);
+    driver.await(
         "the machines of " + node + " to form a cluster",
         () ->
             all.stream().allMatch(one -> one.member().status().isPresent())
@@ -293,27 +294,27 @@ final class FailOver {
   }
 
   private ChainName alpha() {
-    return ChainName.of(crew.place(node), ChainKind.ALPHA);
+    return ChainName.of(driver.place(node), ChainKind.ALPHA);
   }
 
   private void awaitSignatures() {
-    Map<ChainName, Long> due = Map.of(alpha(), crew.chains().height(alpha()) + BLOCKS);
-    crew.await(
+    Map<ChainName, Long> due = Map.of(alpha(), driver.chains().height(alpha()) + BLOCKS);
+    driver.await(
         node + " to sign",
         () ->
-            !crew.isMember(node)
-                || !crew.canDecide(crew.place(node), "")
-                || crew.signed(alpha(), node) >= due.getOrDefault(alpha(), 1L));
+            !driver.isMember(node)
+                || !driver.canDecide(driver.place(node), "")
+                || driver.signed(alpha(), node) >= due.getOrDefault(alpha(), 1L));
   }
 
   private void awaitSilence() {
     Map<Long, Long> firstSeenMillis = new HashMap<>();
-    crew.await(
+    driver.await(
         node + " to stop signing",
         () -> {
-          long signed = crew.signed(alpha(), node);
+          long signed = driver.signed(alpha(), node);
           long now = run.loop().nowMillis();
-          return crew.chains().height(alpha()) > signed + BLOCKS
+          return driver.chains().height(alpha()) > signed + BLOCKS
               || now - firstSeenMillis.computeIfAbsent(signed, any -> now) > SILENCE_MILLIS;
         });
   }

@@ -13,7 +13,7 @@ import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
-import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
@@ -114,7 +114,7 @@ final class ForbiddenRequests {
       Signer member, Hash id, Minutes.Item<Payload.ProposeChange> made, Minutes minutes) {
     String on = " on change " + id.brief();
     Payload yes = new Payload.VoteOnChange(id, Ballot.YES);
-    Anchor block = Anchor.of(alpha.block(made.height()).orElseThrow().block().header());
+    BlockId block = BlockId.of(alpha.block(made.height()).orElseThrow().block().header());
     add("an outsider's confirmation" + on, OUTSIDER, new Payload.ConfirmSync(id, block));
     add("an outsider's vote" + on, OUTSIDER, yes);
     if (made.payload().change().isRequest()) {

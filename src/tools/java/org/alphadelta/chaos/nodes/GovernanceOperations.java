@@ -77,7 +77,7 @@ final class GovernanceOperations {
 
   /** The refusals that last for good, or for up to a voting period. */
   private static final Predicate<Terminal.Outcome> FINAL =
-      Crew.hasCode(
+      OperatorDriver.hasCode(
           "not-a-member",
           "not-a-governor",
           "unknown-validator",
@@ -96,7 +96,7 @@ final class GovernanceOperations {
   private record Submitted(PairName pair, Hash id, long activation) {}
 
   private final RunContext run;
-  private final Crew crew;
+  private final OperatorDriver driver;
   private final Clients clients;
   private final Narrator narrator;
 
@@ -117,10 +117,10 @@ final class GovernanceOperations {
    */
   private boolean hasLeftovers;
 
-  GovernanceOperations(RunContext run, Crew crew, Clients clients, Narrator narrator) {
+  GovernanceOperations(RunContext run, OperatorDriver driver, Clients clients, Narrator narrator) {
     this.narrator = narrator;
     this.run = run;
-    this.crew = crew;
+    this.driver = driver;
     this.clients = clients;
   }
 
@@ -129,7 +129,7 @@ final class GovernanceOperations {
   }
 
   private long height() {
-    return crew.chains().height(alpha(crew.stage().pair()));
+    return driver.chains().height(alpha(driver.stage().pair()));
   }
 
   /** Returns the upgrade proposal that the last operation was about, and forgets it. */
@@ -141,27 +141,27 @@ final class GovernanceOperations {
 
   /** Lets the chain decide the changes of stalled or refused operations, as soon as it can. */
   void catchUp() {
-    if (hasLeftovers && crew.stage().hasQuorum()) {
+    if (hasLeftovers && driver.stage().hasQuorum()) {
       hasLeftovers = false;
-      pair = crew.stage().pair();
-      crew.awaitHeight(alpha(pair), height() + MARGIN_BLOCKS);
-      for (Hash id : crew.chains().changes(pair)) {
+      pair = driver.stage().pair();
+      driver.awaitHeight(alpha(pair), height() + MARGIN_BLOCKS);
+      for (Hash id : driver.chains().changes(pair)) {
         decision(id).flatMap(ChangeJson::effectiveHeight).ifPresent(this::awaitCommittee);
       }
     }
     rotating.forEach(node -> maintenance(node).saveKeys());
     rotating.removeIf(any -> !hasLeftovers);
-    clients.pauseAlpha(crew.stage().proposed().isPresent());
+    clients.pauseAlpha(driver.stage().proposed().isPresent());
   }
 
   private Maintenance maintenance(String node) {
-    return new Maintenance(run, crew, run.homes().node(node));
+    return new Maintenance(run, driver, run.homes().node(node));
   }
 
   private void begin() {
-    pair = crew.stage().pair();
-    hasLeftovers |= !crew.stage().hasQuorum();
-    if (crew.stage().signing().isEmpty()) {
+    pair = driver.stage().pair();
+    hasLeftovers |= !driver.stage().hasQuorum();
+    if (driver.stage().signing().isEmpty()) {
       throw NotDone.stalled();
     }
   }
@@ -198,7 +198,7 @@ final class GovernanceOperations {
   /** Returns how to put a change on chain with all its votes. The result is the change's id. */
   private Supplier<Hash> asking(Change change) {
     String node = change.node();
-    Address address = crew.addressOf(node, crew.stage().network());
+    Address address = driver.addressOf(node, driver.stage().network());
     Function<List<Object>, Supplier<Hash>> proposal =
         words -> () -> elect(voters(node).getFirst(), words, Optional.of(change));
     return switch (change.kind()) {
@@ -241,10 +241,12 @@ final class GovernanceOperations {
 
   /** Asks the first validator that knows the answer, and a liar only if no other runs. */
   private <T> Optional<T> read(String path, Class<T> type) {
-    List<String> all = crew.stage().signing();
+    List<String> all = driver.stage().signing();
     List<String> honest = all.stream().filter(run.homes().roster()::isHonest).toList();
     return (honest.isEmpty() ? all : honest)
-        .stream().flatMap(node -> crew.holder(node).member().ask(path, type).stream()).findFirst();
+        .stream()
+            .flatMap(node -> driver.holder(node).member().ask(path, type).stream())
+            .findFirst();
   }
 
   private Optional<ChangeJson> closed(Hash id) {
@@ -254,7 +256,7 @@ final class GovernanceOperations {
   }
 
   private boolean hasSplit() {
-    return crew.chains().isUpgraded(pair);
+    return driver.chains().isUpgraded(pair);
   }
 
   /** Returns a change once it is closed, or empty if an upgrade has overtaken it. */
@@ -264,18 +266,21 @@ final class GovernanceOperations {
     BooleanSupplier isOver =
         () -> hasSplit() || !seen.isEmpty() || closed(id).map(seen::add).isPresent();
     pending.forEach(upgrade -> runToDecision(upgrade, isOver));
-    runTo(alpha(pair), height() + crew.inForce().votingPeriod() + crew.inForce().notice(), isOver);
-    crew.await("the decision on the change", isOver);
+    runTo(
+        alpha(pair),
+        height() + driver.inForce().votingPeriod() + driver.inForce().notice(),
+        isOver);
+    driver.await("the decision on the change", isOver);
     return seen.stream().findFirst();
   }
 
   /** Waits for a height or a condition, with new patience for each block. */
   private void runTo(ChainName chain, long height, BooleanSupplier enough) {
-    while (crew.chains().height(chain) < height && !enough.getAsBoolean()) {
-      long next = crew.chains().height(chain) + 1;
-      crew.await(
+    while (driver.chains().height(chain) < height && !enough.getAsBoolean()) {
+      long next = driver.chains().height(chain) + 1;
+      driver.await(
           chain.words() + " block " + next,
-          () -> crew.chains().height(chain) >= next || enough.getAsBoolean());
+          () -> driver.chains().height(chain) >= next || enough.getAsBoolean());
     }
   }
 
@@ -288,8 +293,8 @@ final class GovernanceOperations {
     runTo(
         alpha(chains),
         latestApproval + ChangeRules.DELAY_BLOCKS,
-        () -> crew.chains().lastChange(alpha(chains)) >= latestApproval);
-    return crew.chains().isUpgraded(chains)
+        () -> driver.chains().lastChange(alpha(chains)) >= latestApproval);
+    return driver.chains().isUpgraded(chains)
         ? overtaken()
         : new NotDone(
             OperationOutcome.LAPSED,
@@ -305,7 +310,7 @@ final class GovernanceOperations {
           throw new NotDone(
               OperationOutcome.EXPIRED,
               "its voting period ended with the votes of %s of %s governors"
-                  .formatted(change.votes().size(), crew.stage().committee().governors().size()));
+                  .formatted(change.votes().size(), driver.stage().committee().governors().size()));
       case OPEN, REJECTED, WITHDRAWN ->
           throw new MissionFailed("the change is " + change.status() + ", against the votes");
     }
@@ -314,22 +319,23 @@ final class GovernanceOperations {
   private void awaitCommittee(long effective) {
     for (ChainKind kind : ChainKind.values()) {
       ChainName chain = ChainName.of(pair, kind);
-      crew.await(
+      driver.await(
           "the new committee of " + chain.words(),
-          () -> crew.chains().lastChange(chain) >= effective - 1);
+          () -> driver.chains().lastChange(chain) >= effective - 1);
     }
   }
 
   /** A node that sees no quorum for a change may see one later, unless the operators run none. */
   private Predicate<Terminal.Outcome> endangers(Change change) {
-    return Crew.hasCode(ChangeOutlook.NO_QUORUM).and(any -> !crew.stage().runsQuorumOf(change));
+    return OperatorDriver.hasCode(ChangeOutlook.NO_QUORUM)
+        .and(any -> !driver.stage().runsQuorumOf(change));
   }
 
   private Path application(String node, List<String> options) {
     Path file = run.homes().node(node).beside("application.json");
-    crew.insist(
+    driver.insist(
         "the application of " + node,
-        () -> crew.type(node, "validator apply --out %s %s", file, options));
+        () -> driver.type(node, "validator apply --out %s %s", file, options));
     return file;
   }
 
@@ -338,8 +344,8 @@ final class GovernanceOperations {
    * may be silent.
    */
   private List<String> governors(String subject) {
-    return crew.stage().signing().stream()
-        .filter(crew.stage().committee().governors()::contains)
+    return driver.stage().signing().stream()
+        .filter(driver.stage().committee().governors()::contains)
         .sorted(
             Comparator.<String, Boolean>comparing(run.scenario().byzantine()::contains)
                 .thenComparing(subject::equals))
@@ -349,9 +355,9 @@ final class GovernanceOperations {
   /** Returns as many governors as a change needs. If none runs, another validator tries. */
   private List<String> voters(String subject) {
     List<String> governors = governors(subject);
-    return (governors.isEmpty() ? crew.stage().signing() : governors)
+    return (governors.isEmpty() ? driver.stage().signing() : governors)
         .stream()
-            .limit(Quorum.governanceNeeded(crew.stage().committee().governors().size()))
+            .limit(Quorum.governanceNeeded(driver.stage().committee().governors().size()))
             .toList();
   }
 
@@ -361,18 +367,18 @@ final class GovernanceOperations {
       Class<? extends Payload> kind,
       Predicate<Terminal.Outcome> alsoFinal,
       Supplier<Terminal.Outcome> command) {
-    crew.chains().forgetTransactions();
-    BooleanSupplier isIncluded = () -> crew.chains().included(node, kind).isPresent();
+    driver.chains().forgetTransactions();
+    BooleanSupplier isIncluded = () -> driver.chains().included(node, kind).isPresent();
     Predicate<Terminal.Outcome> isFinal =
         FINAL
             .or(alsoFinal)
-            .or(any -> !crew.stage().signing().contains(node))
+            .or(any -> !driver.stage().signing().contains(node))
             .and(any -> !isIncluded.getAsBoolean());
-    crew.bringAbout(
+    driver.bringAbout(
         "a block with the transaction of " + node,
         () -> hasSplit() || isIncluded.getAsBoolean(),
-        () -> crew.ask(node, isFinal, command));
-    return crew.chains().included(node, kind).orElseThrow(GovernanceOperations::overtaken);
+        () -> driver.ask(node, isFinal, command));
+    return driver.chains().included(node, kind).orElseThrow(GovernanceOperations::overtaken);
   }
 
   /** Types a command until a block holds its change, and returns the id of that change. */
@@ -386,8 +392,8 @@ final class GovernanceOperations {
 
   /** These commands wait for a block, by default for longer than the operators' patience. */
   private Terminal.Outcome typeChange(String node, String line, Object... values) {
-    return crew.type(
-        node, line + " --timeout " + (crew.stage().hasQuorum() ? "30s" : "5s"), values);
+    return driver.type(
+        node, line + " --timeout " + (driver.stage().hasQuorum() ? "30s" : "5s"), values);
   }
 
   private static boolean isWrongUsage(Terminal.Outcome outcome) {
@@ -407,22 +413,24 @@ final class GovernanceOperations {
             () -> typeChange(proposer, "validator propose %s", proposal));
     BiPredicate<String, Class<? extends Payload>> isDone =
         (node, kind) ->
-            hasSplit() || crew.chains().included(node, kind).isPresent() || closed(id).isPresent();
+            hasSplit()
+                || driver.chains().included(node, kind).isPresent()
+                || closed(id).isPresent();
     change
         .flatMap(Change::newcomer)
         .ifPresent(
             node ->
-                crew.await(
+                driver.await(
                     node,
                     "the confirmation of " + node,
                     () -> isDone.test(node, Payload.ConfirmSync.class)));
     hasLeftovers = true;
     for (String node : voters(change.map(Change::node).orElse(""))) {
-      crew.bringAbout(
+      driver.bringAbout(
           "a block with the vote of " + node,
           () -> isDone.test(node, Payload.VoteOnChange.class),
           () ->
-              crew.ask(
+              driver.ask(
                   node,
                   change.map(this::endangers).orElse(any -> false),
                   () -> typeChange(node, "proposal vote %s yes --yes", id.hex())));
@@ -433,7 +441,7 @@ final class GovernanceOperations {
   }
 
   private Hash rotate(String node) {
-    crew.services().signer(node).ifPresent(SignerHost::addKey);
+    driver.services().signer(node).ifPresent(SignerHost::addKey);
     rotating.add(node);
     return ask(
         node,
@@ -456,13 +464,13 @@ final class GovernanceOperations {
     if (Files.notExists(key)) {
       run.terminal().adn("keys generate %s --passphrase-file %s", key, passphrase);
     }
-    for (NodeHome machine : crew.machines(node)) {
+    for (NodeHome machine : driver.machines(node)) {
       if (!key.startsWith(machine.path())) {
         run.terminal().shell("cp -p %s %s", key, machine.path().resolve("keys"));
       }
     }
-    NodeHome holder = crew.holder(node);
-    crew.machines(node).stream().filter(one -> !one.equals(holder)).forEach(crew::restart);
+    NodeHome holder = driver.holder(node);
+    driver.machines(node).stream().filter(one -> !one.equals(holder)).forEach(driver::restart);
   }
 
   /**
@@ -473,7 +481,7 @@ final class GovernanceOperations {
    */
   void propose(Operation upgrade, long spareBlocks) {
     begin();
-    Stage before = crew.stage();
+    Stage before = driver.stage();
     List<String> yes = before.supporters(upgrade);
     Predicate<String> isBusy =
         node -> before.open().stream().anyMatch(one -> one.proposer().equals(node));
@@ -485,28 +493,29 @@ final class GovernanceOperations {
                     .thenComparing(node -> !yes.contains(node)))
             .orElseThrow();
     Path folder = run.homes().genesis().folderAfter(pair);
-    crew.insist(
+    driver.insist(
         "the new genesis",
         () ->
-            crew.ask(
+            driver.ask(
                 proposer,
                 FINAL.or(GovernanceOperations::isWrongUsage),
                 () ->
                     run.terminal()
                         .type(
                             "genesis create --from %s --yes --out %s %s",
-                            crew.desk(proposer).path(), folder, differences(before, upgrade))));
+                            driver.desk(proposer).path(), folder, differences(before, upgrade))));
     GenesisPair genesis = run.homes().drafted(folder);
-    PairName target = crew.nextPair();
+    PairName target = driver.nextPair();
     if (before.proposed().isEmpty()) {
-      crew.record(new Event.GenesisCreated(target, genesis));
+      driver.record(new Event.GenesisCreated(target, genesis));
     }
     clients.pauseAlpha(true);
     Transaction sent =
         send(
             proposer,
             Payload.SubmitProposal.class,
-            Crew.hasCode(GovernanceRejections.OPEN_PROPOSAL).and(any -> isBusy.test(proposer)),
+            OperatorDriver.hasCode(GovernanceRejections.OPEN_PROPOSAL)
+                .and(any -> isBusy.test(proposer)),
             () -> submit(proposer, upgrade, folder, spareBlocks));
     ProposalTerms terms = ((Payload.SubmitProposal) sent.payload()).terms();
     Submitted proposal =
@@ -514,7 +523,7 @@ final class GovernanceOperations {
             pair, terms.id(sent.chain(), sent.sender(), sent.sequence()), terms.activationHeight());
     pending.add(proposal);
     subject = Optional.of(proposal.id());
-    narrator.submitted(upgrade, proposal.id(), proposal.activation(), new Scene(run, crew));
+    narrator.submitted(upgrade, proposal.id(), proposal.activation(), new Scene(run, driver));
     vote(upgrade, proposal, before);
     if (open(proposal).isEmpty()) {
       report(proposal);
@@ -522,7 +531,7 @@ final class GovernanceOperations {
   }
 
   private Optional<Stage.Proposal> open(Submitted proposal) {
-    return crew.stage().open().stream().filter(one -> one.id().equals(proposal.id())).findFirst();
+    return driver.stage().open().stream().filter(one -> one.id().equals(proposal.id())).findFirst();
   }
 
   /** Liars vote last, so that their silence cannot use up the voting period of the others. */
@@ -533,8 +542,8 @@ final class GovernanceOperations {
     if (upgrade.arguments().flag("preflight")) {
       yes.forEach(
           node ->
-              crew.insist(
-                  "the preflight of " + node, () -> crew.type(node, "upgrade preflight %s", id)));
+              driver.insist(
+                  "the preflight of " + node, () -> driver.type(node, "upgrade preflight %s", id)));
     }
     List<String> voters = new ArrayList<>(before.signing());
     voters.removeAll(upgrade.arguments().list("absent"));
@@ -543,7 +552,7 @@ final class GovernanceOperations {
     BooleanSupplier isOver =
         () ->
             open(proposal).stream()
-                .allMatch(one -> height() >= one.created() + crew.inForce().votingPeriod());
+                .allMatch(one -> height() >= one.created() + driver.inForce().votingPeriod());
     while (!voters.isEmpty() && !isOver.getAsBoolean()) {
       String node = voters.removeFirst();
       if (!cast(node, id, yes.contains(node), isOver)) {
@@ -551,13 +560,13 @@ final class GovernanceOperations {
       }
     }
     for (String node : yes.stream().filter(isHonest).toList()) {
-      crew.await(
+      driver.await(
           node,
           "the readiness of " + node,
           () ->
-              crew.chains().included(node, Payload.AttestReadiness.class).isPresent()
+              driver.chains().included(node, Payload.AttestReadiness.class).isPresent()
                   || open(proposal).stream().noneMatch(one -> one.yes().contains(node))
-                  || height() >= proposal.activation() - crew.inForce().freeze());
+                  || height() >= proposal.activation() - driver.inForce().freeze());
     }
   }
 
@@ -566,16 +575,16 @@ final class GovernanceOperations {
     Supplier<Terminal.Outcome> command =
         !agrees && changesItsMind(node)
             ? noAfterDismissedYes(node, proposal)
-            : () -> crew.type(node, "proposal vote %s %s --yes", proposal, agrees ? "yes" : "no");
+            : () -> driver.type(node, "proposal vote %s %s --yes", proposal, agrees ? "yes" : "no");
     // Peers may disconnect a liar before its No reaches them. It stays behind all the same.
     boolean matters = agrees || run.homes().roster().isHonest(node);
     long turnEnds = height() + TURN_BLOCKS;
     AtomicBoolean taken = new AtomicBoolean();
     BooleanSupplier isCast =
         () ->
-            crew.chains().included(node, Payload.CastVote.class).isPresent()
+            driver.chains().included(node, Payload.CastVote.class).isPresent()
                 || (taken.get() && !matters);
-    crew.bringAbout(
+    driver.bringAbout(
         "a block with the vote of " + node,
         () ->
             isOver.getAsBoolean()
@@ -591,24 +600,24 @@ final class GovernanceOperations {
 
   /** Half of the No voters with a remote signer first try a Yes. */
   private boolean changesItsMind(String node) {
-    return crew.services().signer(node).isPresent()
+    return driver.services().signer(node).isPresent()
         && run.homes().roster().isHonest(node)
         && (run.scenario().seed() + node.hashCode()) % 2 == 0;
   }
 
   /** Both votes are typed again until the No is in a block, because the signer may be away. */
   private Supplier<Terminal.Outcome> noAfterDismissedYes(String node, String proposal) {
-    SignerHost signer = crew.services().signer(node).orElseThrow();
+    SignerHost signer = driver.services().signer(node).orElseThrow();
     Runnable dismissYes =
         () -> {
           Terminal.Outcome yes =
               run.terminal()
-                  .type("proposal vote %s yes --yes --home %s", proposal, crew.desk(node).path());
+                  .type("proposal vote %s yes --yes --home %s", proposal, driver.desk(node).path());
           SignerSetup.request(yes.out() + yes.err()).ifPresent(signer::dismiss);
         };
     dismissYes.run();
     return () -> {
-      Terminal.Outcome no = crew.type(node, "proposal vote %s no --yes", proposal);
+      Terminal.Outcome no = driver.type(node, "proposal vote %s no --yes", proposal);
       if ((no.out() + no.err()).contains("adn signer withdraw")) {
         dismissYes.run();
       }
@@ -624,7 +633,7 @@ final class GovernanceOperations {
     List<Object> options = new ArrayList<>(List.of("--network", network));
     BiConsumer<String, List<String>> each =
         (option, nodes) ->
-            nodes.forEach(node -> options.addAll(List.of(option, crew.addressOf(node, network))));
+            nodes.forEach(node -> options.addAll(List.of(option, driver.addressOf(node, network))));
     each.accept(
         "--remove",
         before.committee().members().stream().filter(node -> !members.contains(node)).toList());
@@ -632,7 +641,7 @@ final class GovernanceOperations {
         "--governor",
         upgrade.arguments().list("promoted").stream().filter(members::contains).toList());
     for (String node : upgrade.newcomers()) {
-      options.addAll(List.of("--public", HomeSetup.named(node, crew.addressOf(node, network))));
+      options.addAll(List.of("--public", HomeSetup.named(node, driver.addressOf(node, network))));
     }
     options.addAll(
         upgrade.inherits()
@@ -647,7 +656,7 @@ final class GovernanceOperations {
 
   private Terminal.Outcome submit(
       String proposer, Operation upgrade, Path folder, long spareBlocks) {
-    ChainParameters periods = crew.inForce();
+    ChainParameters periods = driver.inForce();
     if (periods.horizon() < periods.votingPeriod() + periods.notice() + MARGIN_BLOCKS) {
       throw NotDone.mistake(
           "The operators need a 'horizon' of "
@@ -656,7 +665,7 @@ final class GovernanceOperations {
     }
     // Proposals are decided in the order in which they were made.
     long earliest =
-        crew.stage().open().stream()
+        driver.stage().open().stream()
             .filter(one -> run.homes().draft(one.terms().alphaExpectedHash()).isPresent())
             .mapToLong(one -> one.terms().activationHeight())
             .reduce(height() + periods.votingPeriod() + periods.notice(), Math::max);
@@ -666,7 +675,7 @@ final class GovernanceOperations {
       run.terminal().shell("rm %s %<s.json", terms);
     }
     Terminal.Outcome drafted =
-        crew.type(
+        driver.type(
             proposer,
             "proposal draft %s --params %s --activation-height %s --readiness-required"
                 + " --min-governors %s --min-public %s",
@@ -676,7 +685,7 @@ final class GovernanceOperations {
             upgrade.arguments().number("min-governors").orElse(1),
             upgrade.arguments().number("min-public").orElse(0));
     return drafted.exitCode() == ExitCode.DONE
-        ? crew.type(proposer, "proposal submit %s --yes", terms)
+        ? driver.type(proposer, "proposal submit %s --yes", terms)
         : drafted;
   }
 
@@ -702,7 +711,7 @@ final class GovernanceOperations {
   }
 
   private boolean isApproved(Submitted proposal) {
-    return crew.chains().approved(proposal.pair()).equals(Optional.of(proposal.id()));
+    return driver.chains().approved(proposal.pair()).equals(Optional.of(proposal.id()));
   }
 
   /** Runs Alpha at full speed until a proposal is closed, or until a condition holds. */
@@ -711,14 +720,15 @@ final class GovernanceOperations {
     if (isOver.getAsBoolean()) {
       return;
     }
-    new Sentries(run).holdBack(crew);
+    new Sentries(run).holdBack(driver);
     List<String> clusters =
         open(proposal).stream()
             .filter(
-                one -> one.terms().targetNetwork() == NetworkId.MAINNET && crew.stage().hasQuorum())
+                one ->
+                    one.terms().targetNetwork() == NetworkId.MAINNET && driver.stage().hasQuorum())
             .flatMap(one -> one.yes().stream())
-            .filter(crew.stage()::isClustered)
-            .filter(crew.stage().running()::contains)
+            .filter(driver.stage()::isClustered)
+            .filter(driver.stage().running()::contains)
             .toList();
     clusters.forEach(node -> maintenance(node).endCluster());
     clients.pauseAlpha(false);
@@ -726,9 +736,9 @@ final class GovernanceOperations {
     clients.surge();
     runTo(alpha(proposal.pair()), proposal.activation(), isOver);
     for (String node : clusters) {
-      if (crew.stage().isClustered(node)) { // no handover has taken place
+      if (driver.stage().isClustered(node)) { // no handover has taken place
         maintenance(node).saveKeys();
-        crew.machines(node).forEach(crew::start);
+        driver.machines(node).forEach(driver::start);
       }
     }
   }
@@ -739,11 +749,11 @@ final class GovernanceOperations {
     if (isApproved(proposal)) {
       return;
     }
-    if (proposal.pair() != crew.stage().pair()) {
+    if (proposal.pair() != driver.stage().pair()) {
       throw new NotDone(OperationOutcome.LAPSED, "the network has moved to other chains");
     }
     ProposalJson closed =
-        new Scene(run, crew)
+        new Scene(run, driver)
             .await(
                 "the decision on the upgrade",
                 () ->
@@ -768,13 +778,13 @@ final class GovernanceOperations {
 
   /** Returns the activation height of the proposed upgrade, or 0 if none is proposed. */
   long activation() {
-    return crew.stage().proposed().map(one -> one.terms().activationHeight()).orElse(0L);
+    return driver.stage().proposed().map(one -> one.terms().activationHeight()).orElse(0L);
   }
 
   /** Runs Alpha at full speed until about so many blocks before the activation height. */
   void approach(long blocks) {
     clients.pauseAlpha(false);
-    crew.awaitHeight(alpha(crew.stage().pair()), activation() - blocks);
+    driver.awaitHeight(alpha(driver.stage().pair()), activation() - blocks);
     clients.pauseAlpha(true);
   }
 }

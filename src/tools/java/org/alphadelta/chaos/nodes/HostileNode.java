@@ -48,18 +48,18 @@ import org.alphadelta.store.signing.FileConsensusLog;
  * votes against final blocks, and for the {@link HostileRequests}. It sends no signature to a peer.
  * The signer must refuse the forbidden requests, and must serve the next node as before.
  */
-record HostileNode(RunContext run, Crew crew, NodeHome node) {
+record HostileNode(RunContext run, OperatorDriver driver, NodeHome node) {
   private static final int ACCEPT_MILLIS = 1_000;
   private static final int MAX_LURK_MILLIS = 4_000;
   private static final int MAX_REQUESTS = 40;
 
   /** Kills the node, and takes its place for one connection of the signer. */
   void attack(Draws draws) {
-    crew.kill(node);
+    driver.kill(node);
     long until = run.loop().nowMillis() + draws.of("lurk").below(MAX_LURK_MILLIS);
-    crew.await("votes to overhear", () -> run.loop().nowMillis() >= until);
-    int port = crew.services().signer(node.name()).orElseThrow().portNumber(node);
-    crew.await("the signer of " + node.name(), () -> serve(port, draws));
+    driver.await("votes to overhear", () -> run.loop().nowMillis() >= until);
+    int port = driver.services().signer(node.name()).orElseThrow().portNumber(node);
+    driver.await("the signer of " + node.name(), () -> serve(port, draws));
   }
 
   private boolean serve(int port, Draws draws) {
@@ -73,7 +73,7 @@ record HostileNode(RunContext run, Crew crew, NodeHome node) {
         secure.startHandshake();
         PublicKey key = ((SignerMessage.Hello) signer.read().message()).keys().getLast();
         for (ChainName chain : ChainName.values()) {
-          if (crew.chains().height(chain) > 0) {
+          if (driver.chains().height(chain) > 0) {
             attack(signer, key, chain, draws.of(chain.label()));
           }
         }
@@ -142,7 +142,7 @@ record HostileNode(RunContext run, Crew crew, NodeHome node) {
         refusals.add(refused.code());
       } else if (answer instanceof SignerMessage.Signed signed) {
         OwnMessage message = request.signed(signed.signature());
-        crew.record(new Event.SignerMisused(node.name(), chain, message));
+        driver.record(new Event.SignerMisused(node.name(), chain, message));
         watermark = Comparators.max(watermark, message.position());
         if (message instanceof OwnMessage.OfVote own) {
           requests.votes().add(own.signed());
@@ -164,7 +164,7 @@ record HostileNode(RunContext run, Crew crew, NodeHome node) {
   private List<SignedVote> overhear(ChainName chain) {
     List<SignedVote> votes = new ArrayList<>();
     Path copy = run.homes().scratch("overheard");
-    for (String peer : crew.stage().running()) {
+    for (String peer : driver.stage().running()) {
       Path path =
           run.homes()
               .node(peer)
@@ -192,18 +192,18 @@ record HostileNode(RunContext run, Crew crew, NodeHome node) {
   }
 
   private CertifiedHeader head(ChainName chain) {
-    CertifiedBlock last = crew.chains().ends(chain).getLast();
+    CertifiedBlock last = driver.chains().ends(chain).getLast();
     return new CertifiedHeader(last.block().header(), last.certificate());
   }
 
   private void inspect(String check, boolean ok, String detail) {
-    crew.record(new Event.Inspected(node.name(), check, ok, detail));
+    driver.record(new Event.Inspected(node.name(), check, ok, detail));
   }
 
   private void voteAgainstFinalBlocks(SignerConnection signer, PublicKey key, ChainName chain)
       throws IOException {
     ChainId id = run.homes().id(chain);
-    for (CertifiedBlock block : crew.chains().ends(chain)) {
+    for (CertifiedBlock block : driver.chains().ends(chain)) {
       CommitCertificate commit = block.certificate();
       if (commit.signatures().stream().anyMatch(one -> one.validator().equals(key))) {
         boolean signed = false;

@@ -19,16 +19,16 @@ import org.alphadelta.genesis.GenesisParameters;
  */
 final class Keepers {
   private final RunContext run;
-  private final Crew crew;
+  private final OperatorDriver driver;
 
   /** The chains of which each node has the first block, and those of which it has the split. */
   private final SetMultimap<String, ChainName> begun = HashMultimap.create();
 
   private final SetMultimap<String, ChainName> ended = HashMultimap.create();
 
-  Keepers(RunContext run, Crew crew) {
+  Keepers(RunContext run, OperatorDriver driver) {
     this.run = run;
-    this.crew = crew;
+    this.driver = driver;
     run.subscribe(this::follow);
   }
 
@@ -51,7 +51,7 @@ final class Keepers {
 
   /** Returns the honest running nodes of the newest chains, or none if these cannot decide. */
   List<String> current() {
-    Stage now = crew.stage();
+    Stage now = driver.stage();
     return now.running().stream()
         .filter(
             node ->
@@ -66,7 +66,7 @@ final class Keepers {
    * on.
    */
   List<String> since(PairName first) {
-    PairName newest = crew.stage().pair();
+    PairName newest = driver.stage().pair();
     return current().stream()
         .filter(
             node ->

@@ -57,7 +57,7 @@ final class Life {
   private static final long RIVAL_FEE = 20;
 
   private final RunContext run;
-  private final Crew crew;
+  private final OperatorDriver driver;
   private final GovernanceOperations governance;
   private final Narrator narrator;
   private final Scene scene;
@@ -71,16 +71,16 @@ final class Life {
 
   private volatile boolean cancelled;
 
-  Life(RunContext run, Crew crew, Clients clients, Narrator narrator) {
+  Life(RunContext run, OperatorDriver driver, Clients clients, Narrator narrator) {
     this.run = run;
-    this.crew = crew;
-    this.governance = new GovernanceOperations(run, crew, clients, narrator);
-    this.scene = new Scene(run, crew);
+    this.driver = driver;
+    this.governance = new GovernanceOperations(run, driver, clients, narrator);
+    this.scene = new Scene(run, driver);
     this.clients = clients;
-    this.trading = new Trading(run, crew);
-    this.restart = new Restart(run, crew, clients, trading.cashier());
+    this.trading = new Trading(run, driver);
+    this.restart = new Restart(run, driver, clients, trading.cashier());
     this.narrator = narrator;
-    this.attended = crew.stage();
+    this.attended = driver.stage();
   }
 
   /**
@@ -91,7 +91,7 @@ final class Life {
     try (trading) {
       for (int number = 1; number <= run.scenario().life().size(); number++) {
         Event.OperationEnded ended = operate(number);
-        crew.record(ended);
+        driver.record(ended);
         if (ended.failure().isPresent()) {
           return false;
         }
@@ -105,12 +105,12 @@ final class Life {
    * Gives critical conditions the time to end. Where time is virtual, they also get some to begin.
    */
   private void watchCalm() {
-    crew.awaitWorking(crew.stage().running());
+    driver.awaitWorking(driver.stage().running());
     if (Simulation.isActive()) {
       clients.pauseAlpha(true);
-      Waiting.until(ALARM_DELAY, ALARM_POLL, crew::hasAlarm);
+      Waiting.until(ALARM_DELAY, ALARM_POLL, driver::hasAlarm);
     }
-    Waiting.until(NoFalseAlarm.PATIENCE.plus(ALARM_DELAY), ALARM_POLL, () -> !crew.hasAlarm());
+    Waiting.until(NoFalseAlarm.PATIENCE.plus(ALARM_DELAY), ALARM_POLL, () -> !driver.hasAlarm());
   }
 
   /** Only a {@link MissionFailed} of a command or a wait can be a node's fault. */
@@ -137,7 +137,7 @@ final class Life {
       run.say(outcome.label() + ": " + reason);
     }
     return new Event.OperationEnded(
-        number, outcome, reason, crew.awaited(), governance.takeSubject());
+        number, outcome, reason, driver.awaited(), governance.takeSubject());
   }
 
   /** Call this before interrupting the life, so that an interrupted command is not blamed. */
@@ -158,14 +158,14 @@ final class Life {
 
   private void begin(Operation operation, int number) {
     if (number == 1) {
-      crew.stage().running().forEach(this::start);
-      crew.awaitWorking(crew.stage().running());
+      driver.stage().running().forEach(this::start);
+      driver.awaitWorking(driver.stage().running());
     }
     narrator.before(operation, scene);
     run.say(number + "/" + run.scenario().life().size() + " " + operation.describe());
     run.terminal().comment(operation.describe());
-    Optional<String> obstacle = crew.stage().obstacle(operation);
-    crew.record(new Event.OperationStarted(number));
+    Optional<String> obstacle = driver.stage().obstacle(operation);
+    driver.record(new Event.OperationStarted(number));
     if (obstacle.isPresent()) {
       throw new NotDone(OperationOutcome.SKIPPED, obstacle.get());
     }
@@ -188,7 +188,7 @@ final class Life {
           PAY,
           EXCHANGE,
           SETTLE ->
-          crew.onChain(crew.stage().pair(), () -> perform(operation, number));
+          driver.onChain(driver.stage().pair(), () -> perform(operation, number));
       default -> perform(operation, number);
     }
     done.add(operation);
@@ -196,10 +196,10 @@ final class Life {
 
   /** An upgrade may activate or fail during any operation. */
   private void attend(Operation operation) {
-    crew.awaitClusters();
+    driver.awaitClusters();
     governance.catchUp();
     Stage before = attended;
-    attended = crew.stage();
+    attended = driver.stage();
     if (attended.pair() != before.pair()) {
       attended.signing().stream()
           .filter(before.signing()::contains)
@@ -211,14 +211,14 @@ final class Life {
                           attended.pair(),
                           before.committee().members().size() == 1));
     }
-    new Sentries(run).handOver(crew);
-    new Sentries(run).holdBack(crew);
+    new Sentries(run).handOver(driver);
+    new Sentries(run).holdBack(driver);
     if (operation.kind() != Operation.Kind.PROPOSE
         && operation.kind() != Operation.Kind.BACKUP
         && !operation.kind().needsSettling()
         && operation.kind() != Operation.Kind.SETTLE) {
-      crew.awaitWorking(
-          crew.stage().running().stream()
+      driver.awaitWorking(
+          driver.stage().running().stream()
               .filter(node -> !trading.lags(node))
               .filter(
                   node ->
@@ -228,8 +228,8 @@ final class Life {
                           || operation.newcomers().contains(node))
               .toList());
     }
-    new Sentries(run).inspect(crew).forEach(crew::record);
-    crew.awaitClusters(); // a late step of an upgrade may have started one
+    new Sentries(run).inspect(driver).forEach(driver::record);
+    driver.awaitClusters(); // a late step of an upgrade may have started one
     narrator.after(operation, scene);
   }
 
@@ -258,37 +258,38 @@ final class Life {
             .text("fails-over")
             .ifPresent(
                 cluster ->
-                    new SwapFailover(crew, governance, clients, cluster).run(maintenance(cluster)));
+                    new SwapFailover(driver, governance, clients, cluster)
+                        .run(maintenance(cluster)));
         governance.activate();
       }
       case JOIN -> {
         List<String> peers = operation.arguments().list("peers");
         if (!peers.isEmpty()
-            && crew.stage().hasQuorum()
-            && crew.stage().stopped().containsAll(peers)) {
+            && driver.stage().hasQuorum()
+            && driver.stage().stopped().containsAll(peers)) {
           throw NotDone.mistake("All its 'peers' are stopped. Start one first.");
         }
         if (operation.arguments().flag("stays")) {
           maintenance(node).listArchives();
         }
         boolean needsSnapshot = mustJoinFromSnapshot(operation, number);
-        join(node, crew.stage().pinned(operation), pins(operation));
+        join(node, driver.stage().pinned(operation), pins(operation));
         if (needsSnapshot) {
-          crew.awaitWorking(List.of(node));
+          driver.awaitWorking(List.of(node));
           boolean hasOne = run.logged(node).contains(LogCode.GENESIS_SNAPSHOT_FETCHED.code());
-          crew.record(
+          driver.record(
               new Event.Inspected(
                   node,
                   "join.snapshot",
                   hasOne,
                   hasOne ? "" : "it prunes, but took none of its peers' snapshots"));
         }
-        if (crew.stage().joinsBehind(operation)) {
-          crew.awaitLeftBehind(node);
+        if (driver.stage().joinsBehind(operation)) {
+          driver.awaitLeftBehind(node);
           maintenance(node).cross();
         }
       }
-      case TRANSFER -> crew.onChain(crew.place(node), () -> transfer(operation));
+      case TRANSFER -> driver.onChain(driver.place(node), () -> transfer(operation));
       case LAG -> trading.lag(node);
       case PAY -> trading.pay(node, number);
       case EXCHANGE -> trading.exchange(node, number);
@@ -296,7 +297,7 @@ final class Life {
       case DRILL -> {
         clients.pauseAlpha(true);
         try {
-          new Drill(run, crew).perform(new Draws(run.scenario().seed()).of(number));
+          new Drill(run, driver).perform(new Draws(run.scenario().seed()).of(number));
         } finally {
           clients.pauseAlpha(false);
         }
@@ -319,35 +320,36 @@ final class Life {
       case LOSE_SIGNER -> maintenance(node).loseSigner();
       case FOLLOW -> maintenance(node).follow();
       case HIJACK -> {
-        new HostileNode(run, crew, run.homes().node(node))
+        new HostileNode(run, driver, run.homes().node(node))
             .attack(new Draws(run.scenario().seed()).of(number));
         maintenance(node).rebuild();
       }
       case MOVE -> maintenance(node).move();
       case DROP_CHAINS -> maintenance(node).drop();
       case FAIL_OVER -> {
-        if (!crew.stage().hasQuorum(crew.place(node))) {
+        if (!driver.stage().hasQuorum(driver.place(node))) {
           throw NotDone.stalled();
         }
-        new FailOver(run, crew, node).perform(operation);
+        new FailOver(run, driver, node).perform(operation);
       }
       case STOP ->
-          crew.machines(node)
+          driver
+              .machines(node)
               .reversed()
-              .forEach(operation.arguments().flag("kill") ? crew::kill : crew::stop);
+              .forEach(operation.arguments().flag("kill") ? driver::kill : driver::stop);
       case START -> {
         if (operation.arguments().flag("without-parameters")) {
           run.terminal().shell("rm -rf %s", run.homes().node(node).layout().parameters());
         }
-        crew.machines(node).forEach(crew::start);
+        driver.machines(node).forEach(driver::start);
       }
-      case CUSTOM -> new Operator(run, crew).perform(operation, run.jars());
+      case CUSTOM -> new Operator(run, driver).perform(operation, run.jars());
       case WAIT -> {
         operation.arguments().number("before-activation").ifPresent(governance::approach);
-        ChainName alpha = ChainName.of(crew.stage().pair(), ChainKind.ALPHA);
-        crew.awaitHeight(
+        ChainName alpha = ChainName.of(driver.stage().pair(), ChainKind.ALPHA);
+        driver.awaitHeight(
             alpha,
-            crew.chains().height(alpha)
+            driver.chains().height(alpha)
                 + operation.arguments().number("blocks").orElse(WAIT_BLOCKS));
       }
     }
@@ -355,7 +357,7 @@ final class Life {
 
   /** An undisturbed observer that prunes takes a snapshot if all validators offer one. */
   private boolean mustJoinFromSnapshot(Operation join, int number) {
-    Stage now = crew.stage();
+    Stage now = driver.stage();
     return Simulation.isActive()
         && run.homes().isPruned(join.node())
         && !now.committee().members().contains(join.node())
@@ -383,12 +385,12 @@ final class Life {
   }
 
   private Maintenance maintenance(String node) {
-    return new Maintenance(run, crew, run.homes().node(node));
+    return new Maintenance(run, driver, run.homes().node(node));
   }
 
   private void start(String node) {
     maintenance(node).saveKeys();
-    crew.machines(node).forEach(crew::start);
+    driver.machines(node).forEach(driver::start);
   }
 
   private void change(Change change, OptionalLong rivalFee) {
@@ -396,31 +398,31 @@ final class Life {
         .newcomer()
         .ifPresent(
             node -> {
-              join(node, crew.place(node), run.homes().pins(crew.place(node)));
+              join(node, driver.place(node), run.homes().pins(driver.place(node)));
               if (!run.homes().isFirst(node)) {
-                crew.awaitWorking(List.of(node));
+                driver.awaitWorking(List.of(node));
               }
             });
     governance.change(change, rivalFee);
   }
 
   private void join(String node, PairName pinned, Path pins) {
-    run.homes().prepare(node, crew.stage().network(pinned), crew.stage());
+    run.homes().prepare(node, driver.stage().network(pinned), driver.stage());
     run.homes().pin(run.homes().node(node), pins);
     start(node);
   }
 
   private Path pins(Operation join) {
-    PairName pair = crew.stage().pair();
+    PairName pair = driver.stage().pair();
     if (!join.pins().equals("recent")) {
-      return run.homes().pins(crew.stage().pinned(join));
+      return run.homes().pins(driver.stage().pinned(join));
     }
-    if (crew.stage().running().stream()
-        .noneMatch(node -> !node.equals(join.node()) && crew.place(node) == pair)) {
+    if (driver.stage().running().stream()
+        .noneMatch(node -> !node.equals(join.node()) && driver.place(node) == pair)) {
       throw NotDone.mistake("No node runs that could give a recent pin. Start one first.");
     }
     Path file = run.homes().node(join.node()).beside("pins.json");
-    crew.insist(
+    driver.insist(
         "a recent pin",
         () ->
             run.terminal()
@@ -428,30 +430,34 @@ final class Life {
                     "genesis pin %s --pins %s --node %s",
                     file,
                     run.homes().pins(pair),
-                    crew.witnesses(crew.place(join.node())).limit(1).map(NodeHome::rest).toList()));
+                    driver
+                        .witnesses(driver.place(join.node()))
+                        .limit(1)
+                        .map(NodeHome::rest)
+                        .toList()));
     return file;
   }
 
   private void transfer(Operation transfer) {
     String node = transfer.node();
-    NetworkId network = crew.stage().network(crew.place(node));
+    NetworkId network = driver.stage().network(driver.place(node));
     Address from = new Address(network, run.homes().node(node).node().key());
     Address to =
         transfer
             .arguments()
             .text("to")
-            .map(name -> crew.addressOf(name, network))
+            .map(name -> driver.addressOf(name, network))
             .orElse(new Address(network, Scene.payee(node)));
-    crew.send(
+    driver.send(
         node,
         Payload.TransferPublic.class,
         () ->
-            crew.ask(
+            driver.ask(
                 node,
-                Crew.hasCode("insufficient-balance")
+                OperatorDriver.hasCode("insufficient-balance")
                     .or(any -> run.homes().node(node).node().part() == Roster.Part.JOINER),
                 () ->
-                    crew.type(
+                    driver.type(
                         node,
                         "tx transfer --after-split --chain alpha --from %s --to %s --amount %s",
                         from,
@@ -462,9 +468,9 @@ final class Life {
   /** Verifies the honest nodes' homes and archives, on the loop's thread and after the life. */
   void verifyJournals() {
     for (String node :
-        crew.stage().places().keySet().stream().filter(run.homes().roster()::isHonest).toList()) {
-      for (NodeHome machine : crew.machines(node)) {
-        if (!crew.hasUnusedHome(machine)) {
+        driver.stage().places().keySet().stream().filter(run.homes().roster()::isHonest).toList()) {
+      for (NodeHome machine : driver.machines(node)) {
+        if (!driver.hasUnusedHome(machine)) {
           Optional<String> flaw = journalFlaw(machine);
           String detail = flaw.orElse("the journal is verified");
           run.record(
@@ -489,6 +495,6 @@ final class Life {
       }
     }
     return Optional.of("its archive has made a safety stop")
-        .filter(any -> crew.services().hasArchiveFailed(machine.name()));
+        .filter(any -> driver.services().hasArchiveFailed(machine.name()));
   }
 }

@@ -38,7 +38,7 @@ import org.alphadelta.store.signing.SigningOrigin;
  * The operations on one node's machines. Each follows its page in docs/runbooks, and returns once
  * the node has been started again.
  */
-record Maintenance(RunContext run, Crew crew, NodeHome node) {
+record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
 
   private static final int DROP_ATTEMPTS = 5;
 
@@ -52,11 +52,11 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
   }
 
   private Optional<SignerHost> signer() {
-    return crew.services().signer(node.name());
+    return driver.services().signer(node.name());
   }
 
   private boolean isClustered() {
-    return crew.stage().isClustered(node.name());
+    return driver.stage().isClustered(node.name());
   }
 
   private boolean ownsSigningState() {
@@ -86,44 +86,44 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
 
   void restore() {
     // Without a witness on its own chains, the runbook lets a late follower name the newest ones.
-    boolean crosses = isLastCopy() && Files.exists(followed()) && place() != crew.stage().pair();
+    boolean crosses = isLastCopy() && Files.exists(followed()) && place() != driver.stage().pair();
     if (!crosses) {
       requireOtherCopy();
     }
     restore(node.beside("backup"));
     if (crosses) {
-      crew.record(new Event.NodePlaced(node.name(), crew.stage().pair()));
-      new Sentries(run).replace(node.name(), crew);
+      driver.record(new Event.NodePlaced(node.name(), driver.stage().pair()));
+      new Sentries(run).replace(node.name(), driver);
     }
     // The nodes of mainnet serve nothing from before the upgrade that led to it.
-    if (crew.stage().network(crew.stage().place(node.name())) == NetworkId.MAINNET
-        && crew.stage().older().size() > 1
+    if (driver.stage().network(driver.stage().place(node.name())) == NetworkId.MAINNET
+        && driver.stage().older().size() > 1
         && !isBehindMainnetSentries()) {
       listArchives();
     }
-    new Sentries(run).configure(node.name(), crew.stage());
+    new Sentries(run).configure(node.name(), driver.stage());
     if (ownsSigningState()) {
       recover();
     }
     resume();
-    Stage now = crew.stage();
+    Stage now = driver.stage();
     // Nothing tells a node with a signer of the handover if its only peers are sentries of mainnet.
     boolean isCutOff = signer().isPresent() && isBehindMainnetSentries();
     if (now.place(node.name()) == now.pair()
         && (Files.exists(followed()) || (signer().isPresent() && blocksSoon(now)) || isCutOff)) {
-      crew.bringAbout(
+      driver.bringAbout(
           node.name() + " to follow again", () -> isOn(now.pair()), () -> typeFollow(now));
     }
   }
 
   private boolean isLastCopy() {
-    return crew.isMember(node.name()) && !isClustered() && !hasOtherCopy(place());
+    return driver.isMember(node.name()) && !isClustered() && !hasOtherCopy(place());
   }
 
   private boolean hasOtherCopy(PairName pair) {
     String own = run.scenario().nodeOf(node.name());
-    return crew.stage().running().stream()
-        .anyMatch(other -> !other.equals(own) && crew.place(other) == pair);
+    return driver.stage().running().stream()
+        .anyMatch(other -> !other.equals(own) && driver.place(other) == pair);
   }
 
   /** A validator that lost the only copy of its chains would have to sign their heights again. */
@@ -140,8 +140,8 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
   private boolean blocksSoon(Stage now) {
     long endMillis = run.loop().nowMillis() + WATCH_MILLIS;
     BooleanSupplier isBlocked =
-        () -> Crew.conditions(node).anyMatch(ConditionCode.SWAP_BLOCKED.label()::equals);
-    crew.await(
+        () -> OperatorDriver.conditions(node).anyMatch(ConditionCode.SWAP_BLOCKED.label()::equals);
+    driver.await(
         node.name() + " to move on, or to say why not",
         () -> isOn(now.pair()) || isBlocked.getAsBoolean() || run.loop().nowMillis() >= endMillis);
     return isBlocked.getAsBoolean();
@@ -149,43 +149,44 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
 
   private void restore(Path backup) {
     Terminal build = build();
-    crew.wipe(node);
+    driver.wipe(node);
     build.adn("backup restore %s --home %s", backup, node.path());
     copyKeys();
   }
 
   /** Copies the whole home with its signing state, which the runbook forbids. */
   void copy() {
-    crew.stop(node);
+    driver.stop(node);
     run.terminal()
         .shell("rm -rf %s; cp -a %s %s", node.beside("copy"), node.path(), node.beside("copy"));
-    crew.start(node);
+    driver.start(node);
   }
 
   /** Starts the stale copy, which must refuse to sign. The node then gets its newest home back. */
   void tryCopy() {
-    crew.awaitWorking(List.of(node.name())); // Only a newer signature makes the copy stale.
-    crew.stop(node);
+    driver.awaitWorking(List.of(node.name())); // Only a newer signature makes the copy stale.
+    driver.stop(node);
     Path newest = node.beside("newest");
     run.terminal()
         .shell("mv %s %s; cp -a %s %s", node.path(), newest, node.beside("copy"), node.path());
     int first = runToExit();
     int exitCode = first == ExitCode.OTHER_BUILD ? runToExit() : first;
-    crew.record(
+    driver.record(
         new Event.Inspected(
             node.name(),
             "late.refused",
             exitCode == ExitCode.SAFETY_STOP,
             "the stale copy of " + node.name() + " exited with code " + exitCode));
     run.terminal().shell("rm -r %s; mv %s %s", node.path(), newest, node.path());
-    crew.start(node);
+    driver.start(node);
   }
 
   private int runToExit() {
     String name = node.name() + "-copy";
     Process process =
         build().start(run.processes(), name, run.log(name), "start --home %s", node.path());
-    crew.await("the stale copy of " + node.name() + " to refuse to sign", () -> !process.isAlive());
+    driver.await(
+        "the stale copy of " + node.name() + " to refuse to sign", () -> !process.isAlive());
     return process.exitValue();
   }
 
@@ -194,7 +195,7 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
     List<String> peers = new ArrayList<>(run.homes().peers(node.name()));
     if (peers.addAll(
         0,
-        crew.services().archives().values().stream()
+        driver.services().archives().values().stream()
             .map(one -> "127.0.0.1:" + one.p2pPort())
             .toList())) {
       run.terminal().configure(node.path(), List.of("adn.p2p.peers=" + Json.tree(peers)));
@@ -202,35 +203,35 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
   }
 
   void loseDisk() {
-    crew.seat(node);
+    driver.seat(node);
     rebuild();
   }
 
   /** Follows docs/runbooks/left-behind.md. */
   void follow() {
-    if (place() == crew.stage().pair()) {
-      crew.insist(
+    if (place() == driver.stage().pair()) {
+      driver.insist(
           node.name() + " to follow",
-          () -> crew.ask(node.name(), any -> true, () -> typeFollow(crew.stage())));
+          () -> driver.ask(node.name(), any -> true, () -> typeFollow(driver.stage())));
     } else {
-      recoverIfBarred(place(), crew.stage().pair(), false);
+      recoverIfBarred(place(), driver.stage().pair(), false);
       cross();
     }
   }
 
   /** Takes a node that runs older chains to the newest ones. */
   void cross() {
-    Stage next = crew.stage();
+    Stage next = driver.stage();
     if (isClustered() && next.network() == NetworkId.MAINNET) {
       endCluster();
     }
     run.terminal().shell("touch %s", followed());
-    crew.insist(node.name() + " to follow", () -> typeFollow(next));
-    crew.record(new Event.NodePlaced(node.name(), next.pair()));
-    new Sentries(run).replace(node.name(), crew);
+    driver.insist(node.name() + " to follow", () -> typeFollow(next));
+    driver.record(new Event.NodePlaced(node.name(), next.pair()));
+    new Sentries(run).replace(node.name(), driver);
     if (next.network() == NetworkId.MAINNET && signer().isPresent()) {
       // The mainnet build opens no port before its signer has attested the genesis.
-      crew.await(
+      driver.await(
           "the takeover of " + node.name(),
           () -> {
             signer().get().approveAll();
@@ -242,17 +243,18 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
   private Terminal.Outcome typeFollow(Stage next) {
     signer().ifPresent(SignerHost::approveAll);
     List<String> options = new ArrayList<>();
-    crew.choose(others(next.pair()))
+    driver
+        .choose(others(next.pair()))
         .ifPresent(other -> options.addAll(List.of("--node", other.rest().toString())));
     if (next.network() == NetworkId.MAINNET
-        && crew.chains().height(ChainName.of(next.pair(), ChainKind.ALPHA)) > 0) {
+        && driver.chains().height(ChainName.of(next.pair(), ChainKind.ALPHA)) > 0) {
       options.add("--skip-closing");
     }
-    return crew.type(node.name(), "upgrade follow %s --timeout 5s --yes", options);
+    return driver.type(node.name(), "upgrade follow %s --timeout 5s --yes", options);
   }
 
   private Stream<NodeHome> others(PairName pair) {
-    return crew.witnesses(pair).filter(other -> !other.node().key().equals(node.node().key()));
+    return driver.witnesses(pair).filter(other -> !other.node().key().equals(node.node().key()));
   }
 
   private boolean isOn(PairName pair) {
@@ -271,8 +273,8 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
 
   /** A cluster hands over on one machine, which here is its first. */
   void endCluster() {
-    crew.seat(node);
-    crew.machines(node.name()).stream().skip(1).forEach(crew::stop);
+    driver.seat(node);
+    driver.machines(node.name()).stream().skip(1).forEach(driver::stop);
     run.terminal().shell("rm -f %s/cluster.key", node.beside("saved-keys"));
   }
 
@@ -283,25 +285,25 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
   }
 
   private Path pins() {
-    return run.homes().pins(crew.stage().place(node.name()));
+    return run.homes().pins(driver.stage().place(node.name()));
   }
 
   /** Gives the node a new home, and leaves it stopped. */
   void replaceHome() {
-    crew.wipe(node);
+    driver.wipe(node);
     signer().filter(SignerHost::isLocal).ifPresent(this::recover);
     if (isClustered()) {
-      NodeHome holder = crew.holder(node.name());
-      NodeHome other = holder.equals(node) ? crew.machines(node.name()).get(1) : holder;
-      crew.insist(
+      NodeHome holder = driver.holder(node.name());
+      NodeHome other = holder.equals(node) ? driver.machines(node.name()).get(1) : holder;
+      driver.insist(
           "a new home for " + node.name(),
-          () -> crew.services().cluster(node.name()).add(node, other));
+          () -> driver.services().cluster(node.name()).add(node, other));
     } else {
-      Stage now = crew.stage();
+      Stage now = driver.stage();
       init(run.homes().pins(now.place(node.name())), now.network(now.place(node.name())));
     }
     // Sentries and their validator know each other by their node keys.
-    if (new Sentries(run).configure(node.name(), crew.stage()) || ownsSigningState()) {
+    if (new Sentries(run).configure(node.name(), driver.stage()) || ownsSigningState()) {
       copyKeys();
     }
     if (ownsSigningState()) {
@@ -315,7 +317,7 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
 
   /** A new home has no certificate for a signer that has missed the upgrade to its chains. */
   private void supplyCertificate(SignerHost host) {
-    GenesisPair pair = requireNonNull(run.homes().pairs().get(crew.stage().place(node.name())));
+    GenesisPair pair = requireNonNull(run.homes().pairs().get(driver.stage().place(node.name())));
     List<PublicKey> keys = run.homes().roster().find(node.name()).orElseThrow().keys();
     if (host.origin().hasStates(pair.id()) || keys.stream().noneMatch(pair.committee()::contains)) {
       return;
@@ -358,7 +360,7 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
 
   /** Returns the joiners that have the blocks, if no other validator of these chains runs. */
   private Stream<String> lastKeepers() {
-    Stage now = crew.stage();
+    Stage now = driver.stage();
     return now.signing(place()).stream().allMatch(node.name()::equals)
         ? now.running().stream()
             .filter(
@@ -370,7 +372,7 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
 
   /** Follows docs/runbooks/full-disk.md. A node that still needs its old chains runs on first. */
   void drop() {
-    for (NodeHome machine : crew.machines(node.name())) {
+    for (NodeHome machine : driver.machines(node.name())) {
       Terminal.Outcome outcome = tryDrop(machine);
       for (int i = 1; i < DROP_ATTEMPTS && outcome.exitCode() == ExitCode.NO; i++) {
         outcome = tryDrop(machine);
@@ -380,14 +382,14 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
   }
 
   private Terminal.Outcome tryDrop(NodeHome machine) {
-    crew.awaitWorking(List.of(node.name()));
-    crew.stop(machine);
+    driver.awaitWorking(List.of(node.name()));
+    driver.stop(machine);
     Terminal.Outcome outcome = build().type("block drop --home %s --yes", machine.path());
     if (outcome.exitCode() == ExitCode.DONE) {
-      PairName kept = crew.place(node.name());
-      crew.tell(machine, process -> process.record().dropped(kept));
+      PairName kept = driver.place(node.name());
+      driver.tell(machine, process -> process.record().dropped(kept));
     }
-    crew.start(machine);
+    driver.start(machine);
     return outcome;
   }
 
@@ -398,7 +400,7 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
   }
 
   void move() {
-    crew.stop(node);
+    driver.stop(node);
     if (isClustered()) {
       rebuild();
       return;
@@ -432,10 +434,10 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
 
   /** Starts the node. A cluster's machine then gets the seat, to show that it can sign. */
   private void resume() {
-    crew.start(node);
+    driver.start(node);
     if (isClustered()) {
-      crew.awaitWorking(List.of(node.name()));
-      crew.seat(node);
+      driver.awaitWorking(List.of(node.name()));
+      driver.seat(node);
     }
   }
 
@@ -444,12 +446,12 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
   }
 
   private PairName place() {
-    return crew.place(run.scenario().nodeOf(node.name()));
+    return driver.place(run.scenario().nodeOf(node.name()));
   }
 
   /** An upgrade may activate between two attempts, so each one asks for the chains. */
   private void recover(Supplier<PairName> pair) {
-    crew.insist(
+    driver.insist(
         "the recovery of " + node.name(),
         () -> build().type("signer recover --home %s %s --yes", node.path(), evidence(pair.get())));
   }
@@ -460,7 +462,7 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
   }
 
   private void recover(SignerHost host, Supplier<PairName> pair) {
-    crew.insist(
+    driver.insist(
         "the recovery of the signer of " + node.name(),
         () -> host.recover(pins(), evidence(pair.get())));
   }
@@ -481,7 +483,7 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
         .filter(
             origin ->
                 (wasAlone && origin.sinceMillis() > 0)
-                    || crew.chains().wasUpgradedBefore(source, origin.sinceMillis()))
+                    || driver.chains().wasUpgradedBefore(source, origin.sinceMillis()))
         .filter(origin -> !origin.hasStates(id))
         .isEmpty()) {
       return;
@@ -490,7 +492,7 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
       if (wasAlone) { // no node can run the new chains, so the signer must have seen their
         // certificate
         var shown = new CertificateStore(new FileDisk(), signer().get().origin().home());
-        crew.await(
+        driver.await(
             "the refusal of the signer of " + node.name(),
             () ->
                 shown.all().stream()
@@ -501,13 +503,13 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
       signer().get().serve();
       return;
     }
-    List<NodeHome> machines = crew.machines(node.name());
-    machines.reversed().forEach(crew::stop);
+    List<NodeHome> machines = driver.machines(node.name());
+    machines.reversed().forEach(driver::stop);
     if (isClustered()) {
       build().type("cluster recover --restored --home %s", node.path());
     }
     recover(() -> target);
-    machines.forEach(crew::start);
+    machines.forEach(driver::start);
   }
 
   /**
@@ -517,14 +519,15 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
   private List<String> evidence(PairName pair) {
     List<String> options =
         new ArrayList<>(
-            crew.canDecide(pair, run.scenario().nodeOf(node.name()))
+            driver.canDecide(pair, run.scenario().nodeOf(node.name()))
                 ? List.of()
                 : List.of("--accept-double-signing"));
     awaitWitness(pair)
         .ifPresent(other -> options.addAll(List.of("--node", other.rest().toString())));
     // A private node cannot dial an archive for the genesis of an earlier upgrade.
-    if (isBehindMainnetSentries() && crew.stage().older().size() > 1) {
-      crew.services()
+    if (isBehindMainnetSentries() && driver.stage().older().size() > 1) {
+      driver
+          .services()
           .archives()
           .values()
           .forEach(archive -> options.addAll(List.of("--node", archive.node().toString())));
@@ -543,11 +546,11 @@ record Maintenance(RunContext run, Crew crew, NodeHome node) {
     Waiting.until(
         WITNESS_PATIENCE,
         () -> !hasOtherCopy(pair) || others(pair).map(runs).anyMatch(Optional::isPresent));
-    return crew.choose(others(pair).filter(other -> runs.apply(other).equals(id)));
+    return driver.choose(others(pair).filter(other -> runs.apply(other).equals(id)));
   }
 
   private boolean isBehindMainnetSentries() {
-    return crew.stage().network(place()) == NetworkId.MAINNET
-        && crew.stage().deployment().sentries().containsKey(node.name());
+    return driver.stage().network(place()) == NetworkId.MAINNET
+        && driver.stage().deployment().sentries().containsKey(node.name());
   }
 }

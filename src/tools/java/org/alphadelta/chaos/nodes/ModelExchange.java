@@ -29,15 +29,15 @@ import org.alphadelta.harness.Terminal;
 final class ModelExchange {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-  private final Crew crew;
+  private final OperatorDriver driver;
   private final Cashier cashier;
   private final Keepers keepers;
   private final ExchangeLedger ledger;
   private volatile String ownNode = "";
 
-  ModelExchange(Crew crew, Cashier cashier, Keepers keepers) {
+  ModelExchange(OperatorDriver driver, Cashier cashier, Keepers keepers) {
     this.keepers = keepers;
-    this.crew = crew;
+    this.driver = driver;
     this.cashier = cashier;
     this.ledger = new ExchangeLedger(cashier);
   }
@@ -48,7 +48,7 @@ final class ModelExchange {
   }
 
   private List<String> nodes() {
-    return crew.stage().running().stream()
+    return driver.stage().running().stream()
         .sorted(Comparator.comparing(ownNode::equals).reversed())
         .toList();
   }
@@ -65,14 +65,14 @@ final class ModelExchange {
 
   /** The pin file is renewed once the feed has passed an upgrade. */
   private PairName pins() {
-    return Comparators.min(ledger.pair(), crew.stage().pair());
+    return Comparators.min(ledger.pair(), driver.stage().pair());
   }
 
   /**
    * Begins a new feed, unless a node owes the rest of the old one. It must not repeat a deposit.
    */
   private synchronized boolean reopen() {
-    PairName newest = crew.stage().pair();
+    PairName newest = driver.stage().pair();
     if (ledger.pair().compareTo(newest) > 0 || !keepers.since(ledger.pair()).isEmpty()) {
       return false;
     }
@@ -137,7 +137,7 @@ final class ModelExchange {
       Map<ChainName, JsonNode> proven =
           prove(
               node,
-              crew.stage().pair(),
+              driver.stage().pair(),
               chain -> Math.max(cashier.paidUpTo(chain), ledger.height(chain)));
       if (!proven.isEmpty() && read(node)) {
         proven.forEach((chain, account) -> compare(node, chain, account));

@@ -101,25 +101,27 @@ final class NodeAudit {
   private static final Pattern SNAPSHOT = Pattern.compile("snapshot written: alpha (\\d+)");
 
   private final RunContext run;
-  private final Crew crew;
+  private final OperatorDriver driver;
   private final RunFacts facts;
   private final NodeHome node;
   private Optional<Scrape> scraped = Optional.empty();
 
-  private NodeAudit(RunContext run, Crew crew, RunFacts facts, String node) {
+  private NodeAudit(RunContext run, OperatorDriver driver, RunFacts facts, String node) {
     this.run = run;
-    this.crew = crew;
+    this.driver = driver;
     this.facts = facts;
     this.node = run.homes().node(node);
   }
 
   /** Records one inspection for each node and check. An answer may be out of date for a while. */
-  static void ofAll(RunContext run, Crew crew, RunFacts facts) {
+  static void ofAll(RunContext run, OperatorDriver driver, RunFacts facts) {
     List<NodeAudit> audits = new ArrayList<>();
-    for (String node : crew.stage().running()) {
-      if (crew.place(node) == crew.stage().pair()
+    for (String node : driver.stage().running()) {
+      if (driver.place(node) == driver.stage().pair()
           && run.loop().ask(() -> facts.hasNoExcuse(node))) {
-        crew.machines(node).forEach(one -> audits.add(new NodeAudit(run, crew, facts, one.name())));
+        driver
+            .machines(node)
+            .forEach(one -> audits.add(new NodeAudit(run, driver, facts, one.name())));
       }
     }
     audits.forEach(audit -> flaw(audit::metrics)); // The first scrapes share one wait for blocks.
@@ -128,7 +130,7 @@ final class NodeAudit {
 
   private void perform() {
     inspect("status.true", this::status);
-    if (crew.stage().isClustered(validator())) {
+    if (driver.stage().isClustered(validator())) {
       inspect("cluster.true", this::cluster);
     }
     inspect("governance.true", this::governance);
@@ -151,11 +153,11 @@ final class NodeAudit {
 
   /** Returns the holder according to the database, so that no machine chooses how it is judged. */
   private Optional<String> holder() {
-    return crew.services().cluster(validator()).read().flatMap(Event.SeatRead::holder);
+    return driver.services().cluster(validator()).read().flatMap(Event.SeatRead::holder);
   }
 
   private boolean isStandby() {
-    return crew.stage().isClustered(validator()) && !holder().equals(Optional.of(node.name()));
+    return driver.stage().isClustered(validator()) && !holder().equals(Optional.of(node.name()));
   }
 
   private void cluster() {
@@ -171,8 +173,8 @@ final class NodeAudit {
             .flatMap(seat -> seat.members().stream())
             .map(one -> one.ready() ? one.name() : one.toString())
             .toList(),
-        crew.machines(validator()).stream().map(NodeHome::name).toList());
-    if (crew.isMember(validator())) {
+        driver.machines(validator()).stream().map(NodeHome::name).toList());
+    if (driver.isMember(validator())) {
       run.terminal().on(node.build()).type("cluster status --home %s", node.path()).orThrow();
     }
   }
@@ -183,7 +185,7 @@ final class NodeAudit {
     Duration patience = NoFalseAlarm.PATIENCE.plusMillis(PATIENCE_BLOCKS * interval);
     Optional<String> flaw =
         Waiting.until(patience, POLL, () -> flaw(check).isEmpty()) ? Optional.empty() : flaw(check);
-    crew.record(new Event.Inspected(node.name(), name, flaw.isEmpty(), flaw.orElse("")));
+    driver.record(new Event.Inspected(node.name(), name, flaw.isEmpty(), flaw.orElse("")));
   }
 
   static Optional<String> flaw(Runnable check) {
@@ -206,7 +208,7 @@ final class NodeAudit {
   }
 
   private <T> T observed(ChainKind kind, Function<ObservedChain, T> fact) {
-    return run.loop().ask(() -> fact.apply(facts.chain(ChainName.of(crew.stage().pair(), kind))));
+    return run.loop().ask(() -> fact.apply(facts.chain(ChainName.of(driver.stage().pair(), kind))));
   }
 
   private Committee committee(ChainKind kind) {
@@ -219,11 +221,11 @@ final class NodeAudit {
 
   private Set<String> working() {
     return new TreeSet<>(
-        crew.stage().signing().stream().filter(run.homes().roster()::isHonest).toList());
+        driver.stage().signing().stream().filter(run.homes().roster()::isHonest).toList());
   }
 
   private void status() {
-    Stage stage = crew.stage();
+    Stage stage = driver.stage();
     StatusJson status = get("/v1/node/status", StatusJson.class);
     boolean isWhole =
         run.scenario().byzantine().isEmpty()
@@ -255,7 +257,7 @@ final class NodeAudit {
         expect("the highest recent round of " + kind, observed(kind, NodeAudit::recentRound), 0);
       }
     }
-    if (crew.isMember(validator()) && !isStandby()) {
+    if (driver.isMember(validator()) && !isStandby()) {
       Set<String> linked = names(peers().stream().flatMap(peer -> peer.validator().stream()));
       linked.add(validator());
       expect("the working validators without a link", Sets.difference(working(), linked), Set.of());
@@ -380,12 +382,12 @@ final class NodeAudit {
         "whether it counts the rounds" + of,
         growth.applyAsLong("adn_block_rounds_count") > 0,
         true);
-    if (crew.isMember(validator()) && !isStandby()) {
+    if (driver.isMember(validator()) && !isStandby()) {
       grows.accept("adn_block_interval_seconds_sum", millis);
       for (String name : List.of("adn_signatures_made_total", "adn_round_duration_seconds_count")) {
         expect("whether " + name + of + " grows", growth.applyAsLong(name) > 0, true);
       }
-      if (working().containsAll(crew.stage().committee().members())) {
+      if (working().containsAll(driver.stage().committee().members())) {
         grows.accept("adn_signatures_missed_total", 0L);
         expect("adn_sync_lag_blocks" + of, now.sum("adn_sync_lag_blocks", kind.label()), 0L);
       }
@@ -393,7 +395,7 @@ final class NodeAudit {
     // After a wrong clock or a lie, timestamps may say nothing about the pace.
     if (run.scenario().byzantine().isEmpty() && run.scenario().hasTrueClocks()) {
       long empty = blocks.stream().skip(1).filter(one -> one.transactions().isEmpty()).count();
-      long interval = crew.inForce().blockIntervalMillis();
+      long interval = driver.inForce().blockIntervalMillis();
       expect(
           "whether empty blocks" + of + " come early",
           (empty - (kind == ChainKind.DELTA ? 1 : 0)) * interval * 3 / 4 > millis,
@@ -514,7 +516,7 @@ final class NodeAudit {
 
   /** A joiner could get its proofs from this node, also after the node has started again alone. */
   private void genesis() {
-    GenesisPairId pair = run.homes().pair(crew.stage().pair());
+    GenesisPairId pair = run.homes().pair(driver.stage().pair());
     Committee founders = observed(ChainKind.ALPHA, ObservedChain::founders);
     GenesisCertificateJson served =
         get("/network/genesis/certificate", GenesisCertificateJson.class);
@@ -622,7 +624,7 @@ final class NodeAudit {
     String chain = observed(ChainKind.ALPHA, alpha -> alpha.id().genesis().brief());
     return Pattern.compile(chain + ".* from a snapshot of alpha (\\d+)")
         .matcher(
-            crew.machines(validator()).stream()
+            driver.machines(validator()).stream()
                 .map(one -> run.logged(one.name()))
                 .collect(Collectors.joining()))
         .results()
@@ -690,7 +692,7 @@ final class NodeAudit {
 
   /** A wallet with the node's pin file verifies an account through this node. */
   private void proofs() {
-    Stage stage = crew.stage();
+    Stage stage = driver.stage();
     Path pins =
         stage.network() == NetworkId.MAINNET
             ? run.homes().pins(stage.pair())

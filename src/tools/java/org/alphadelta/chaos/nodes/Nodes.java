@@ -277,7 +277,8 @@ final class Nodes implements Machines {
 
   /** A fault misses its operation if the operators do not run its node at that time. */
   private void struck(SupervisedNode node, Rule rule, String action) {
-    if (rule.during().isEmpty() || Stream.of(UNBORN, Crew.OPERATOR).noneMatch(node::isHeldDownBy)) {
+    if (rule.during().isEmpty()
+        || Stream.of(UNBORN, OperatorDriver.OPERATOR).noneMatch(node::isHeldDownBy)) {
       fired(rule, action);
     }
   }

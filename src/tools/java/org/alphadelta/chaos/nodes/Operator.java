@@ -21,11 +21,11 @@ import org.alphadelta.harness.Terminal;
  */
 public final class Operator {
   private final RunContext run;
-  private final Crew crew;
+  private final OperatorDriver driver;
 
-  Operator(RunContext run, Crew crew) {
+  Operator(RunContext run, OperatorDriver driver) {
     this.run = run;
-    this.crew = crew;
+    this.driver = driver;
   }
 
   /** Finds the class of an operation in the user's jars, and runs it. */
@@ -48,12 +48,12 @@ public final class Operator {
 
   /** Returns the committee and the running nodes, as the chains show them now. */
   public Stage stage() {
-    return crew.stage();
+    return driver.stage();
   }
 
   /** Returns the home, ports and status of a node, or of the signing machine of a cluster. */
   public LiveMember node(String node) {
-    return crew.holder(known(node)).member();
+    return driver.holder(known(node)).member();
   }
 
   /** Returns the terminal for lines of shell, and for adn commands without a home. */
@@ -66,7 +66,7 @@ public final class Operator {
    * next value.
    */
   public Terminal.Outcome type(String node, String line, Object... values) {
-    return crew.type(crew.holder(known(node)), line, values);
+    return driver.type(driver.holder(known(node)), line, values);
   }
 
   /**
@@ -75,7 +75,7 @@ public final class Operator {
    */
   public String insist(String node, String line, Object... values) {
     List<String> outputs = new ArrayList<>();
-    crew.insist(
+    driver.insist(
         "'" + line + "' to succeed on " + node,
         () -> {
           Terminal.Outcome outcome = type(node, line, values);
@@ -94,21 +94,21 @@ public final class Operator {
    */
   public void whileStopped(String node, Runnable work) {
     List<NodeHome> machines =
-        stage().stopped().contains(node) ? List.of() : crew.machines(known(node));
-    machines.reversed().forEach(crew::stop);
+        stage().stopped().contains(node) ? List.of() : driver.machines(known(node));
+    machines.reversed().forEach(driver::stop);
     work.run();
-    machines.forEach(crew::start);
-    crew.awaitWorking(machines.isEmpty() ? List.of() : List.of(node));
+    machines.forEach(driver::start);
+    driver.awaitWorking(machines.isEmpty() ? List.of() : List.of(node));
   }
 
   /** Waits for something that a node must do. {@code what} completes "waiting for". */
   public void await(String node, String what, BooleanSupplier condition) {
-    crew.await(known(node), what, condition);
+    driver.await(known(node), what, condition);
   }
 
   /** Hands a promise of a node to the checker. If it does not hold, the run is invalid. */
   public void check(String node, String promise, boolean holds, String detail) {
-    crew.record(new Event.Inspected(known(node), promise, holds, detail));
+    driver.record(new Event.Inspected(known(node), promise, holds, detail));
   }
 
   private String known(String node) {

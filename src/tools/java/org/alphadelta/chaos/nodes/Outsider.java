@@ -82,12 +82,12 @@ final class Outsider {
   }
 
   /** Records the inspection of one node, which the seed chooses. */
-  static void visitOne(RunContext run, Crew crew, RunFacts facts) {
+  static void visitOne(RunContext run, OperatorDriver driver, RunFacts facts) {
     Deployment deployment = run.scenario().deployment();
     List<String> nodes =
-        crew.stage().running().stream()
+        driver.stage().running().stream()
             .filter(node -> !deployment.sentries().containsKey(node))
-            .filter(node -> crew.place(node) == crew.stage().pair())
+            .filter(node -> driver.place(node) == driver.stage().pair())
             .filter(node -> run.loop().ask(() -> facts.hasNoExcuse(node)))
             .toList();
     if (!nodes.isEmpty()
@@ -96,9 +96,9 @@ final class Outsider {
             .noneMatch(rule -> rule.does().startsWith(Rule.FLOOD_PREFIX))) {
       String node = nodes.get(Math.floorMod(run.scenario().seed(), nodes.size()));
       Outsider outsider =
-          new Outsider(run.homes().node(node).member(), run.homes().pair(crew.stage().pair()));
+          new Outsider(run.homes().node(node).member(), run.homes().pair(driver.stage().pair()));
       Optional<String> flaw = NodeAudit.flaw(outsider::visit);
-      crew.record(new Event.Inspected(node, "peers.limited", flaw.isEmpty(), flaw.orElse("")));
+      driver.record(new Event.Inspected(node, "peers.limited", flaw.isEmpty(), flaw.orElse("")));
     }
   }
 

@@ -27,7 +27,7 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.home.Takeover;
+import org.alphadelta.home.MainnetHandover;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.Disk;
@@ -50,7 +50,7 @@ public record OwnValidator(NodeConfig config, PublicKey key, GenesisPair genesis
     NodeConfig config = HomeFiles.config(home, Main.context(shell));
     refuseMainnet(home, config.network());
     refuseMainnet(home, HomeFiles.network(config));
-    Takeover.handedOver(new FileDisk(), home)
+    MainnetHandover.handedOver(new FileDisk(), home)
         .ifPresent(pair -> refuseMainnet(home, pair.network()));
     if (config.clustered() || SharedRecords.isMachine(home)) {
       throw refusal(

@@ -62,20 +62,20 @@ final class Restart {
   private static final int MAX_SYNCS = 12;
 
   private final RunContext run;
-  private final Crew crew;
+  private final OperatorDriver driver;
   private final Clients clients;
   private final Cashier cashier;
 
-  Restart(RunContext run, Crew crew, Clients clients, Cashier cashier) {
+  Restart(RunContext run, OperatorDriver driver, Clients clients, Cashier cashier) {
     this.run = run;
-    this.crew = crew;
+    this.driver = driver;
     this.clients = clients;
     this.cashier = cashier;
   }
 
   /** Returns when the new network works, and all old nodes are stopped. */
   void perform(Operation restart, int number) {
-    Stage before = crew.stage();
+    Stage before = driver.stage();
     List<String> lost =
         before.signing().stream().filter(not(before.survivors(restart)::contains)).toList();
     List<String> survivors =
@@ -91,7 +91,7 @@ final class Restart {
         .allMatch(before.survivors(restart)::contains)) {
       throw NotDone.mistake("Only a survivor can be 'behind'.");
     }
-    PairName next = crew.nextPair();
+    PairName next = driver.nextPair();
     restart.newcomers().forEach(node -> run.homes().prepare(node, before.network(), before));
     List<Bill> paid = bills("before-" + number);
     List<Bill> underWay = bills("during-" + number);
@@ -101,7 +101,7 @@ final class Restart {
     Draws draws = new Draws(run.scenario().seed()).of(number);
     Optional<String> behind = restart.arguments().text("behind");
     clients.surge();
-    behind.ifPresent(node -> crew.machines(node).forEach(crew::kill));
+    behind.ifPresent(node -> driver.machines(node).forEach(driver::kill));
     Waiting.until(Duration.ofMillis(draws.below(DISASTER_MILLIS)), () -> false);
     String server =
         survivors.stream()
@@ -113,7 +113,7 @@ final class Restart {
             .map(bill -> run.loop().inBackground("payer", () -> pay(bill, server)))
             .toList();
     strike(lost, draws);
-    if (crew.stage().pair() != before.pair()) {
+    if (driver.stage().pair() != before.pair()) {
       throw NotDone.mistake("An upgrade has overtaken the restart. Put 'activate' before it.");
     }
 
@@ -127,23 +127,23 @@ final class Restart {
                         && run.homes().roster().isHonest(node))
             .toList();
     reporting.forEach(founding::stopSigning);
-    reporting.forEach(node -> crew.start(run.homes().node(node)));
-    crew.insist("the genesis of the restart", founding::attempt);
-    payers.forEach(payer -> crew.await("the end of a payment", () -> !payer.isAlive()));
+    reporting.forEach(node -> driver.start(run.homes().node(node)));
+    driver.insist("the genesis of the restart", founding::attempt);
+    payers.forEach(payer -> driver.await("the end of a payment", () -> !payer.isAlive()));
 
     if (!Quorum.agreement(
         before.committee().members().size() - survivors.size(),
         before.committee().members().size())) {
-      lost.forEach(node -> crew.machines(node).forEach(crew::start));
+      lost.forEach(node -> driver.machines(node).forEach(driver::start));
     }
     founding.begin();
 
-    crew.awaitWorking(restart.newcomers());
+    driver.awaitWorking(restart.newcomers());
     Stream.concat(paid.stream(), underWay.stream())
         .forEach(bill -> insist(bill, restart.newcomers()));
     for (String node : before.running()) {
-      crew.machines(node).reversed().forEach(crew::stop);
-      crew.services().signer(node).ifPresent(SignerHost::stop);
+      driver.machines(node).reversed().forEach(driver::stop);
+      driver.services().signer(node).ifPresent(SignerHost::stop);
     }
   }
 
@@ -162,14 +162,14 @@ final class Restart {
 
   private void insist(Bill bill, List<String> nodes) {
     Iterator<String> next = Iterators.cycle(nodes);
-    crew.await(
+    driver.await(
         "the payment " + bill.key().orElseThrow(), () -> pay(bill, next.next()) == ExitCode.DONE);
   }
 
   private int pay(Bill bill, String node) {
     StringWriter err = new StringWriter();
     int exitCode =
-        cashier.pay(bill, node, crew.place(node), crew.stage().pair(), PAYMENT_TIMEOUT, err);
+        cashier.pay(bill, node, driver.place(node), driver.stage().pair(), PAYMENT_TIMEOUT, err);
     if (exitCode == ExitCode.FAILURE && err.toString().contains("\tat ")) {
       // A second try would hide the bug.
       throw new MissionFailed("a payment crashed: " + err);
@@ -179,10 +179,11 @@ final class Restart {
 
   /** A simulated node dies at one of its next syncs, which is in the middle of a height. */
   private void strike(List<String> lost, Draws draws) {
-    List<NodeHome> machines = lost.stream().flatMap(node -> crew.machines(node).stream()).toList();
+    List<NodeHome> machines =
+        lost.stream().flatMap(node -> driver.machines(node).stream()).toList();
     for (NodeHome machine : machines) {
       AtomicInteger syncs = new AtomicInteger(draws.of(machine.name()).below(MAX_SYNCS));
-      crew.tell(
+      driver.tell(
           machine,
           node ->
               node.simulated()
@@ -191,7 +192,7 @@ final class Restart {
                           process.onSync(file -> process.pause(syncs.decrementAndGet() < 0))));
     }
     Waiting.until(Duration.ofMillis(DISASTER_MILLIS), () -> false);
-    machines.forEach(crew::kill);
+    machines.forEach(driver::kill);
   }
 
   /** The files of one restart. Each founder has the old home of the survivor at the same index. */
@@ -216,10 +217,10 @@ final class Restart {
 
     /** Leaves the node stopped. A cluster goes back to its first machine. */
     void stopSigning(String node) {
-      crew.machines(node).reversed().forEach(crew::stop);
+      driver.machines(node).reversed().forEach(driver::stop);
       NodeHome kept = run.homes().node(node);
       Terminal build = run.terminal().on(kept.build());
-      if (crew.stage().isClustered(node)) {
+      if (driver.stage().isClustered(node)) {
         leaveCluster(kept, build);
       }
       reports.add(kept.beside("stop"));
@@ -227,7 +228,8 @@ final class Restart {
           build
               .type("signer stop --home %s --out %s --yes", kept.path(), reports.getLast())
               .orThrow());
-      crew.services()
+      driver
+          .services()
           .signer(node)
           .ifPresent(
               signer -> {
@@ -242,9 +244,9 @@ final class Restart {
       Terminal.Outcome outcome = build.type(leave, kept.path());
       if (outcome.exitCode() == ExitCode.NO && outcome.err().contains("lacks blocks")) {
         run.terminal().comment(outcome.complaint());
-        crew.start(kept);
-        crew.await(kept.name() + " to catch up", () -> Cluster.holdsSeat(kept));
-        crew.stop(kept);
+        driver.start(kept);
+        driver.await(kept.name() + " to catch up", () -> Cluster.holdsSeat(kept));
+        driver.stop(kept);
         outcome = build.type(leave, kept.path());
       }
       outcome.orThrow();
@@ -254,7 +256,7 @@ final class Restart {
     private Path report(String node) {
       return run.homes()
           .node(node)
-          .beside(crew.services().signer(node).isPresent() ? "signer-stop" : "stop");
+          .beside(driver.services().signer(node).isPresent() ? "signer-stop" : "stop");
     }
 
     private Terminal.Outcome note(Terminal.Outcome outcome) {
@@ -276,12 +278,12 @@ final class Restart {
      * success.
      */
     Terminal.Outcome attempt() {
-      Terminal build = run.terminal().on(crew.stage().network());
+      Terminal build = run.terminal().on(driver.stage().network());
       Path file = folder.resolve("founding.txt");
       List<String> lines =
           new ArrayList<>(
               List.of(
-                  "network = " + crew.stage().network(),
+                  "network = " + driver.stage().network(),
                   "governors = " + String.join(", ", founders)));
       lastBlocks.values().forEach(line -> lines.add(line.group()));
       run.terminal().shell("rm -rf %s; mkdir %<s; printf '%%s\\n' %s >%s", folder, lines, file);
@@ -308,7 +310,7 @@ final class Restart {
                     applications,
                     reports.stream().map(one -> "--stopped=" + one).toList(),
                     path(survivors.get(i)),
-                    run.homes().pins(crew.stage().pair()),
+                    run.homes().pins(driver.stage().pair()),
                     path(founder),
                     folder.resolve(founder)));
         if (outcome.exitCode() == ExitCode.DONE) {
@@ -325,17 +327,17 @@ final class Restart {
     /** Compares the hashes, and starts the founders. */
     void begin() {
       String first = founders.getFirst();
-      Path copy = run.homes().genesis().folderAfter(crew.stage().pair());
+      Path copy = run.homes().genesis().folderAfter(driver.stage().pair());
       run.terminal().shell("cp -R %s %s", folder.resolve(first), copy);
       GenesisPair genesis = run.homes().drafted(copy);
-      crew.record(new Event.GenesisCreated(pair, genesis));
+      driver.record(new Event.GenesisCreated(pair, genesis));
       for (JsonNode end : Objects.requireNonNull(results.get(first)).path("restart")) {
         record(first, end);
       }
       results.forEach(
           (founder, result) -> {
             String hash = result.path("delta_hash").asText();
-            crew.record(
+            driver.record(
                 new Event.Inspected(
                     founder,
                     "restart.one-hash",
@@ -348,8 +350,8 @@ final class Restart {
                 .adn(
                     "genesis import %s --pins %s --home %s",
                     own.resolve("genesis.pair"), own.resolve("pins.json"), node.path());
-            new Maintenance(run, crew, node).saveKeys();
-            crew.start(node);
+            new Maintenance(run, driver, node).saveKeys();
+            driver.start(node);
           });
     }
 
@@ -362,20 +364,20 @@ final class Restart {
       end.path("later_blocks")
           .forEach(
               later ->
-                  crew.record(
+                  driver.record(
                       new Event.BlockShown(
                           founder,
                           old,
                           Hash.ofHex(later.path("hash").asText()),
                           Optional.empty())));
       Hash last = Hash.ofHex(end.path("hash").asText());
-      if (crew.chains().height(old) < end.path("height").asLong()) {
+      if (driver.chains().height(old) < end.path("height").asLong()) {
         Optional<Block> body =
             reports.stream()
                 .flatMap(Restart::blocks)
                 .filter(block -> block.hash().equals(last))
                 .findFirst();
-        crew.record(new Event.BlockShown(founder, old, last, body));
+        driver.record(new Event.BlockShown(founder, old, last, body));
       }
     }
   }

@@ -18,11 +18,11 @@ import org.alphadelta.harness.Terminal;
 /** What a {@link Narrator} can see of a real run. No method is for the history's own thread. */
 public final class Scene {
   private final RunContext run;
-  private final Crew crew;
+  private final OperatorDriver driver;
 
-  Scene(RunContext run, Crew crew) {
+  Scene(RunContext run, OperatorDriver driver) {
     this.run = run;
-    this.crew = crew;
+    this.driver = driver;
   }
 
   /** Returns the account that a transfer of this node creates, unless it names a receiver. */
@@ -31,7 +31,7 @@ public final class Scene {
   }
 
   public Stage stage() {
-    return crew.stage();
+    return driver.stage();
   }
 
   RunContext run() {
@@ -44,16 +44,16 @@ public final class Scene {
 
   /** Returns a node, or the signing machine of a cluster. */
   public LiveMember node(String name) {
-    return crew.holder(name).member();
+    return driver.holder(name).member();
   }
 
   public List<LiveMember> machines(String node) {
-    return crew.machines(node).stream().map(NodeHome::member).toList();
+    return driver.machines(node).stream().map(NodeHome::member).toList();
   }
 
   /** Returns the running archives, by the name of their node. */
   public Map<String, LiveMember> archives() {
-    return crew.services().archives();
+    return driver.services().archives();
   }
 
   public Optional<Long> pid(String machine) {
@@ -67,7 +67,7 @@ public final class Scene {
 
   /** Returns the newest block that an honest node has reported. */
   public long height(ChainName chain) {
-    return crew.chains().height(chain);
+    return driver.chains().height(chain);
   }
 
   /** Answers a question on the history's thread, where the checker may be read. */
@@ -81,12 +81,12 @@ public final class Scene {
    */
   public <T> T await(String what, Supplier<Optional<T>> question) {
     List<T> answers = new ArrayList<>();
-    crew.await(what, () -> question.get().map(answers::add).isPresent());
+    driver.await(what, () -> question.get().map(answers::add).isPresent());
     return answers.getFirst();
   }
 
   /** Hands an inspection of the whole network to the checker. */
   public void inspected(String check, boolean ok, String detail) {
-    crew.record(new Event.Inspected("", check, ok, detail));
+    driver.record(new Event.Inspected("", check, ok, detail));
   }
 }

@@ -68,8 +68,8 @@ record Sentries(RunContext run) {
    * Keeps sentries on the old chains while their validator has not voted Yes on the proposed
    * upgrade, and releases them if that upgrade fails.
    */
-  void holdBack(Crew crew) {
-    Stage stage = crew.stage();
+  void holdBack(OperatorDriver driver) {
+    Stage stage = driver.stage();
     for (String validator : stage.deployment().sentries().keySet()) {
       for (NodeHome sentry : of(validator).stream().map(run.homes()::node).toList()) {
         boolean isHeld =
@@ -77,7 +77,7 @@ record Sentries(RunContext run) {
                 == NodeConfig.Follow.CHAIN;
         if (isHeld != stays(validator, stage)) {
           configure(sentry.name(), stage);
-          crew.restart(sentry);
+          driver.restart(sentry);
         }
       }
     }
@@ -87,11 +87,11 @@ record Sentries(RunContext run) {
    * Gives a validator new sentries on its present chains, with the keys and addresses of the old
    * ones.
    */
-  void replace(String validator, Crew crew) {
+  void replace(String validator, OperatorDriver driver) {
     for (String name : of(validator)) {
       NodeHome sentry = run.homes().node(name);
-      new Maintenance(run, crew, sentry).replaceHome();
-      crew.restart(sentry);
+      new Maintenance(run, driver, sentry).replaceHome();
+      driver.restart(sentry);
     }
   }
 
@@ -99,8 +99,8 @@ record Sentries(RunContext run) {
    * Replaces the sentries of the validators that hand over. If mainnet needs such a validator, it
    * dials the others until its sentries work.
    */
-  void handOver(Crew crew) {
-    Stage stage = crew.stage();
+  void handOver(OperatorDriver driver) {
+    Stage stage = driver.stage();
     List<NodeHome> due =
         stage.deployment().sentries().keySet().stream()
             .filter(
@@ -114,32 +114,32 @@ record Sentries(RunContext run) {
             .toList();
     due.forEach(
         node ->
-            crew.await(
+            driver.await(
                 node.name(),
                 "the handover of " + node.name(),
                 () -> node.build() == NetworkId.MAINNET));
-    due.forEach(node -> replace(node.name(), crew));
+    due.forEach(node -> replace(node.name(), driver));
     List<String> open =
         stage.signing().stream()
             .filter(node -> !validators().contains(node) && run.homes().roster().isHonest(node))
             .toList();
     if (!stage.approves(open)
         || !Quorum.agreement(open.size(), stage.committee().members().size())) {
-      due.forEach(node -> dial(node, stage.signing(), crew));
+      due.forEach(node -> dial(node, stage.signing(), driver));
       due.forEach(
           node ->
-              crew.awaitWorking(
+              driver.awaitWorking(
                   of(node.name()).stream().filter(stage.running()::contains).toList()));
-      due.forEach(node -> dial(node, List.of(), crew));
+      due.forEach(node -> dial(node, List.of(), driver));
     }
   }
 
-  private void dial(NodeHome node, List<String> peers, Crew crew) {
+  private void dial(NodeHome node, List<String> peers, OperatorDriver driver) {
     set(
         node.name(),
         "adn.p2p.peers",
         peers.stream().filter(peer -> !peer.equals(node.name())).map(this::address).toList());
-    crew.restart(node);
+    driver.restart(node);
   }
 
   private Set<String> validators() {
@@ -155,11 +155,11 @@ record Sentries(RunContext run) {
   }
 
   /** Checks that each private validator that responds has direct links only to its sentries. */
-  List<Event> inspect(Crew crew) {
+  List<Event> inspect(OperatorDriver driver) {
     return run.scenario().deployment().sentries().entrySet().stream()
         .flatMap(
             one ->
-                crew.responsive(one.getKey()).stream()
+                driver.responsive(one.getKey()).stream()
                     .flatMap(machine -> inspect(machine.name(), one.getValue()).stream()))
         .toList();
   }

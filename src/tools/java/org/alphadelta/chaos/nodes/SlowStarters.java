@@ -18,13 +18,13 @@ final class SlowStarters {
   private static final long PATIENCE_MILLIS = 20_000;
 
   private final RunContext run;
-  private final Brake brake;
+  private final HeightBarrier barrier;
   private final RuleSchedule schedule;
   private final Map<String, Rule> waiting = new HashMap<>();
 
-  SlowStarters(RunContext run, Brake brake, RuleSchedule schedule) {
+  SlowStarters(RunContext run, HeightBarrier barrier, RuleSchedule schedule) {
     this.run = run;
-    this.brake = brake;
+    this.barrier = barrier;
     this.schedule = schedule;
     run.scenario().rules().stream()
         .filter(rule -> Attacks.needsTimeToBegin(rule.does()))
@@ -45,12 +45,12 @@ final class SlowStarters {
 
   private void hold(Rule rule) {
     ChainName chain = rule.window().counted();
-    brake.hold(reason(rule.id()), new Brake.AtHeight(chain, schedule.height(chain) - 1));
+    barrier.hold(reason(rule.id()), new HeightBarrier.AtHeight(chain, schedule.height(chain) - 1));
     run.loop().after(PATIENCE_MILLIS, () -> release(rule.id()));
   }
 
   private void release(String rule) {
-    brake.release(reason(rule));
+    barrier.release(reason(rule));
   }
 
   private static String reason(String rule) {

@@ -34,13 +34,13 @@ final class Supervisor implements AutoCloseable {
   private final EventLoop loop;
   private final Nodes nodes;
   private final FaultPlan plan;
-  private final Brake brake = new Brake();
+  private final HeightBarrier barrier = new HeightBarrier();
   private final Traffic traffic;
   private final Arrivals arrivals;
   private final FinishLine finishLine;
   private final Overload overload;
   private final Clients clients;
-  private final Crew crew;
+  private final OperatorDriver driver;
   private final Life life;
   private final Narrator narrator;
   private final Scene scene;
@@ -65,21 +65,21 @@ final class Supervisor implements AutoCloseable {
     this.loop = run.loop();
     this.nodes = new Nodes(run, launcher, services);
     this.plan = new FaultPlan(run.scenario(), loop, run.history(), nodes);
-    this.traffic = new Traffic(run, plan, brake, nodes);
-    this.arrivals = new Arrivals(run, nodes, brake, plan.schedule());
+    this.traffic = new Traffic(run, plan, barrier, nodes);
+    this.arrivals = new Arrivals(run, nodes, barrier, plan.schedule());
     this.overload = new Overload(run);
     this.clients = new Clients(run, nodes, options.facts(), options.workload());
-    this.crew = new Crew(run, nodes, services);
+    this.driver = new OperatorDriver(run, nodes, services);
     this.facts = options.facts();
     this.narrator = options.narrator();
-    this.scene = new Scene(run, crew);
-    this.life = new Life(run, crew, clients, narrator);
+    this.scene = new Scene(run, driver);
+    this.life = new Life(run, driver, clients, narrator);
 
     this.finishLine = new FinishLine(run, nodes);
     if (Simulation.isActive() && Pace.applies(run.scenario())) {
       run.subscribe(new Pace(run)::follow);
     }
-    run.subscribe(new SlowStarters(run, brake, plan.schedule())::follow);
+    run.subscribe(new SlowStarters(run, barrier, plan.schedule())::follow);
   }
 
   Link.Listener traffic() {
@@ -116,7 +116,7 @@ final class Supervisor implements AutoCloseable {
     loop.stopClock();
     if (narrator.keepsNetwork()) {
       close();
-      crew.services().leaveRunning();
+      driver.services().leaveRunning();
     } else {
       stopNodes();
       audit();
@@ -175,8 +175,8 @@ final class Supervisor implements AutoCloseable {
       if (run.scenario().isLife()) {
         EndCause cause = life.live(plan::calm) ? EndCause.FINISHED : EndCause.TIME_LIMIT;
         if (cause == EndCause.FINISHED && Simulation.isActive()) {
-          NodeAudit.ofAll(run, crew, facts);
-          Outsider.visitOne(run, crew, facts);
+          NodeAudit.ofAll(run, driver, facts);
+          Outsider.visitOne(run, driver, facts);
         }
         loop.execute(
             cause == EndCause.FINISHED
@@ -227,18 +227,18 @@ final class Supervisor implements AutoCloseable {
     boolean starting =
         nodes.all().stream().anyMatch(node -> node.isAwaited() && nodes.faultsOf(node).isEmpty());
     waitedMillis +=
-        starting || brake.isHolding() ? now - tickedMillis : overload.excuse(now - tickedMillis);
+        starting || barrier.isHolding() ? now - tickedMillis : overload.excuse(now - tickedMillis);
     tickedMillis = now;
     arrivals.update();
     if (starting
         || run.scenario().rules().stream()
             .anyMatch(rule -> rule.duration().isPresent() && plan.schedule().isOn(rule))) {
-      crew.excuse();
+      driver.excuse();
     }
     if (ticks++ % TICKS_PER_ARCHIVE_CHECK == 0) {
       nodes.all().stream()
           .filter(node -> node.isUp() && !node.home().node().byzantine())
-          .forEach(node -> crew.services().serveArchive(node.home()));
+          .forEach(node -> driver.services().serveArchive(node.home()));
     }
     isFinishing = isFinishing || (!run.scenario().isLife() && finishLine.isReached());
     if (isFinishing) {

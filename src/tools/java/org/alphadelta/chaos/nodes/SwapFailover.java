@@ -18,12 +18,13 @@ import org.alphadelta.runtime.UpgradeStep;
  * the activation height, and the next one while it switches to the new chains. The first returns
  * with an empty disk.
  */
-record SwapFailover(Crew crew, GovernanceOperations governance, Clients clients, String node) {
+record SwapFailover(
+    OperatorDriver driver, GovernanceOperations governance, Clients clients, String node) {
   /** Alpha slows down this many blocks early, so that the swap lasts for seconds. */
   private static final long SLOW_BLOCKS = 5;
 
   void run(Maintenance first) {
-    Stage stage = crew.stage();
+    Stage stage = driver.stage();
     if (stage.pair() != PairName.SOURCE
         || stage.proposed().stream()
             .noneMatch(
@@ -35,9 +36,9 @@ record SwapFailover(Crew crew, GovernanceOperations governance, Clients clients,
           "'fails-over' needs a cluster that moves in the first upgrade, which must not be a handover.");
     }
     NodeHome voter = first.node();
-    crew.seat(voter);
-    crew.kill(voter);
-    long height = crew.chains().height(ChainName.of(crew.stage().pair(), ChainKind.ALPHA));
+    driver.seat(voter);
+    driver.kill(voter);
+    long height = driver.chains().height(ChainName.of(driver.stage().pair(), ChainKind.ALPHA));
     record(
         "cluster.killed.voted",
         height < governance.activation(),
@@ -53,29 +54,29 @@ record SwapFailover(Crew crew, GovernanceOperations governance, Clients clients,
     clients.pauseAlpha(false);
     awaitSignatures("cluster.signs", holder());
 
-    crew.start(swapper);
+    driver.start(swapper);
     first.rebuild();
     awaitSignatures("cluster.signs.replaced", voter);
-    crew.seat(swapper);
+    driver.seat(swapper);
     awaitSignatures("cluster.signs.returned", swapper);
   }
 
   private NodeHome holder() {
-    crew.await(
-        "a machine of " + node + " to take the seat", () -> Cluster.holdsSeat(crew.holder(node)));
-    return crew.holder(node);
+    driver.await(
+        "a machine of " + node + " to take the seat", () -> Cluster.holdsSeat(driver.holder(node)));
+    return driver.holder(node);
   }
 
   private void killWhileSwapping(NodeHome machine) {
     List<UpgradeStep> seen = new ArrayList<>();
-    crew.await(
+    driver.await(
         "the swap on " + machine.name(),
         () ->
             Labeled.of(UpgradeStep.class, machine.member().upgradeStep())
                 .filter(UpgradeStep::isActivated)
                 .map(seen::add)
                 .isPresent());
-    crew.kill(machine);
+    driver.kill(machine);
     record(
         "cluster.killed.swapping",
         seen.getFirst() != UpgradeStep.COMPLETED,
@@ -88,12 +89,12 @@ record SwapFailover(Crew crew, GovernanceOperations governance, Clients clients,
     Map<ChainName, Long> before =
         Maps.toMap(
             List.of(ChainName.of(target, ChainKind.ALPHA), ChainName.of(target, ChainKind.DELTA)),
-            crew.chains()::height);
+            driver.chains()::height);
     before.forEach(
         (chain, height) ->
-            crew.await(
+            driver.await(
                 machine.name() + " to sign " + chain.words(),
-                () -> crew.chains().signed(chain, node) > height + 1));
+                () -> driver.chains().signed(chain, node) > height + 1));
     record(
         check,
         true,
@@ -101,6 +102,6 @@ record SwapFailover(Crew crew, GovernanceOperations governance, Clients clients,
   }
 
   private void record(String check, boolean ok, String detail) {
-    crew.record(new Event.Inspected(node, check, ok, detail));
+    driver.record(new Event.Inspected(node, check, ok, detail));
   }
 }

@@ -48,7 +48,7 @@ final class Trading implements AutoCloseable {
   }
 
   private final RunContext run;
-  private final Crew crew;
+  private final OperatorDriver driver;
   private final Keepers keepers;
   private final Cashier cashier;
   private final ModelExchange exchange;
@@ -57,12 +57,12 @@ final class Trading implements AutoCloseable {
   private final List<Job> jobs = new CopyOnWriteArrayList<>();
   private final Set<Trader> repeating = ConcurrentHashMap.newKeySet();
 
-  Trading(RunContext run, Crew crew) {
+  Trading(RunContext run, OperatorDriver driver) {
     this.run = run;
-    this.crew = crew;
-    this.keepers = new Keepers(run, crew);
-    this.cashier = new Cashier(run, crew, keepers);
-    this.exchange = new ModelExchange(crew, cashier, keepers);
+    this.driver = driver;
+    this.keepers = new Keepers(run, driver);
+    this.cashier = new Cashier(run, driver, keepers);
+    this.exchange = new ModelExchange(driver, cashier, keepers);
   }
 
   Cashier cashier() {
@@ -75,14 +75,14 @@ final class Trading implements AutoCloseable {
 
   void lag(String node) {
     if (lagging.add(node)) {
-      crew.awaitWorking(List.of(node));
-      crew.tell(run.homes().node(node), process -> process.cutOff(true));
+      driver.awaitWorking(List.of(node));
+      driver.tell(run.homes().node(node), process -> process.cutOff(true));
     }
   }
 
   private void reconnect(String node) {
     if (lagging.remove(node)) {
-      crew.tell(run.homes().node(node), process -> process.cutOff(false));
+      driver.tell(run.homes().node(node), process -> process.cutOff(false));
     }
   }
 
@@ -108,9 +108,9 @@ final class Trading implements AutoCloseable {
    */
   void pay(String node, int number) {
     paySteadily();
-    PairName pair = crew.place(node);
+    PairName pair = driver.place(node);
     boolean isPatient =
-        pair == crew.stage().pair()
+        pair == driver.stage().pair()
             && run.homes().roster().isHonest(node)
             && !run.homes().isPruned(node);
     // A lagging node may still run older chains.
@@ -122,9 +122,9 @@ final class Trading implements AutoCloseable {
       commands.put(
           start(() -> cashier.pay(bill, node, isPatient ? PATIENT : BRIEF, err), isOwed), err);
     }
-    if (crew.stage().stayers().contains(node)
+    if (driver.stage().stayers().contains(node)
         && run.homes().roster().isHonest(node)
-        && crew.canDecide(pair, "")) {
+        && driver.canDecide(pair, "")) {
       Stream.of(ChainKind.values()).forEach(kind -> cashier.payAfterSplit(node, kind));
     }
     await("a payment through " + node, commands.keySet());
@@ -138,7 +138,7 @@ final class Trading implements AutoCloseable {
                             || (lags(node)
                                 && one.getValue().toString().contains("sent transaction"))));
     Stream.of(ChainName.values())
-        .forEach(chain -> crew.awaitHeight(chain, cashier.paidUpTo(chain)));
+        .forEach(chain -> driver.awaitHeight(chain, cashier.paidUpTo(chain)));
   }
 
   private List<Bill> bills(int number) {
@@ -168,7 +168,7 @@ final class Trading implements AutoCloseable {
         Trader.STEADY,
         () ->
             keepers.current().stream()
-                .filter(crew::isMember)
+                .filter(driver::isMember)
                 .findFirst()
                 .ifPresent(
                     node ->
@@ -182,10 +182,10 @@ final class Trading implements AutoCloseable {
   /** Returns when the exchange has read its feed once, and has begun its withdrawals. */
   void exchange(String node, int number) {
     exchange.use(node);
-    crew.await("the exchange's feed", () -> exchange.open() || !lagging.isEmpty());
+    driver.await("the exchange's feed", () -> exchange.open() || !lagging.isEmpty());
     repeat(Trader.EXCHANGE, exchange::creditDeposits);
     String key = "withdrawal-" + number;
-    PairName pinned = keepers.pinned(crew.place(node));
+    PairName pinned = keepers.pinned(driver.place(node));
     BooleanSupplier isOwed = () -> !keepers.since(pinned).isEmpty();
     start(() -> exchange.withdraw(ChainKind.ALPHA, CREDITS, key + "a", this::pause), isOwed);
     start(() -> exchange.withdraw(ChainKind.DELTA, CREDITS, key + "b", this::pause), isOwed);
@@ -211,12 +211,12 @@ final class Trading implements AutoCloseable {
     await("the end of all payments", jobs);
     Waiting.until(GRACE, () -> jobs.stream().allMatch(Job::isOver));
     abandon();
-    crew.await("the exchange's reconciliation", exchange::reconcile);
+    driver.await("the exchange's reconciliation", exchange::reconcile);
     return true;
   }
 
   private void await(String what, Collection<Job> some) {
-    some.forEach(job -> crew.await(what, () -> job.isOver() || !job.isOwed().getAsBoolean()));
+    some.forEach(job -> driver.await(what, () -> job.isOver() || !job.isOwed().getAsBoolean()));
   }
 
   /** Interrupts the remaining commands, as a user would. Each may still pay, but only once. */

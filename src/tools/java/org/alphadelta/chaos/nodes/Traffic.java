@@ -34,7 +34,7 @@ final class Traffic implements Link.Listener {
 
   private final RunContext run;
   private final FaultPlan plan;
-  private final Brake brake;
+  private final HeightBarrier barrier;
   private final Nodes nodes;
 
   private final MessageKeys keys = new MessageKeys();
@@ -45,10 +45,10 @@ final class Traffic implements Link.Listener {
   private boolean over;
   private long count;
 
-  Traffic(RunContext run, FaultPlan plan, Brake brake, Nodes nodes) {
+  Traffic(RunContext run, FaultPlan plan, HeightBarrier barrier, Nodes nodes) {
     this.run = run;
     this.plan = plan;
-    this.brake = brake;
+    this.barrier = barrier;
     this.nodes = nodes;
     this.headStart = new HeadStart(run, plan.schedule());
     this.audit = new WireAudit(run, nodes);
@@ -164,7 +164,7 @@ final class Traffic implements Link.Listener {
             link.release(frame);
           }
         };
-    route.delaysMillis().forEach(delay -> after(delay, () -> brake.pass(message, delivery)));
+    route.delaysMillis().forEach(delay -> after(delay, () -> barrier.pass(message, delivery)));
   }
 
   /** Learns from a node's own proposals and votes where it is, sooner than its blocks can tell. */

@@ -80,7 +80,7 @@ final class Rounds {
     List<Rule> rules =
         RuleDraft.join(scenario.rules(), faults.stream().map(RuleDraft::build).toList());
     long last = scenario.end().height();
-    return Storms.calmed(
+    return FaultBursts.calmed(
         scenario.withRules(rules), new Scenario.Calm(last + 1, TIME_PER_HEIGHT.multipliedBy(last)));
   }
 }

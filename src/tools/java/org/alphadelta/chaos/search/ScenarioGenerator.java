@@ -26,7 +26,7 @@ import org.alphadelta.chaos.scenario.Trigger;
  * Turns a seed into an ordinary scenario that a correct node must survive.
  *
  * <p>Fewer than a third of the validators are faulty. Each scenario draws its own subset of the
- * kinds of fault, and has one or more storms of them. Then the calm period begins, in which each
+ * kinds of fault, and has one or more bursts of them. Then the calm period begins, in which each
  * height must be decided within 2f + 2 rounds although the Byzantine validators go on.
  */
 public final class ScenarioGenerator {
@@ -107,7 +107,7 @@ public final class ScenarioGenerator {
     }
     Scenario faulty = withFaultyValidators(quiet, dice);
     Scenario hurried = shape.minBlockInterval().isZero() ? faulty : hurrying(faulty);
-    return Storms.addTo(hurried, dice);
+    return FaultBursts.addTo(hurried, dice);
   }
 
   /**
@@ -119,7 +119,7 @@ public final class ScenarioGenerator {
         named("lone-polka")
             .map(kind -> withByzantine(quiet, kind, dice, rule -> rule))
             .orElse(quiet);
-    return Storms.aroundLocks(lying, dice);
+    return FaultBursts.aroundLocks(lying, dice);
   }
 
   private Optional<CatalogEntry> named(String behaviour) {
@@ -162,7 +162,7 @@ public final class ScenarioGenerator {
   private static Scenario solo(Scenario network, CatalogEntry kind, Dice dice) {
     Scenario healthy = network.withSeed(dice.seed());
     Scenario solo = withByzantine(healthy, kind, dice, rule -> rule);
-    return Storms.calmed(solo, new Scenario.Calm(1, Duration.ZERO));
+    return FaultBursts.calmed(solo, new Scenario.Calm(1, Duration.ZERO));
   }
 
   /**
@@ -200,19 +200,19 @@ public final class ScenarioGenerator {
         List.of(),
         List.of(),
         Optional.empty(),
-        new Scenario.End(shape.heights(), Storms.PATIENCE),
+        new Scenario.End(shape.heights(), FaultBursts.PATIENCE),
         Scenario.Expectations.NONE,
         Deployment.DEFAULT,
         List.of());
   }
 
   private Scenario attacked(Scenario frame, Dice dice) {
-    return Storms.addTo(withFaultyValidators(frame, dice), dice);
+    return FaultBursts.addTo(withFaultyValidators(frame, dice), dice);
   }
 
   private Scenario withFaultyValidators(Scenario frame, Dice dice) {
     Scenario scenario = frame;
-    if (dice.oneIn(Storms.isShort(frame) ? 12 : 5)) {
+    if (dice.oneIn(FaultBursts.isShort(frame) ? 12 : 5)) {
       scenario = withDamagedDisk(scenario, dice);
     }
     int most = Tolerance.of(frame.network().members().size());
@@ -285,7 +285,7 @@ public final class ScenarioGenerator {
     return scenario.validators().stream().filter(node -> !faulty.contains(node)).toList();
   }
 
-  /** Returns a scenario with storms. Groups of seeds take the {@link #STORMS} in turn. */
+  /** Returns a scenario with bursts. Groups of seeds take the {@link #STORMS} in turn. */
   public Scenario storms(long seed) {
     return scenario(seed, STORMS.get(Math.floorMod(seed / SIZES.size(), STORMS.size())));
   }

@@ -52,8 +52,8 @@ record Variations(ScenarioGenerator generator, Dice dice) {
   }
 
   private Scenario withFault(Scenario scenario, Window window) {
-    Storm.Kind kind = dice.among(Storm.kinds(1, dice));
-    return Storms.withFault(scenario, kind, window, Optional.empty(), dice);
+    FaultBurst.Kind kind = dice.among(FaultBurst.kinds(1, dice));
+    return FaultBursts.withFault(scenario, kind, window, Optional.empty(), dice);
   }
 
   /** Makes one more validator Byzantine, or gives a Byzantine node another behaviour. */
@@ -86,6 +86,6 @@ record Variations(ScenarioGenerator generator, Dice dice) {
   /** Begins the calm period right after the state, to test that the chain recovers from it. */
   private Scenario calmAt(Scenario scenario, ConsensusStates.Place place) {
     Duration time = Duration.ofMillis(place.millis()).plus(dice.millis(10, 1_500));
-    return Storms.calmed(scenario, new Scenario.Calm(scenario.end().height() + 1, time));
+    return FaultBursts.calmed(scenario, new Scenario.Calm(scenario.end().height() + 1, time));
   }
 }

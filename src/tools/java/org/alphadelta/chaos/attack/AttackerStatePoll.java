@@ -23,14 +23,17 @@ import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.store.disk.HomeLayout;
 
-/** Reads the {@link Standing} from the public port of the honest node inside, in the background. */
-final class StandingPoll implements Standing.Source {
+/**
+ * Reads the {@link AttackerState} from the public port of the honest node inside, in the
+ * background.
+ */
+final class AttackerStatePoll implements AttackerState.Source {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final AtomicBoolean reading = new AtomicBoolean();
   private final CountDownLatch first = new CountDownLatch(1);
   private volatile Optional<NodeHttpClient> client = Optional.empty();
-  private volatile Optional<Standing> latest = Optional.empty();
+  private volatile Optional<AttackerState> latest = Optional.empty();
 
   @Override
   public void refresh(Context context) {
@@ -42,7 +45,7 @@ final class StandingPoll implements Standing.Source {
   }
 
   @Override
-  public Optional<Standing> latest() {
+  public Optional<AttackerState> latest() {
     return latest;
   }
 
@@ -70,14 +73,14 @@ final class StandingPoll implements Standing.Source {
     }
   }
 
-  private static Standing read(NodeHttpClient node, PublicKey key) {
-    List<Standing.OpenProposal> open =
+  private static AttackerState read(NodeHttpClient node, PublicKey key) {
+    List<AttackerState.OpenProposal> open =
         node.get("/v1/proposals", GovernanceApi.ProposalsJson.class).proposals().stream()
             .filter(proposal -> proposal.status() == ProposalStatus.OPEN)
             .sorted(Comparator.comparingLong(proposal -> proposal.terms().activationHeight()))
             .map(
                 p ->
-                    new Standing.OpenProposal(
+                    new AttackerState.OpenProposal(
                         p.proposalId(),
                         p.proposer().key(),
                         p.votingEndsHeight(),
@@ -87,7 +90,7 @@ final class StandingPoll implements Standing.Source {
     String account =
         node.get("/network/program/credits.alpha/mapping/" + Mappings.ACCOUNT + "/" + key.hex())
             .toString();
-    return new Standing(
+    return new AttackerState(
         Json.readEntry(account, StateApi.AccountJson.class)
             .value()
             .map(StateApi.AccountJson::nextSequence)

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.alphadelta.core.chain.GenesisPairId;
 
 /** What a chain pair is to a node. A pair goes through these in order, and may skip any. */
-public enum Standing {
+public enum PairStatus {
   /** The node has not moved to these chains, and signs nothing there. */
   AWAITED,
   /** The node runs these chains. Their faults stop it, and their troubles are its conditions. */
@@ -16,12 +16,12 @@ public enum Standing {
   LEFT;
 
   /**
-   * Returns the standing of a pair.
+   * Returns the status of a pair.
    *
    * @param current the verified pair to which the node has moved last, which {@code chains/current}
    *     records; empty before its first genesis
    */
-  public static Standing of(GenesisPairId pair, Optional<GenesisPairId> current) {
+  public static PairStatus of(GenesisPairId pair, Optional<GenesisPairId> current) {
     if (current.equals(Optional.of(pair))) {
       return CURRENT;
     }

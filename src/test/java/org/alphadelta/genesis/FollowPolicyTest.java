@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * g1, and validator 4 did not. Validators 1, 2, 3 and the new 5 then approved the upgrade to
  * mainnet.
  */
-class StandingsTest {
+class FollowPolicyTest {
   private static final Committee NEXT = Actors.committee(List.of(1, 2, 3, 5), List.of());
   private static final GenesisPair SOURCE = TestGenesis.testnet(0, Actors.committee(4, 0));
   private static final TestGenesis.Upgrade FIRST =
@@ -63,7 +63,7 @@ class StandingsTest {
             Optional.empty(),
             false);
     assertThat(
-            standings(rule, key, Optional.empty())
+            followPolicy(rule, key, Optional.empty())
                 .joined(LINE, pair -> signedIn.equals(String.valueOf(pair.generation()))))
         .as(promise)
         .isEqualTo(LINE.first(joined));
@@ -74,7 +74,7 @@ class StandingsTest {
     for (boolean isReplaced : List.of(false, true)) {
       FollowRule rule =
           Records.with(following(4), "cluster", Optional.of(new Line(isReplaced, List.of())));
-      assertThat(standings(rule, 9, Optional.empty()).joined(LINE, any -> false))
+      assertThat(followPolicy(rule, 9, Optional.empty()).joined(LINE, any -> false))
           .isEqualTo(isReplaced ? LINE : LINE.first(0));
     }
   }
@@ -88,7 +88,7 @@ class StandingsTest {
             any -> true,
             Optional.of(new Line(false, List.of())),
             false);
-    Standings machine = standings(rule, 1, Optional.of(SOURCE.id()));
+    FollowPolicy machine = followPolicy(rule, 1, Optional.of(SOURCE.id()));
 
     assertThat(machine.joined(LINE, SOURCE.id()::equals)).isEqualTo(LINE.first(0));
     assertThat(machine.joined(LINE, FIRST.target().id()::equals)).isEqualTo(LINE.first(1));
@@ -111,8 +111,9 @@ class StandingsTest {
         false);
   }
 
-  private static Standings standings(FollowRule rule, int key, Optional<GenesisPairId> current) {
-    return new Standings(
+  private static FollowPolicy followPolicy(
+      FollowRule rule, int key, Optional<GenesisPairId> current) {
+    return new FollowPolicy(
         rule,
         key == 0 ? Optional.empty() : Optional.of(ValidatorKeys.of(Actors.pair(key))),
         LINE.pinned(),
@@ -121,11 +122,11 @@ class StandingsTest {
 
   @Test
   void pairsBeforeTheCurrentOneAreLeftAndAllOthersAwaited() {
-    Standings moved = standings(following(1), 1, Optional.of(FIRST.target().id()));
+    FollowPolicy moved = followPolicy(following(1), 1, Optional.of(FIRST.target().id()));
 
     assertThat(Stream.of(SOURCE, FIRST.target(), SECOND.target()).map(pair -> moved.of(pair.id())))
-        .containsExactly(Standing.LEFT, Standing.CURRENT, Standing.AWAITED);
-    assertThat(Standing.of(SOURCE.id(), Optional.empty())).isEqualTo(Standing.AWAITED);
+        .containsExactly(PairStatus.LEFT, PairStatus.CURRENT, PairStatus.AWAITED);
+    assertThat(PairStatus.of(SOURCE.id(), Optional.empty())).isEqualTo(PairStatus.AWAITED);
   }
 
   @Test
@@ -135,29 +136,31 @@ class StandingsTest {
     TestChains chains = Pairs.chains(source);
     FollowRule testnetOnly =
         new FollowRule(false, Optional.empty(), any -> false, Optional.empty(), false);
-    Standings sentry = standings(testnetOnly, 0, current);
+    FollowPolicy sentry = followPolicy(testnetOnly, 0, current);
     assertThat(sentry.stopsAtInvalidBlock(source.id(), chains.alpha)).isTrue();
 
     ProposalTerms terms = Pairs.terms(source, Pairs.successor(source, 3, 1000), 30);
     chains.upgrade(Records.with(terms, "readinessRequired", false), List.of(1, 2, 3));
 
     assertThat(sentry.stopsAtInvalidBlock(source.id(), chains.alpha)).isFalse();
-    assertThat(standings(following(4), 4, current).stopsAtInvalidBlock(source.id(), chains.alpha))
+    assertThat(
+            followPolicy(following(4), 4, current).stopsAtInvalidBlock(source.id(), chains.alpha))
         .isTrue();
     FollowRule archive =
         new FollowRule(false, Optional.empty(), any -> false, Optional.empty(), true);
     assertThat(sentry.endsAtSplit(source.id(), chains.alpha)).isFalse();
-    assertThat(standings(archive, 0, current).endsAtSplit(source.id(), chains.alpha)).isTrue();
+    assertThat(followPolicy(archive, 0, current).endsAtSplit(source.id(), chains.alpha)).isTrue();
   }
 
   @Test
   void aStandbyGoesByItsIdentityAndAReplacedValidatorByItsKey() {
-    assertThat(standings(following(4), 0, Optional.empty()).joined(LINE, pair -> false))
+    assertThat(followPolicy(following(4), 0, Optional.empty()).joined(LINE, pair -> false))
         .as("the standby of a stayer")
         .isEqualTo(LINE.first(0));
     for (int identity : List.of(1, 4)) {
       assertThat(
-              standings(following(identity), 9, Optional.empty()).joined(LINE, SOURCE.id()::equals))
+              followPolicy(following(identity), 9, Optional.empty())
+                  .joined(LINE, SOURCE.id()::equals))
           .as("replaced by a Yes voter or a stayer")
           .isEqualTo(LINE);
     }
@@ -165,10 +168,10 @@ class StandingsTest {
 
   @Test
   void aStayerGoesOnOnlyIfItHasMoved() {
-    assertThat(standings(following(4), 4, Optional.of(SOURCE.id())).joined(LINE, pair -> true))
+    assertThat(followPolicy(following(4), 4, Optional.of(SOURCE.id())).joined(LINE, pair -> true))
         .isEqualTo(LINE.first(0));
     assertThat(
-            standings(following(4), 4, Optional.of(FIRST.target().id()))
+            followPolicy(following(4), 4, Optional.of(FIRST.target().id()))
                 .joined(LINE, pair -> pair.network() == NetworkId.TESTNET))
         .isEqualTo(LINE);
   }
@@ -181,7 +184,7 @@ class StandingsTest {
         TestGenesis.upgrade(out.target(), NetworkId.TESTNET, 2, NEXT, List.of(1, 2, 3, 5));
     Succession line =
         new Succession(Pairs.pins(SOURCE), List.of(out.certificate(), later.certificate()));
-    Standings rule = standings(following(4), 4, Optional.empty());
+    FollowPolicy rule = followPolicy(following(4), 4, Optional.empty());
 
     assertThat(rule.joined(line, pair -> pair.generation() == 0))
         .as("before it")

@@ -20,7 +20,7 @@ import org.alphadelta.ledger.BlockBatch;
  * <p>A commit certificate leaves out the slowest members, although they vote. A node that votes
  * itself receives their votes. Any other node must wait for their turn to propose.
  */
-final class Attendance {
+final class LivenessTracker {
   /** The blocks that a member may miss. */
   private static final int MISSED_BLOCKS = 10;
 

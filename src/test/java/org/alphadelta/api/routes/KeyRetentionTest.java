@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A founder has rotated its key on Alpha. These are the reasons to keep the old key. */
-class KeyNeedsTest {
+class KeyRetentionTest {
   private static final GenesisPair PAIR = Pairs.testnet(4);
   private static final int OLD = 4;
   private static final int NEW = 5;
@@ -91,8 +91,9 @@ class KeyNeedsTest {
     LedgerView alpha = new ChainLedger.View(PAIR.alpha(), chains.alpha, new SimStore(), 0);
     LedgerView delta = new ChainLedger.View(PAIR.delta(), chains.delta, new SimStore(), 0);
     List<PublicKey> own = List.of(Actors.v(key), Actors.v(NEW));
-    KeyNeeds needs = new KeyNeeds(own, alpha, Optional.of(delta), List.of(alpha), genesis, false);
-    return needs.json().keys().getFirst().neededFor().stream()
+    KeyRetention retention =
+        new KeyRetention(own, alpha, Optional.of(delta), List.of(alpha), genesis, false);
+    return retention.json().keys().getFirst().neededFor().stream()
         .map(KeyNeedJson::code)
         .filter(code -> !code.equals("credits"))
         .toList();

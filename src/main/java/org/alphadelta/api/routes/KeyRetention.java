@@ -33,7 +33,7 @@ import org.alphadelta.node.PairSelector;
  * @param own the validator's keys, oldest first
  * @param followed all chains that this node follows, including the source chains of an upgrade
  */
-record KeyNeeds(
+record KeyRetention(
     List<PublicKey> own,
     LedgerView alpha,
     Optional<LedgerView> delta,
@@ -41,14 +41,14 @@ record KeyNeeds(
     Optional<ServedGenesis> genesis,
     boolean isBehind) {
 
-  static KeyNeeds read(NodeClient client, LedgerView alpha, List<PublicKey> own) {
+  static KeyRetention read(NodeClient client, LedgerView alpha, List<PublicKey> own) {
     NodeStatus status = client.status();
     List<LedgerView> followed =
         status.chains().stream()
             .filter(chain -> !chain.concluded() && chain.activity() != Activity.ARCHIVED)
             .flatMap(chain -> client.view(PairSelector.of(chain.pair()), chain.kind()).stream())
             .toList();
-    return new KeyNeeds(
+    return new KeyRetention(
         own,
         alpha,
         client.beside(alpha.chain(), ChainKind.DELTA),
@@ -73,7 +73,7 @@ record KeyNeeds(
     return Stream.of(
             followed.stream()
                 .filter(chain -> chain.nextCommittee().contains(key))
-                .map(KeyNeeds::member),
+                .map(KeyRetention::member),
             when(
                 !hasLeftDelta(key),
                 "delta",
@@ -89,7 +89,7 @@ record KeyNeeds(
                 "last-key",
                 "a validator's node needs one key to start; set adn.role = observer as the last step"),
             when(isBehind, "behind", "this node is behind; ask again when it has caught up"))
-        .flatMap(needs -> needs)
+        .flatMap(retention -> retention)
         .toList();
   }
 

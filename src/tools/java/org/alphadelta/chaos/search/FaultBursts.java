@@ -13,15 +13,18 @@ import org.alphadelta.chaos.scenario.ScenarioLimits;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Window;
 
-/** Lays out the storms of a generated scenario, and the calm period that follows them. */
-final class Storms {
-  /** Up to this many heights, a run has a single storm that lasts until the calm period. */
+/**
+ * Lays out the bursts of a generated scenario, and the calm period that follows them. Users know
+ * them as {@code --storms}.
+ */
+final class FaultBursts {
+  /** Up to this many heights, a run has a single burst that lasts until the calm period. */
   private static final int SHORT_RUN = 6;
 
-  /** Above this many heights, storms lie further apart, so that the rules still fit in a file. */
+  /** Above this many heights, bursts lie further apart, so that the rules still fit in a file. */
   private static final int LONG_RUN = 100;
 
-  /** A node with an old disk learns its signatures from peers, so no storm may be this near. */
+  /** A node with an old disk learns its signatures from peers, so no burst may be this near. */
   private static final int QUIET_HEIGHTS = 5;
 
   /** The virtual time that a run gets for its calm period, besides the time for each height. */
@@ -29,25 +32,26 @@ final class Storms {
 
   private static final Duration PATIENCE_PER_HEIGHT = Duration.ofSeconds(10);
 
-  private Storms() {}
+  private FaultBursts() {}
 
-  /** Adds random storms and a calm period. */
+  /** Adds random bursts and a calm period. */
   static Scenario addTo(Scenario scenario, Dice dice) {
-    return isShort(scenario) ? withOneStorm(scenario, dice) : withStorms(scenario, dice);
+    return isShort(scenario) ? withOneBurst(scenario, dice) : withBursts(scenario, dice);
   }
 
   static boolean isShort(Scenario scenario) {
     return scenario.end().height() <= SHORT_RUN;
   }
 
-  /** Adds short storms that strike a validator just as it locks, and a calm period. */
+  /** Adds short bursts that strike a validator just as it locks, and a calm period. */
   static Scenario aroundLocks(Scenario scenario, Dice dice) {
     Scenario stormy = scenario;
     long last = scenario.end().height();
     for (long height = 1;
         height <= last;
         height += dice.between(1, 3) * Math.ceilDiv(last, LONG_RUN)) {
-      Storm.Kind kind = dice.oneIn(2) ? Storm.Kind.CRASHES_AT_LOCKS : Storm.Kind.WRONG_CLOCKS;
+      FaultBurst.Kind kind =
+          dice.oneIn(2) ? FaultBurst.Kind.CRASHES_AT_LOCKS : FaultBurst.Kind.WRONG_CLOCKS;
       Window window = new Window(Optional.empty(), new Span(height, height), Span.ALL);
       stormy = withFault(stormy, kind, window, Optional.of(dice.millis(500, 2_000)), dice);
     }
@@ -55,36 +59,36 @@ final class Storms {
         stormy, new Scenario.Calm(last + 1, dice.millis(2_000, 8_000).multipliedBy(last)));
   }
 
-  private static Scenario withOneStorm(Scenario scenario, Dice dice) {
+  private static Scenario withOneBurst(Scenario scenario, Dice dice) {
     Scenario stormy = scenario;
-    for (Storm.Kind kind : Storm.kinds(dice.between(2, 4), dice)) {
+    for (FaultBurst.Kind kind : FaultBurst.kinds(dice.between(2, 4), dice)) {
       stormy = withFault(stormy, kind, Window.EVERYWHERE, Optional.empty(), dice);
     }
     return calmed(
         stormy, new Scenario.Calm(scenario.end().height() + 1, dice.millis(2_000, 40_000)));
   }
 
-  private static Scenario withStorms(Scenario scenario, Dice dice) {
-    List<Storm.Kind> kinds = Storm.kinds(dice.between(3, 8), dice);
+  private static Scenario withBursts(Scenario scenario, Dice dice) {
+    List<FaultBurst.Kind> kinds = FaultBurst.kinds(dice.between(3, 8), dice);
     Scenario stormy = scenario;
     Duration total = Duration.ZERO;
 
-    for (Window window : stormWindows(scenario, dice)) {
+    for (Window window : burstWindows(scenario, dice)) {
       Duration length = dice.millis(2_000, 10_000);
-      for (Storm.Kind kind : dice.some(dice.between(2, 4), kinds)) {
+      for (FaultBurst.Kind kind : dice.some(dice.between(2, 4), kinds)) {
         stormy = withFault(stormy, kind, window, Optional.of(length), dice);
       }
       total = total.plus(length);
     }
     long last = scenario.end().height();
     Duration paced = scenario.network().blockInterval().multipliedBy(last);
-    // A calm period that begins in the middle of a storm tests the recovery from that storm.
+    // A calm period that begins in the middle of a burst tests the recovery from that burst.
     Duration atLatest = paced.plusMillis(total.toMillis() / 100 * dice.between(60, 120));
     return calmed(stormy, new Scenario.Calm(last - 1, atLatest));
   }
 
-  /** Spreads storms over the heights. */
-  private static List<Window> stormWindows(Scenario scenario, Dice dice) {
+  /** Spreads bursts over the heights. */
+  private static List<Window> burstWindows(Scenario scenario, Dice dice) {
     List<Window> windows = new ArrayList<>();
     long first = dice.between(1, 3);
     while (first < scenario.end().height() - 1) {
@@ -98,13 +102,17 @@ final class Storms {
 
   /** Adds the rules of one kind of fault, unless a disk is damaged near that window. */
   static Scenario withFault(
-      Scenario scenario, Storm.Kind kind, Window window, Optional<Duration> length, Dice dice) {
+      Scenario scenario,
+      FaultBurst.Kind kind,
+      Window window,
+      Optional<Duration> length,
+      Dice dice) {
     List<String> honest = ScenarioGenerator.honest(scenario);
     if (honest.isEmpty() || scenario.faults().stream().anyMatch(rule -> needsQuiet(rule, window))) {
       return scenario;
     }
-    Storm storm = new Storm(scenario.network(), honest, window, length, dice);
-    List<Rule> rules = RuleDraft.join(scenario.rules(), storm.rules(kind));
+    FaultBurst burst = new FaultBurst(scenario.network(), honest, window, length, dice);
+    List<Rule> rules = RuleDraft.join(scenario.rules(), burst.rules(kind));
     return rules.size() > ScenarioLimits.RULES ? scenario : scenario.withRules(rules);
   }
 

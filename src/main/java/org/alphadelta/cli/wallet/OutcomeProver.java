@@ -20,8 +20,8 @@ import org.alphadelta.ledger.Transaction;
  * empty while the outcome is open, and throw an {@link OperatorError} if a proof is false or
  * missing.
  */
-record Fates(ProvenChains chains, Deadline deadline) {
-  Optional<Fate> of(Transaction sent) {
+record OutcomeProver(ProvenChains chains, Deadline deadline) {
+  Optional<TxOutcome> of(Transaction sent) {
     if (chains.runs(sent.chain()) || !chains.inherits(sent.chain())) {
       return onOwnChain(sent);
     }
@@ -29,65 +29,65 @@ record Fates(ProvenChains chains, Deadline deadline) {
     return deadline.attempt(() -> onOwnChain(sent)).or(() -> Optional.of(onHeir(sent)));
   }
 
-  private Optional<Fate> onOwnChain(Transaction sent) {
+  private Optional<TxOutcome> onOwnChain(Transaction sent) {
     Optional<Long> claimed =
         chains.reader(sent.chain()).status(sent.id()).flatMap(TransactionStatusJson::height);
     ProvenChain chain = chains.prove(sent.chain(), sent.sender());
     if (claimed.isPresent() && !chain.isAfterSplit(claimed.get()) && key(sent).isEmpty()) {
       return Optional.of(inBlock(chain, claimed.get(), sent.id()));
     }
-    Optional<Fate> used = ifUsed(chain, sent);
+    Optional<TxOutcome> used = ifUsed(chain, sent);
     if (used.isPresent()) {
       return used;
     }
     if (chain.split().isPresent()) {
       return Optional.of(
-          new Fate.Missed(
+          new TxOutcome.Missed(
               deadline.attempt(() -> claimed.map(height -> inBlock(chain, height, sent.id())))));
     }
     return sent.payload() instanceof TransferPublic transfer
             && transfer.isExpiredAt(chain.height() + 1)
-        ? Optional.of(new Fate.Expired())
+        ? Optional.of(new TxOutcome.Expired())
         : Optional.empty();
   }
 
   /** A number that the new chain has found unused was also unused at the split. */
-  private Fate onHeir(Transaction sent) {
+  private TxOutcome onHeir(Transaction sent) {
     return ifUsed(chains.prove(chains.running(sent.chain().kind()), sent.sender()), sent)
-        .orElse(new Fate.Missed(Optional.empty()));
+        .orElse(new TxOutcome.Missed(Optional.empty()));
   }
 
   /** Returns empty if the idempotency key and the sequence number are both unused. */
-  private Optional<Fate> ifUsed(ProvenChain chain, Transaction sent) {
+  private Optional<TxOutcome> ifUsed(ProvenChain chain, Transaction sent) {
     Optional<Receipt> receipt = key(sent).flatMap(nonce -> chain.receipt(sent.sender(), nonce));
     if (receipt.isPresent()) {
-      return Optional.of(new Fate.KeyUsed(chain, sent.sender(), receipt.get()));
+      return Optional.of(new TxOutcome.KeyUsed(chain, sent.sender(), receipt.get()));
     }
     if (chain.account().nextSequence() <= sent.sequence()) {
       return Optional.empty();
     }
     if (key(sent).isPresent()) {
-      return Optional.of(new Fate.Replaced(Optional.empty()));
+      return Optional.of(new TxOutcome.Replaced(Optional.empty()));
     }
     SequenceSearch.Place place =
         new SequenceSearch(chain.reader(), sent.sender(), sent.sequence())
             .find(chain.height(), deadline);
-    Fate.Included user = inBlock(chain, place.height(), place.transaction());
+    TxOutcome.Included user = inBlock(chain, place.height(), place.transaction());
     return Optional.of(
-        isSamePayment(user.transaction(), sent) ? user : new Fate.Replaced(Optional.of(user)));
+        isSamePayment(user.transaction(), sent) ? user : new TxOutcome.Replaced(Optional.of(user)));
   }
 
   /**
    * Proves that a block holds a transaction. The block may be after the split. The sender's
    * signature is verified too, so that not even old validator keys can invent a rival.
    */
-  static Fate.Included inBlock(ProvenChain chain, long height, Hash id) {
+  static TxOutcome.Included inBlock(ProvenChain chain, long height, Hash id) {
     Block block = chain.block(height).block();
     return block.transactions().stream()
         .filter(one -> one.id().equals(id) && one.transaction().chain().equals(chain.id()))
         .findFirst()
         .filter(one -> one.verify(Ed25519.verifier()))
-        .map(one -> new Fate.Included(chain, block, one.transaction()))
+        .map(one -> new TxOutcome.Included(chain, block, one.transaction()))
         .orElseThrow(
             () ->
                 chain

@@ -21,11 +21,11 @@ import org.alphadelta.ledger.ChainHead;
  * @param keys the keys of this node's validator, whether or not it may sign now
  * @param current the verified pair to which the node has moved last, if any
  */
-public record Standings(
+public record FollowPolicy(
     FollowRule rule, Optional<ValidatorKeys> keys, Pins pins, Optional<GenesisPairId> current) {
 
-  public Standing of(GenesisPairId pair) {
-    return Standing.of(pair, current);
+  public PairStatus of(GenesisPairId pair) {
+    return PairStatus.of(pair, current);
   }
 
   /**
@@ -35,7 +35,7 @@ public record Standings(
    * @param alpha the head of the pair's Alpha chain
    */
   public boolean endsAtSplit(GenesisPairId pair, ChainHead alpha) {
-    return of(pair) == Standing.LEFT
+    return of(pair) == PairStatus.LEFT
         || rule.isArchive()
         || pins.retires(pair)
         || keys.filter(own -> alpha.leftInUpgrade(own::holds)).isPresent()
@@ -50,7 +50,7 @@ public record Standings(
    * operator has already given those chains up.
    */
   public boolean leavesWhenBarred(UpgradeCertificate upgrade) {
-    return of(UpgradeCertificates.source(upgrade)) != Standing.LEFT
+    return of(UpgradeCertificates.source(upgrade)) != PairStatus.LEFT
         && rule.follows()
         && holdsKeyIn(upgrade.committee());
   }
@@ -60,7 +60,7 @@ public record Standings(
    * chosen to follow an upgrade. A cluster's restored journal may have lost that choice.
    */
   public boolean hasChosen(UpgradeCertificate upgrade, long terminalMark) {
-    return of(UpgradeCertificates.source(upgrade)) != Standing.LEFT
+    return of(UpgradeCertificates.source(upgrade)) != PairStatus.LEFT
         && holdsKeyIn(upgrade.stayers())
         && terminalMark == upgrade.activation().height();
   }
@@ -71,7 +71,7 @@ public record Standings(
    * sentries on which a handover depends.
    */
   public boolean stopsAtInvalidBlock(GenesisPairId pair, ChainHead head) {
-    return of(pair) != Standing.LEFT && (head.split().isEmpty() || stays(pair, head.committee()));
+    return of(pair) != PairStatus.LEFT && (head.split().isEmpty() || stays(pair, head.committee()));
   }
 
   /**
@@ -116,7 +116,7 @@ public record Standings(
   /** A recovery can give a stayer a signing state for chains to which it has never moved. */
   private boolean hasSwapped(UpgradeCertificate upgrade, Predicate<GenesisPairId> works) {
     return works.test(UpgradeCertificates.successor(upgrade.terms()))
-        && (!stays(upgrade) || of(UpgradeCertificates.source(upgrade)) == Standing.LEFT);
+        && (!stays(upgrade) || of(UpgradeCertificates.source(upgrade)) == PairStatus.LEFT);
   }
 
   private boolean follows(ProposalTerms upgrade) {
@@ -135,7 +135,7 @@ public record Standings(
   private boolean stays(GenesisPairId source, Committee stayers) {
     boolean mayLackKey = rule.cluster().filter(line -> !line.isReplaced()).isPresent();
     boolean areKeysUnknown =
-        keys.map(own -> (own.mayBeIncomplete() || mayLackKey) && of(source) != Standing.LEFT)
+        keys.map(own -> (own.mayBeIncomplete() || mayLackKey) && of(source) != PairStatus.LEFT)
             .orElse(true);
     return holdsKeyIn(stayers) || (areKeysUnknown && rule.isIn(stayers));
   }

@@ -22,7 +22,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Committee;
 
 /** Chooses the block bodies that a height keeps (consensus rule 33). */
-final class BlockRoom {
+final class BodyRetention {
   /** No valid block has more bytes. The blocks without reserved room share this many. */
   static final int BLOCK_BYTES = ConsensusMessage.MAX_BODY_BYTES;
 
@@ -32,7 +32,7 @@ final class BlockRoom {
   /** Limits the small blocks that pile up while none may be dropped. */
   private static final int MAX_BLOCKS = 2 * Committee.MAX_MEMBERS;
 
-  private BlockRoom() {}
+  private BodyRetention() {}
 
   /**
    * Returns the blocks that have reserved room, at most four. Only they are requested and

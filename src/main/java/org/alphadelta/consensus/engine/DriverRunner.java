@@ -31,7 +31,7 @@ import org.alphadelta.core.Hash;
  * entries, signatures and effects. It makes each message durable before it emits the effect that
  * sends the message (consensus rule 19).
  */
-final class EffectWriter {
+final class DriverRunner {
   /** A checkpoint is due when the log has grown by this many bytes. */
   static final int CHECKPOINT_BYTES = 8 * 1024 * 1024;
 
@@ -57,7 +57,7 @@ final class EffectWriter {
    */
   private boolean leaving;
 
-  EffectWriter(
+  DriverRunner(
       EngineConfig config,
       Engine.Storage storage,
       Optional<SigningOwner> signer,
@@ -378,7 +378,7 @@ final class EffectWriter {
   /** Keeps an open height within its bounds, between two inputs (consensus rules 33 to 35). */
   void prune(HeightState height) throws IOException {
     if (height.bodies.size() > 1) {
-      for (Hash value : BlockRoom.toDrop(height)) {
+      for (Hash value : BodyRetention.toDrop(height)) {
         drop(height, value);
       }
     }

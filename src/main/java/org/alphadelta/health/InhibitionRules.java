@@ -35,10 +35,10 @@ import org.alphadelta.core.condition.ConditionCode;
  * with its cause, if it is a stall or more urgent than the cause, so that alerts and the journal
  * lose neither.
  */
-final class Consequences {
+final class InhibitionRules {
   /** Says whether one instance of a cause explains one instance of an effect. */
   interface Link {
-    boolean explains(Facts facts, Condition cause, Condition effect);
+    boolean explains(HealthSnapshot facts, Condition cause, Condition effect);
   }
 
   private record Rule(ConditionCode cause, Link link, Set<ConditionCode> effects) {}
@@ -102,7 +102,7 @@ final class Consequences {
               UPGRADE_STALLED),
           sameValidators(MARGIN_LOST, LINKS_MISSING));
 
-  private Consequences() {}
+  private InhibitionRules() {}
 
   private static Rule rule(ConditionCode cause, ConditionCode... effects) {
     return rule(cause, (facts, any, effect) -> true, effects);
@@ -128,7 +128,8 @@ final class Consequences {
    * Only a cause that has {@code started} counts. One that comes and goes would hide its effects
    * and never show itself.
    */
-  static List<Condition> fold(Facts facts, List<Condition> found, Predicate<Condition> started) {
+  static List<Condition> fold(
+      HealthSnapshot facts, List<Condition> found, Predicate<Condition> started) {
     List<Condition> all = found;
     for (Rule rule : RULES) {
       List<Condition> causes =
@@ -156,13 +157,13 @@ final class Consequences {
   }
 
   /** The peers of such a node have moved on, so their absence is no fault. */
-  private static boolean isOnLeftChains(Facts facts) {
+  private static boolean isOnLeftChains(HealthSnapshot facts) {
     return facts.chains().stream()
-        .flatMap(chain -> chain.signing().flatMap(Facts.Signing::bar).stream())
+        .flatMap(chain -> chain.signing().flatMap(HealthSnapshot.Signing::bar).stream())
         .anyMatch(Bar.RECOVERED_LATER::equals);
   }
 
-  private static boolean maySign(Facts.Chain chain) {
+  private static boolean maySign(HealthSnapshot.Chain chain) {
     return chain
         .signing()
         .filter(own -> own.missingKey().isEmpty() && own.withheldHeight() <= chain.height())
@@ -170,7 +171,7 @@ final class Consequences {
   }
 
   /** If too many other validators are absent as well, they are a problem of their own. */
-  private static boolean endsWithOwnVote(Facts facts, Condition effect) {
+  private static boolean endsWithOwnVote(HealthSnapshot facts, Condition effect) {
     long others =
         effect.validators().stream().filter(key -> !facts.self().equals(Optional.of(key))).count();
     long spare = effect.number("committee").orElse(0L) - effect.number("needed").orElse(0L);

@@ -5,12 +5,12 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Allows each key a burst of events, and then one event in each interval. Not thread-safe. */
-public final class Pace<K> {
+public final class RateLimiter<K> {
   private final long intervalMillis;
   private final int burst;
   private final Map<K, Long> paidUntilMillis = new HashMap<>();
 
-  public Pace(Duration interval, int burst) {
+  public RateLimiter(Duration interval, int burst) {
     this.intervalMillis = interval.toMillis();
     this.burst = burst;
   }

@@ -17,9 +17,9 @@ import org.alphadelta.consensus.message.SigningStep;
  * such as a JVM start. A slow machine then cannot make the chain outrun the scenario.
  *
  * <p>Only the messages that could decide a later block are delayed. Nodes still propose and
- * prevote, so the chain continues in the same round once the brake is released.
+ * prevote, so the chain continues in the same round once the barrier is released.
  */
-final class Brake {
+final class HeightBarrier {
   /** Selects messages to delay. */
   sealed interface Hold {
     boolean stops(Transmission message);

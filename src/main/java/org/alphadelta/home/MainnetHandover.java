@@ -65,7 +65,7 @@ import org.alphadelta.store.signing.AttestationSlot;
  *
  * <p>The caller must hold the home's lock and must have checked its files.
  */
-public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
+public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   private static final int CONFIGURATION_LIMIT = 1 << 20;
 
   /**

@@ -10,20 +10,20 @@ import org.alphadelta.governance.Actors;
 import org.alphadelta.runtime.Hang;
 import org.junit.jupiter.api.Test;
 
-class ConsequencesTest {
-  private static List<String> shown(Facts facts) {
+class InhibitionRulesTest {
+  private static List<String> shown(HealthSnapshot facts) {
     return ConditionRules.evaluate(facts, (code, subject) -> true).stream()
         .map(one -> one.code() + one.cause().map(cause -> " from " + cause).orElse(""))
         .toList();
   }
 
-  private static Facts signerAway(Facts facts) {
+  private static HealthSnapshot signerAway(HealthSnapshot facts) {
     return with(facts, "machine", SampleFacts.causing(ConditionCode.SIGNER_AWAY).machine());
   }
 
   @Test
   void barredChainsExplainTheirStallOnlyIfTheNetworkHasLeftThem() {
-    Facts stalled = SampleFacts.causing(ConditionCode.CHAIN_STALLED);
+    HealthSnapshot stalled = SampleFacts.causing(ConditionCode.CHAIN_STALLED);
     assertThat(shown(SampleFacts.barred(stalled, Bar.RECOVERED_LATER)))
         .containsExactlyInAnyOrder("chain-barred", "chain-stalled from chain-barred");
     assertThat(shown(SampleFacts.barred(stalled, Bar.STOPPED)))
@@ -32,7 +32,7 @@ class ConsequencesTest {
 
   @Test
   void aHungNodeBlamesNobodyElse() {
-    Facts stalled = SampleFacts.causing(ConditionCode.CHAIN_STALLED);
+    HealthSnapshot stalled = SampleFacts.causing(ConditionCode.CHAIN_STALLED);
     assertThat(shown(SampleFacts.hung(stalled, Hang.Level.STUCK)))
         .containsExactly("node-stuck", "chain-stalled from node-stuck");
     assertThat(shown(SampleFacts.hung(SampleFacts.notSigning(4, Actors.v(4)), Hang.Level.STUCK)))
@@ -77,7 +77,7 @@ class ConsequencesTest {
 
   @Test
   void aWarningHidesNoCriticalEffect() {
-    Facts.Peers one = SampleFacts.causing(ConditionCode.NO_COMMITTEE_PEERS).peers();
+    HealthSnapshot.Peers one = SampleFacts.causing(ConditionCode.NO_COMMITTEE_PEERS).peers();
     assertThat(shown(with(SampleFacts.causing(ConditionCode.NOT_SIGNING), "peers", one)))
         .containsExactly("not-signing from no-committee-peers", "no-committee-peers");
     assertThat(

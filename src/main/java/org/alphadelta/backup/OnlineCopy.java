@@ -33,7 +33,7 @@ import org.alphadelta.store.signing.FileSignState;
  * Alpha's blocks last. Every reference then finds its target. The few rules that lead the other way
  * can still be broken, so the caller must check the copy and call {@link #update} again.
  */
-record HomeCut(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, FileReuse reuse) {
+record OnlineCopy(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, FileReuse reuse) {
   /** Large folders whose files rarely change. */
   private static final List<String> UNCHANGING = List.of("params", "state", "archive");
 

@@ -31,7 +31,7 @@ import org.alphadelta.runtime.Hang;
  * @param offenders the validators against which evidence was found recently
  * @param seat present on a machine of a clustered validator
  */
-public record Facts(
+public record HealthSnapshot(
     long nowMillis,
     NetworkId network,
     Optional<PublicKey> self,

@@ -3,4 +3,4 @@ package org.alphadelta.inspect.verify;
 import org.alphadelta.journal.EventId;
 
 /** An event and its position in the journal. */
-record Told<E>(EventId at, E event) {}
+record RecordedEvent<E>(EventId at, E event) {}

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.TimeDebt;
+import org.alphadelta.core.TokenBucket;
 import org.alphadelta.p2p.budget.PeerMemory;
 import org.alphadelta.wire.TunnelMessage;
 import org.alphadelta.wire.TunnelMessage.Cause;
@@ -21,7 +21,7 @@ import org.alphadelta.wire.TunnelMessage.TunnelOpen;
  * The tunnels on one connection. They send round-robin, and only as fast as the socket takes their
  * data. A busy tunnel therefore cannot starve another, or overflow the connection's send queue.
  */
-final class Carrier {
+final class TunnelMultiplexer {
 
   /** The weight of tunnel data that may wait in the connection's send queue. */
   static final int MAX_UNWRITTEN_BYTES = 32 * 1024;
@@ -33,7 +33,7 @@ final class Carrier {
   private long lastId;
   private int unwritten;
 
-  Carrier(Tunnels tunnels, Neighbor neighbor) {
+  TunnelMultiplexer(Tunnels tunnels, Neighbor neighbor) {
     this.tunnels = tunnels;
     this.neighbor = neighbor;
     this.lastId = neighbor.inbound() ? 0 : -1;
@@ -95,12 +95,12 @@ final class Carrier {
   }
 
   /** The half of a tunnel that faces the neighbor. */
-  final class Leg extends Half {
+  final class Leg extends TunnelHalf {
     private final long id;
     final PeerMemory.Holder memory;
 
     /** The CPU time that this tunnel has taken beyond its part, while its neighbor was in debt. */
-    final TimeDebt excess = tunnels.newDebt(0);
+    final TokenBucket excess = tunnels.newBucket(0);
 
     private int inFlight;
     private int uncredited;

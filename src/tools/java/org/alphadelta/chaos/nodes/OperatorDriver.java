@@ -39,11 +39,11 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.Transaction;
 
 /**
- * The hands and eyes of a life's operators: they start and stop machines, type commands until a
- * node takes them, and wait for the result. All methods block, and throw {@link MissionFailed} when
- * the patience is used up.
+ * Acts for a life's operators: it starts and stops machines, types commands until a node takes
+ * them, and waits for the result. All methods block, and throw {@link MissionFailed} when the
+ * patience is used up.
  */
-final class Crew {
+final class OperatorDriver {
 
   /** How long a wait may last after the last start of a node and the last timed fault. */
   private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -78,7 +78,7 @@ final class Crew {
   private long stallMillis = Long.MAX_VALUE;
   private Optional<String> awaited = Optional.empty();
 
-  Crew(RunContext run, Nodes nodes, Services services) {
+  OperatorDriver(RunContext run, Nodes nodes, Services services) {
     this.run = run;
     this.nodes = nodes;
     this.services = services;
@@ -584,7 +584,7 @@ final class Crew {
     return stage().running().stream()
         .filter(node -> run.homes().roster().isHonest(node) && canDecide(place(node), ""))
         .flatMap(node -> machines(node).stream())
-        .flatMap(Crew::conditions)
+        .flatMap(OperatorDriver::conditions)
         .anyMatch(code -> NoFalseAlarm.mustClear(code, run.scenario()));
   }
 

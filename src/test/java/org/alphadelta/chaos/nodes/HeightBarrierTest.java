@@ -21,8 +21,8 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.wire.PeerMessage;
 import org.junit.jupiter.api.Test;
 
-class BrakeTest {
-  private final Brake brake = new Brake();
+class HeightBarrierTest {
+  private final HeightBarrier barrier = new HeightBarrier();
   private final List<String> delivered = new ArrayList<>();
 
   private void send(String to, VoteType type, long height, int round) {
@@ -33,37 +33,37 @@ class BrakeTest {
     PeerMessage frame =
         new PeerMessage.ConsensusFrame(ChainKind.ALPHA, new ConsensusMessage.VoteMessage(signed));
     String name = type == VoteType.PREVOTE ? "prevote" : "precommit";
-    brake.pass(
+    barrier.pass(
         new Transmission("v1", to, PairName.SOURCE, frame),
         () -> delivered.add(to + " " + name + " " + height + "/" + round));
   }
 
-  private static Brake.Hold beforePrecommit(Position signed) {
-    return new Brake.BeforeVote("v2", ChainName.ALPHA, SigningStep.PRECOMMIT, signed);
+  private static HeightBarrier.Hold beforePrecommit(Position signed) {
+    return new HeightBarrier.BeforeVote("v2", ChainName.ALPHA, SigningStep.PRECOMMIT, signed);
   }
 
   @Test
   void holdsOnlyThePrecommitsOfLaterHeightsUntilEveryReasonHasEnded() {
-    brake.hold("one", new Brake.AtHeight(ChainName.ALPHA, 5));
-    brake.hold("two", new Brake.AtHeight(ChainName.ALPHA, 5));
-    brake.hold("another chain", new Brake.AtHeight(ChainName.DELTA, 0));
+    barrier.hold("one", new HeightBarrier.AtHeight(ChainName.ALPHA, 5));
+    barrier.hold("two", new HeightBarrier.AtHeight(ChainName.ALPHA, 5));
+    barrier.hold("another chain", new HeightBarrier.AtHeight(ChainName.DELTA, 0));
     send("v2", VoteType.PRECOMMIT, 6, 0);
     send("v2", VoteType.PREVOTE, 6, 0);
     send("v2", VoteType.PRECOMMIT, 5, 0);
-    brake.release("one");
+    barrier.release("one");
 
     assertThat(delivered).containsExactly("v2 prevote 6/0", "v2 precommit 5/0");
-    assertThat(brake.isHolding()).isTrue();
+    assertThat(barrier.isHolding()).isTrue();
 
-    brake.release("two");
+    barrier.release("two");
 
     assertThat(delivered).endsWith("v2 precommit 6/0");
-    assertThat(brake.isHolding()).isFalse();
+    assertThat(barrier.isHolding()).isFalse();
   }
 
   @Test
   void givesANodeThePrecommitsOfARoundOnlyAfterItsOwn() {
-    brake.hold("kill", beforePrecommit(new Position(6, 0, SigningStep.NONE)));
+    barrier.hold("kill", beforePrecommit(new Position(6, 0, SigningStep.NONE)));
     send("v2", VoteType.PRECOMMIT, 5, 3);
     send("v2", VoteType.PREVOTE, 6, 0);
     send("v3", VoteType.PRECOMMIT, 6, 0);
@@ -72,7 +72,7 @@ class BrakeTest {
 
     assertThat(delivered).containsExactly("v2 precommit 5/3", "v2 prevote 6/0", "v3 precommit 6/0");
 
-    brake.hold("kill", beforePrecommit(new Position(6, 0, SigningStep.PRECOMMIT)));
+    barrier.hold("kill", beforePrecommit(new Position(6, 0, SigningStep.PRECOMMIT)));
 
     assertThat(delivered).hasSize(4).endsWith("v2 precommit 6/0");
   }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
-class HomeCutTest {
+class OnlineCopyTest {
   @TempDir private Path directory;
 
   @Test
@@ -35,7 +35,8 @@ class HomeCutTest {
             false,
             false,
             Optional.empty());
-    new HomeCut(home, copy, origin, new FileReuse(copy, Optional.empty())).copyBlocks(home, copy);
+    new OnlineCopy(home, copy, origin, new FileReuse(copy, Optional.empty()))
+        .copyBlocks(home, copy);
 
     assertThat(copy.blocks("pair", ChainKind.ALPHA)).isNotEmptyDirectory();
     assertThat(copy.blocks("pair", ChainKind.DELTA)).doesNotExist();

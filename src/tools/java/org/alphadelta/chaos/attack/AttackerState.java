@@ -12,7 +12,7 @@ import org.alphadelta.governance.Ballot;
  *
  * @param open the open proposals, the one with the lowest activation height first
  */
-record Standing(long nextSequence, List<OpenProposal> open) {
+record AttackerState(long nextSequence, List<OpenProposal> open) {
   /**
    * An open upgrade proposal.
    *
@@ -26,14 +26,14 @@ record Standing(long nextSequence, List<OpenProposal> open) {
     }
   }
 
-  /** Keeps a standing up to date. Neither method blocks. */
+  /** Keeps the state up to date. Neither method blocks. */
   interface Source {
     void refresh(Context context);
 
-    Optional<Standing> latest();
+    Optional<AttackerState> latest();
   }
 
-  Standing {
+  AttackerState {
     open = List.copyOf(open);
   }
 }

@@ -12,16 +12,16 @@ import org.alphadelta.wire.TunnelMessage.TunnelData;
  * connection. It queues the data that comes from there, until the other half takes it. The lock of
  * {@link Tunnels} guards all halves.
  */
-abstract sealed class Half permits Carrier.Leg, TunnelChannel {
+abstract sealed class TunnelHalf permits TunnelMultiplexer.Leg, TunnelChannel {
 
   private final Deque<Bytes> queue = new ArrayDeque<>();
   private int queuedWeight;
-  private Half other = this;
+  private TunnelHalf other = this;
   private Runnable onEnd = () -> {};
   private boolean ended;
 
   /** Makes a tunnel of two halves. {@code onEnd} runs once when it ends. */
-  static void join(Half one, Half two, Runnable onEnd) {
+  static void join(TunnelHalf one, TunnelHalf two, Runnable onEnd) {
     one.other = two;
     two.other = one;
     one.onEnd = onEnd;
@@ -60,7 +60,7 @@ abstract sealed class Half permits Carrier.Leg, TunnelChannel {
     return content;
   }
 
-  final Half other() {
+  final TunnelHalf other() {
     return other;
   }
 

@@ -20,12 +20,12 @@ import org.alphadelta.core.Labeled;
 
 /**
  * A period with faults. It turns each {@link Kind} of trouble into rules with random settings. No
- * storm can outlast the start of the calm period.
+ * burst can outlast the start of the calm period.
  *
  * @param honest the validators whose machines may fail
  * @param length how long the network faults last at most, or empty for the whole window
  */
-record Storm(
+record FaultBurst(
     Scenario.Network network,
     List<String> honest,
     Window window,

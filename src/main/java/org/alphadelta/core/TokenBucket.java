@@ -1,14 +1,14 @@
 package org.alphadelta.core;
 
 /**
- * A rate limiter for work whose cost is known only afterwards, like a token bucket that may be
- * overdrawn. After each piece of work, the caller adds its cost, expressed as time, to a debt. The
- * debt shrinks as time passes, and the caller starts no further work until it is paid off. Idle
- * time is saved as credit, up to a burst limit.
+ * A token bucket that may be overdrawn, for work whose cost is known only afterwards. After each
+ * piece of work, the caller adds its cost, expressed as time, to a debt. The debt shrinks as time
+ * passes, and the caller starts no further work until it is paid off. Idle time is saved as credit,
+ * up to a burst limit.
  *
  * <p>All times are nanoseconds of a {@link MonotonicClock}. This class is not thread-safe.
  */
-public final class TimeDebt {
+public final class TokenBucket {
   private final long burstNanos;
   private long paidOffAtNanos;
 
@@ -16,7 +16,7 @@ public final class TimeDebt {
    * Creates a rate limiter that at first allows work costing up to {@code burstNanos} to run
    * without waiting.
    */
-  public TimeDebt(long burstNanos, long nowNanos) {
+  public TokenBucket(long burstNanos, long nowNanos) {
     this.burstNanos = burstNanos;
     this.paidOffAtNanos = nowNanos - burstNanos;
   }
