@@ -1,6 +1,14 @@
 /**
  * Backups of a home, and moves of a validator. Read {@link org.alphadelta.backup.Backup} and {@link
  * org.alphadelta.backup.Restore} first.
+ *
+ * <h2>Backups</h2>
+ *
+ * <p>{@code backup/Backup} runs outside the node. It copies a home without its keys, and checks the
+ * copy as a start would. Unchanged tables are hard links to the previous backup ({@code
+ * backup/FileReuse}). A backup cannot know what its key signed later, so a restored home must be
+ * recovered. A move needs no recovery, because it retires the old home first. A node with a remote
+ * signer needs neither.
  */
 @NullMarked
 package org.alphadelta.backup;

@@ -6,6 +6,35 @@
  * <p>This package must not depend on running chains or on governance proposals. Start reading at
  * {@link org.alphadelta.bootstrap.GenesisFetcher}, then {@link
  * org.alphadelta.bootstrap.GenesisBootstrap}.
+ *
+ * <h2>A joining node</h2>
+ *
+ * <p>A new node starts with one peer address and a <em>pin file</em>, which lists the governors
+ * that the node's operator trusts. Governors are the validators that sign a network's genesis.
+ *
+ * <ol>
+ *   <li>{@code GenesisFetcher} asks its peers for <em>attestations</em>. These are the governors'
+ *       signatures over the genesis hashes.
+ *   <li>{@code genesis/AttestationTally} counts only the governors in the pin file. At least 67 %
+ *       of them must attest the same genesis.
+ *   <li>{@code bootstrap/AttestedFiles} takes the two genesis headers with those hashes, and the
+ *       two parameter files that they name, from any peer.
+ *   <li>The network may have been upgraded since that genesis. {@code genesis/Trust} then verifies
+ *       the certificate of each upgrade in turn, until it reaches the newest chains.
+ *   <li>Before it accepts the genesis, the node polls all its peers for validator changes ({@code
+ *       bootstrap/HistorySearch}). If the pin file names a recent block ({@code ledger/BlockPin}),
+ *       the node accepts no history without that block.
+ *   <li>The keys that signed older blocks may have left. Such a block, or a snapshot of it, counts
+ *       only if a peer proves that it precedes a known block ({@code ledger/sync/AncestorSearch}).
+ *       That proof is short, because each header has the root of a Merkle tree of all earlier
+ *       blocks ({@code core/chain/BlockTree}).
+ * </ol>
+ *
+ * <p>{@code bootstrap/GenesisBootstrap} lists these phases and their transitions. A new node then
+ * starts from a snapshot if that saves time ({@code bootstrap/SnapshotSearch}).
+ *
+ * <p>Each machine of a cluster joins by itself. During a holder's term, {@code
+ * bootstrap/HolderGenesis} accepts that machine's genesis for the validator.
  */
 @NullMarked
 package org.alphadelta.bootstrap;

@@ -5,6 +5,57 @@
  * <p>This package must not depend on sockets, on how the node obtained its genesis, or on the
  * governance actors. Start reading at {@link org.alphadelta.chain.ChainPair}, then {@link
  * org.alphadelta.chain.Consensus} and {@link org.alphadelta.chain.ChainLedger}.
+ *
+ * <h2>A transfer, from the command to the disk</h2>
+ *
+ * <ol>
+ *   <li><b>Command.</b> {@code adn tx transfer} ({@code cli/wallet/Payment}) drafts a transfer with
+ *       a nonce and the sender's next sequence number. It later reports success, or drafts another,
+ *       only when {@code cli/wallet/OutcomeProver} has proven the outcome ({@code
+ *       docs/adr/0142-a-payment-ends-with-proof.md}).
+ *   <li><b>Signature.</b> With {@code --key}, the command signs and posts to any node's public
+ *       port. With {@code --home}, it posts to the admin port, which listens on loopback and needs
+ *       a token, and {@code Mempool} signs with the validator's key.
+ *   <li><b>Pool.</b> {@code ledger/pool/TransactionPool} checks the transfer as if the transactions
+ *       already in the pool had been executed.
+ *   <li><b>Gossip.</b> {@code TransactionRelay} sends the transfer to the other validators. There,
+ *       {@code wire/FrameReader} checks its length, {@code wire/Envelope} decodes it, and {@code
+ *       runtime/SignatureChecks} verifies its signature. The relay sends the transfer again until
+ *       it is in a block or expires ({@code ledger/pool/TransactionTracker}).
+ *   <li><b>Proposal.</b> The proposer's {@code Consensus} takes transactions from the mempool,
+ *       where {@code ledger/pool/Candidates} bounds the wait of each. {@code ledger/BlockBuilder}
+ *       builds a block from them. Where it pays, peers get short ids and rebuild the block from
+ *       their own mempools.
+ *   <li><b>Validation.</b> Every validator executes the block before it prevotes ({@code
+ *       ledger/BlockRules}, {@code ledger/Execution}). The resulting state root must equal the root
+ *       in the header. An idempotent transfer leaves a {@code ledger/Receipt} in the accounts tree,
+ *       which makes every repeat invalid.
+ *   <li><b>Consensus.</b> {@code consensus/round/RoundState} is Algorithm 1 of the Tendermint paper
+ *       (arXiv 1807.04938). {@code consensus/round/Driver} adds vote counting, and {@code
+ *       consensus/engine/Engine} adds the write-ahead log. Only the {@code
+ *       consensus/signing/SigningOwner} signs. It refuses any message that conflicts with an
+ *       earlier signature.
+ *   <li><b>Commit.</b> {@code store/chain/LevelBlockStore} syncs the new pages of the accounts tree
+ *       to a LevelDB of their own. It then writes the block, its commit certificate and the new
+ *       roots in one synced batch.
+ *   <li><b>Feed.</b> On an observer, that batch also extends {@code store/chain/LevelAccountIndex}.
+ *       {@code api/feed/FeedPage} lists an account's transfers from it, with one cursor for both
+ *       chains and all generations.
+ * </ol>
+ *
+ * <p>A node that is behind does not gossip or vote on the blocks that it missed. {@code
+ * ledger/sync/BlockSync} fetches those blocks from peers. They come in batches ({@code
+ * docs/adr/0161-catch-up-by-hash-links.md}) of up to 50 with one certificate ({@code
+ * ledger/BlockBatch}). {@code ledger/SyncRule} checks the hash links and that certificate. The
+ * ledger then executes the batch and stores it with one sync. Meanwhile the node fetches the next
+ * blocks.
+ *
+ * <h2>Terms</h2>
+ *
+ * <p>A {@code ChainPair} and its actors outlive every {@code runtime/Term}. {@code chain/PairState}
+ * lists the pair's transitions, and {@code chain/PairTerm} those of one term's work on it. {@code
+ * Consensus} signs only through the term's {@code chain/TermEngine}. It accepts messages only from
+ * the chain's validators, and from keys that left in its upgrade.
  */
 @NullMarked
 package org.alphadelta.chain;

@@ -6,6 +6,22 @@
  * <p>This package does not run consensus or parse commands. Read first: {@link
  * org.alphadelta.cluster.HeldSeat}, {@link org.alphadelta.cluster.SharedDisk}, then the SQL in
  * {@code resources/adn-schema}.
+ *
+ * <h2>Failover</h2>
+ *
+ * <p>The holder writes each signature to the database before sending it. A standby takes the seat
+ * when the holder fails ({@code cluster/Heartbeats}) or makes no progress ({@code
+ * cluster/TakeoverRule}). {@code cluster/SeatWatch} and {@code cluster/Witness} detect a database
+ * that has lost writes. None of them reads a wall clock.
+ *
+ * <p>A takeover restarts no node. {@code app/SeatLoop} ends one {@code runtime/Term} and begins the
+ * next, as {@code ARCHITECTURE.md} describes.
+ *
+ * <p>An Akka Cluster ({@code cluster/machine/Machines}) has two jobs. It gives each machine the
+ * status of all, which reveals a second primary database and carries the votes that the holder has
+ * seen. And it takes admin requests to the holder: {@code api/routes/AdminRoutes} lists each route
+ * as the validator's or the machine's, and a standby sends all of the first kind through {@code
+ * cluster/machine/HolderRoute}, at most once. Its messages are in {@code machine.proto}.
  */
 @NullMarked
 package org.alphadelta.cluster;

@@ -4,6 +4,31 @@
  * <p>{@link org.alphadelta.health.ConditionRules} is a pure function of {@link
  * org.alphadelta.health.HealthSnapshot}. {@link org.alphadelta.health.ConditionTracker} decides
  * from its results when a condition starts and ends.
+ *
+ * <h2>Conditions, log, metrics and events</h2>
+ *
+ * <p>A <em>condition</em> is a state that the operator should know about, such as a stalled chain.
+ * Actors only report facts. Once a second, the pure function {@code health/ConditionRules} turns
+ * those facts into conditions ({@code docs/reference/conditions.md}). The status, log, metrics,
+ * event stream and journal all show that one result. {@code health/InhibitionRules} folds effects
+ * into their cause, and {@code chain/LivenessTracker} finds the validators that do not sign, from
+ * which a committee's margin follows.
+ *
+ * <p>Each disk call, and each message of the chains' actors, is a {@code store/disk/Underway} while
+ * it lasts. {@code runtime/Watchdog} samples them on its own thread. One that does not end raises a
+ * condition, costs a cluster's seat, and finally fails {@code /livez}. Wrap work that grows with
+ * the data in {@code Underway.longWork}.
+ *
+ * <p>None of these outputs can make consensus wait:
+ *
+ * <ul>
+ *   <li><b>Log.</b> Every line has a constant in {@code log/LogCode}, which limits its rate. One
+ *       thread writes the lines from a bounded queue.
+ *   <li><b>Metrics.</b> Actors update the counters and histograms of {@code metrics/NodeMetrics}.
+ *       Most gauges are computed from the status at each scrape.
+ *   <li><b>Events.</b> {@code api/routes/EventRoutes} reads the journal and the block store on the
+ *       client's own thread. The node keeps no queue for a client.
+ * </ul>
  */
 @NullMarked
 package org.alphadelta.health;

@@ -5,6 +5,22 @@
  * <p>This package does not store records or check whether an event was justified. Read first:
  * {@link org.alphadelta.journal.JournalRecord}, {@link org.alphadelta.journal.LinkChain}, {@link
  * org.alphadelta.journal.EventCodecs} and {@code docs/reference/journal-format.md}.
+ *
+ * <h2>The journal</h2>
+ *
+ * <p>A node records each of its decisions as an event in an Akka Persistence journal. Each record
+ * includes the hash of the record before it, and the newest hashes are also kept outside the
+ * journal. {@code home/StartCheck} can therefore detect a damaged, shortened or rewritten journal
+ * before the node signs anything. {@code adn journal} reads, verifies and explains the same records
+ * ({@code docs/monitoring/reading-the-journal.md}).
+ *
+ * <p>The API reads a {@code node/JournalView}. In a cluster that is {@code cluster/JournalTail},
+ * which follows the database on every machine, and {@code cluster/JournalCopier} adds each
+ * standby's own streams. A client's cursor holds a {@code journal/Bookmark} for each stream, which
+ * names its history.
+ *
+ * <p>A holder writes the validator's streams through {@code cluster/SeatJournal}. Their actors live
+ * for one {@code runtime/Term}, so each new holder replays them.
  */
 @NullMarked
 package org.alphadelta.journal;

@@ -12,6 +12,25 @@
  *
  * <p>This package must not interpret chain and genesis messages. Start reading at {@link
  * org.alphadelta.p2p.Peer}.
+ *
+ * <h2>What a dishonest member can take</h2>
+ *
+ * <p>Node keys cost nothing, so every quota belongs to a validator. {@code p2p/budget/PeerMemory}
+ * charges the bytes of all its connections and tunnels to one share ({@code
+ * docs/reference/memory.md}). {@code ledger/pool/PoolCapacity} does the same for the mempool. In
+ * both, the largest share gives way. {@code wire/FrameKind} says what each frame takes in memory
+ * and CPU time, and {@code p2p/PeerReader} charges it. A height keeps only a few blocks ({@code
+ * consensus/engine/BodyRetention}) and its recent rounds, however long it lasts. {@code
+ * p2p/LinkChoice} never gives up a working link for an unproven one, and takes an address that
+ * nobody vouches for only as the last resort.
+ *
+ * <h2>Members without a direct link</h2>
+ *
+ * <p>Every actor may assume that each two honest members have a connection. If neither can dial the
+ * other, {@code p2p/tunnel/TunnelPlan} opens a <em>tunnel</em> through sentries or other members,
+ * and a {@code Peer} runs TLS and the handshake over it as over TCP. A relay ({@code
+ * p2p/tunnel/Tunnels}) sees only encrypted bytes. One that delays or cuts them is replaced ({@code
+ * docs/tasks/sentries.md}).
  */
 @NullMarked
 package org.alphadelta.p2p;

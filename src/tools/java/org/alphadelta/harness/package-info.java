@@ -2,6 +2,26 @@
  * Runs real nodes for tests, benchmarks, {@code adn chaos} and {@code adn testnet}. The classes
  * here create home directories, start node processes and databases, and observe the nodes from
  * outside. Read {@link org.alphadelta.harness.LiveNetwork} first.
+ *
+ * <h2>The simulator</h2>
+ *
+ * <p>{@code harness/simulator/Sandbox} loads a second copy of adn and Akka, whose calls for time,
+ * threads, randomness, sockets and processes go to a simulated machine ({@code
+ * docs/adr/0151-a-simulated-machine.md}). One queue of events runs all its threads in an order that
+ * follows from a seed. The real start-up, actors, LevelDB, TLS, signer and commands run there, and
+ * so does a test marked {@code @Simulated}. {@code chaos/search/Explorer} draws whole lives for it.
+ * Its {@code LifeModel} forecasts outcomes only to choose operations; no verdict depends on it.
+ * {@code chaos/nodes/PowerCuts} cuts the power of a {@code harness/simulator/Computer}, which then
+ * loses unsynced changes to its files. A cluster's machines connect to a {@code
+ * harness/SimulatedDatabase}, which runs their SQL on a real PostgreSQL, one request at a time.
+ * {@code chaos/nodes/ClusterFaults} strikes holders, standbys and databases. It records the seat
+ * twice a second, for {@code chaos/check/FailsOver} and {@code DatabaseRemembers}.
+ *
+ * <h2>A local network and a rehearsal</h2>
+ *
+ * <p>{@code adn testnet up} leaves a {@code harness/LiveNetwork} running. With {@code --from},
+ * {@code harness/standin/HomeState} streams a home's balances into its genesis. {@code
+ * harness/standin/Rehearsal} takes such a copy through a proposed upgrade.
  */
 @NullMarked
 package org.alphadelta.harness;
