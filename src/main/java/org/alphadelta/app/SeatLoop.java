@@ -47,10 +47,10 @@ final class SeatLoop {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   /**
-   * A holder waits this long before it exits. On a shared host, its restart would delay the new
-   * holder.
+   * A holder that has handed the seat over waits this long before it reconnects or exits. Its
+   * handshakes would keep the new holder and its peers busy.
    */
-  private static final Duration NEW_HOLDER_FIRST = Duration.ofSeconds(2);
+  private static final Duration NEW_HOLDER_FIRST = Duration.ofSeconds(1);
 
   /** A term that takes longer to end does not delay the next holder. The database fences it. */
   private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -158,11 +158,12 @@ final class SeatLoop {
     String reason = lost.orElse(whyLeaving(successor));
     if (lost.isEmpty()) {
       handOver(holder, successor, reason);
+      if (!shutdown.hasBegun() && !SeatHandoff.ANY.equals(successor)) {
+        Uninterruptibles.sleepUninterruptibly(NEW_HOLDER_FIRST);
+      }
     }
     if (awaitEnd(holder.end(reason, true))) {
       begin(node.setup().firstTerm());
-    } else if (!shutdown.hasBegun() && !SeatHandoff.ANY.equals(successor)) {
-      Uninterruptibles.sleepUninterruptibly(NEW_HOLDER_FIRST);
     }
   }
 

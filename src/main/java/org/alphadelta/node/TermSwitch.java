@@ -117,8 +117,10 @@ final class TermSwitch {
   }
 
   private void answer() {
-    // The last votes go ahead of the goodbye, unless an engine that has lost the seat may hang.
-    if (running.isEmpty() && (attachedPairs == 0 || isFenced)) {
+    // After a planned move, the goodbye waits until the seat is gone. Sentries cannot wait, because
+    // they route by the key.
+    boolean isPrivate = machine.setup().peers().sentries().isPrivate();
+    if (running.isEmpty() && (isFenced || (isPrivate && attachedPairs == 0))) {
       machine.children().peers().tell(new Peers.SignFor(Optional.empty()));
     }
     if (isBetween()) {
