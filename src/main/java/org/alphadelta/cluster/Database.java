@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -175,11 +176,28 @@ public final class Database {
 
   private void openSpare() {
     try {
-      replaceSpare(watch());
-    } catch (SQLException e) {
+      replaceSpare(warmedUp(watch()));
+    } catch (SQLException | SeatLost e) {
       // The claim logs in by itself, and reports its failure.
     } finally {
       isPreparing.set(false);
+    }
+  }
+
+  /** A new server process is slow until it has read the catalogs for a takeover's statements. */
+  private static Connection warmedUp(Connection session) throws SQLException {
+    try {
+      Sessions.missingPrivilege(session);
+      endSessions(session, -1);
+      Sql.texts(session, "EXPLAIN " + CLAIM, "", "", "", -1, -1, "{}", "");
+      Sql.texts(session, "SELECT server_id() || server_timeline() FROM decided LIMIT 1");
+      HeldSeat reader = new HeldSeat(session, SeatPoll.at(session).seat());
+      new SharedStore(reader).readDiffering(Map.of());
+      new SharedJournal(reader).ends();
+      return session;
+    } catch (SQLException | RuntimeException e) {
+      close(session);
+      throw e;
     }
   }
 

@@ -104,6 +104,11 @@ public final class Heartbeats {
     return last != null && last.risen() && runs(name);
   }
 
+  /** Returns whether the last takeover is over, so that other work no longer delays it. */
+  boolean isSettled() {
+    return watchedMillis - claimAt >= MAX_STEP_MILLIS;
+  }
+
   List<String> silentFor(Duration time) {
     return machines.entrySet().stream()
         .filter(one -> watchedMillis - one.getValue().atMillis() >= time.toMillis())

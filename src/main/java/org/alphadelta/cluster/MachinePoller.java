@@ -410,6 +410,14 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
       signed = seen.look().now().signed() + " " + seen.look().highest(MachineRow::votes);
       recallReplacement(seen.look());
       Optional<String> trouble = second.or(() -> whyNotReady(seen.look()));
+      Optional<SeatWatch.Call> next =
+          nextCall(seen, trouble.isEmpty()).filter(any -> !contradicted);
+      // A seat that was moved here need not wait for the writes below.
+      boolean isUrgent =
+          published.isPresent() && seen.look().isChecked() && seen.look().offered().equals(name);
+      if (isUrgent) {
+        found(next, Optional.empty());
+      }
       // Write the heartbeat only after the rollback check. On a new server, the other machines
       // wait for it before they take the seat.
       boolean own = hasOwnNodeKey(seen.look()) && beat(session, seen.look(), trouble.orElse(""));
@@ -422,8 +430,9 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
       if (own && count % POLLS_PER_HOUSEKEEPING == 0) {
         doHousekeeping(session, seen.look());
       }
-      found(
-          nextCall(seen, trouble.isEmpty()).filter(any -> own && !contradicted), Optional.empty());
+      if (!isUrgent) {
+        found(next.filter(any -> own), Optional.empty());
+      }
       awaitNextPoll(session, seen.look());
     }
     database.dropSpare();
@@ -652,7 +661,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     }
     if (status.held()) {
       session.forgetStoredBlocks(heartbeats.silentFor(ABSENCE));
-    } else if (isHeldByOther(poll)) {
+    } else if (isHeldByOther(poll) && heartbeats.isSettled()) {
       database.prepare();
     }
   }
