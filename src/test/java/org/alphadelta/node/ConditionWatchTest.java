@@ -34,10 +34,17 @@ class ConditionWatchTest {
     HealthSnapshot lostDatabase = SampleFacts.causing(ConditionCode.DATABASE_TROUBLE);
 
     assertThat(watch.update(SampleFacts.disk(1), ValidatorNames.NONE)).isNotEmpty();
+    assertThat(journal.hasMessages()).isFalse();
+
+    // Only the validator's journal waits for the database. It also gets what began before the term.
+    TestInbox<NodeJournal.Command> shared = TestInbox.create();
+    watch.shareWith(Optional.of(shared.getRef()));
     assertThat(watch.update(Records.with(low, "seat", lostDatabase.seat()), ValidatorNames.NONE))
         .isNotEmpty();
-    assertThat(journal.hasMessages()).isFalse();
-    watch.update(low, ValidatorNames.NONE);
     assertThat(journal.getAllReceived()).hasSize(1);
+    assertThat(shared.hasMessages()).isFalse();
+
+    watch.update(low, ValidatorNames.NONE);
+    assertThat(shared.getAllReceived()).hasSize(1);
   }
 }
