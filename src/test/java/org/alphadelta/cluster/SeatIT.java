@@ -503,7 +503,7 @@ class SeatIT extends OnPostgres {
   /** Returns the server's process id of a new spare session. */
   private static String spareOf(Machine machine) {
     String query =
-        "SELECT pid FROM pg_stat_activity WHERE usename = 'adn' AND state = 'idle' AND query LIKE '%flyway%'";
+        "SELECT pid FROM pg_stat_activity WHERE usename = 'adn' AND state = 'idle' AND query LIKE '%event_journal%'";
     machine.database().prepare();
     await().atMost(PATIENCE).until(() -> !server().query(query).isEmpty());
     return server().query(query);
