@@ -43,7 +43,6 @@ import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.crypto.PemTls;
-import org.alphadelta.crypto.SyncedFiles;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.crypto.VerifiedSignatures;
 import org.alphadelta.genesis.FollowRule;
@@ -70,6 +69,7 @@ import org.alphadelta.runtime.Term;
 import org.alphadelta.runtime.UpgradeProtocol;
 import org.alphadelta.runtime.Watchdog;
 import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
@@ -224,7 +224,8 @@ final class NodeProcess {
         self.map(key -> new Address(network, key.firstKey())));
     Thread.ofPlatform().daemon().name("http-preload").start(HttpServer::preload);
     // LevelDB would not sync the directory's name, so a power cut could take the whole journal.
-    SyncedFiles.syncName(Files.createDirectories(home.journal()));
+    disk.mkdirs(home.journal());
+    disk.syncDirectory(AtomicFile.directory(home.journal()));
     chooseEngine().prepare(home.journal());
     CompletableFuture<Void> signatures =
         CompletableFuture.runAsync(
