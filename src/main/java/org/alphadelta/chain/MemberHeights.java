@@ -48,10 +48,12 @@ public final class MemberHeights {
   private static final Duration JUST_NOW = Duration.ofMillis(100);
 
   /**
-   * The part of the block interval that may have passed on a chain when a pause begins. It is a
-   * little over half, so that one of two evenly alternating chains always qualifies.
+   * The part of its block interval that may have passed on each chain when a pause begins. Alpha
+   * gets more time, because Delta depends on it. The sum is a little over 1, so that one of the two
+   * pauses always qualifies.
    */
-  private static final double MAX_OF_INTERVAL = 0.55;
+  private static final Map<ChainKind, Double> MAX_OF_INTERVAL =
+      Map.of(ChainKind.ALPHA, 0.3, ChainKind.DELTA, 0.8);
 
   /**
    * What the holder of a cluster's seat owes on one chain, and how far it has come.
@@ -353,26 +355,30 @@ public final class MemberHeights {
    * are stalled. A machine of a clustered validator waits for this before it hands signing to
    * another machine.
    *
-   * <p>Alpha and Delta blocks alternate, so each block interval has two pauses. This method chooses
-   * the longer one. It skips a pause after which the validator must propose, because a new signer
-   * starts its height late.
+   * <p>Alpha and Delta blocks alternate, so each block interval has two pauses. This method prefers
+   * the one after the Alpha block. It skips a pause after which the validator must propose, because
+   * a new signer starts its height late.
    */
   public synchronized boolean isLull(ValidatorKeys validator) {
     long now = clock.millis();
-    List<ChainHeights> running =
-        newest().values().stream().filter(chain -> !chain.isStalled(now)).toList();
-    return running.stream()
+    Map<ChainId, ChainHeights> running =
+        Maps.filterValues(newest(), chain -> !chain.isStalled(now));
+    return running.values().stream()
         .max(Comparator.comparingLong(chain -> chain.storedMillis))
         .map(
             last ->
                 now - last.storedMillis <= JUST_NOW.toMillis()
-                    && running.stream().allMatch(chain -> leavesTime(chain, last, validator)))
+                    && running.entrySet().stream()
+                        .allMatch(
+                            chain ->
+                                leavesTime(
+                                    chain.getKey().kind(), chain.getValue(), last, validator)))
         .orElse(true);
   }
 
   private static boolean leavesTime(
-      ChainHeights chain, ChainHeights last, ValidatorKeys validator) {
-    return last.storedMillis - chain.storedMillis <= MAX_OF_INTERVAL * last.intervalMillis
+      ChainKind kind, ChainHeights chain, ChainHeights last, ValidatorKeys validator) {
+    return last.storedMillis - chain.storedMillis <= MAX_OF_INTERVAL.get(kind) * last.intervalMillis
         && !chain.awaitsProposalOf(validator);
   }
 

@@ -417,6 +417,11 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
           published.isPresent() && seen.look().isChecked() && seen.look().offered().equals(name);
       if (isUrgent) {
         found(next, Optional.empty());
+        // The claim writes this machine's row too, so the heartbeat waits until it is due.
+        if (next.isPresent() && asked - beatAt.orElseThrow() < POLL_INTERVAL.toMillis()) {
+          session.awaitChange(POLL_INTERVAL);
+          continue;
+        }
       }
       // Write the heartbeat only after the rollback check. On a new server, the other machines
       // wait for it before they take the seat.
@@ -447,10 +452,18 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   }
 
   private void awaitNextPoll(MachineSession session, SeatPoll poll) throws SQLException {
+    long due = clock.millis() + POLL_INTERVAL.toMillis();
     if (isHeldByOther(poll)) {
       session.awaitChangeOrEnd(poll.seat().epoch(), POLL_INTERVAL);
     } else {
       session.awaitChange(POLL_INTERVAL);
+    }
+    // A takeover is faster if the machines that have no part in it leave the database alone.
+    long rest = due - clock.millis();
+    if (rest > MachineSession.PROBE_INTERVAL.toMillis()
+        && !poll.seat().holder().equals(name)
+        && session.hasGoneToOther(poll.seat().epoch())) {
+      Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(rest));
     }
   }
 

@@ -26,7 +26,7 @@ import org.postgresql.PGConnection;
  *     session
  */
 public record MachineSession(Connection open, String name, String process) {
-  private static final Duration PROBE_INTERVAL = Duration.ofMillis(50);
+  static final Duration PROBE_INTERVAL = Duration.ofMillis(50);
 
   private static final String SEEN =
       """
@@ -213,6 +213,12 @@ public record MachineSession(Connection open, String name, String process) {
   /** Waits for a change of the seat (the right to sign). Returns false on timeout. */
   public boolean awaitChange(Duration atMost) throws SQLException {
     return open.unwrap(PGConnection.class).getNotifications((int) atMost.toMillis()).length > 0;
+  }
+
+  /** Returns whether another machine has taken the seat after an epoch, or has been offered it. */
+  boolean hasGoneToOther(long epoch) throws SQLException {
+    String query = "SELECT holder FROM seat WHERE epoch > ? AND holder || offered NOT IN ('', ?)";
+    return !Sql.texts(open, query, epoch, name).isEmpty();
   }
 
   /**

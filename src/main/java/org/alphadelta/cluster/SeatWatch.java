@@ -162,7 +162,7 @@ public final class SeatWatch {
     }
     sawAsynchronous = !look.synchronous();
     compared = look.server();
-    remember(look.now());
+    remember(look.now(), !look.offered().isEmpty());
     return new Seen(look, free.map(reason -> new Free(look, reason, look.strikes())));
   }
 
@@ -269,9 +269,10 @@ public final class SeatWatch {
    * record is saved to disk once a second, and immediately if the seat (the right to sign) has
    * changed hands.
    */
-  private void remember(RollbackDetector now) {
+  private void remember(RollbackDetector now, boolean isOffered) {
     boolean isNews = remembered.filter(last -> last.epoch() == now.epoch()).isEmpty();
-    if (isNews || clock.millis() - rememberedAt > REMEMBER_EVERY.toMillis()) {
+    // Nobody signs in the epoch of an offer, and the claim that follows must not wait for the disk.
+    if (isNews ? !isOffered : clock.millis() - rememberedAt > REMEMBER_EVERY.toMillis()) {
       memory.replace(now.canonical());
       rememberedAt = clock.millis();
     }

@@ -125,8 +125,8 @@ class MemberHeightsTest {
 
   /** Both chains have 2 s blocks. The first validator proposes the heights 4, 8 and so on. */
   @ParameterizedTest
-  @CsvSource({"300, false, true", "1700, true, false", "1000, true, true"})
-  void aLullIsTheLongerPauseUnlessTheValidatorProposesNext(
+  @CsvSource({"300, false, true", "1700, true, false", "1000, true, false", "500, true, true"})
+  void aLullLeavesAlphaMostOfItsIntervalUnlessTheValidatorProposesNext(
       long deltaLagMillis, boolean afterAlpha, boolean afterDelta) {
     for (long height = 1; height <= 4; height++) {
       lullAfter(2000 - deltaLagMillis, CHAIN, height);

@@ -30,6 +30,9 @@ final class StatusExchange {
   /** This many new answers from another server show that it runs beside this machine's server. */
   static final int CONFIRMATIONS = 3;
 
+  /** The votes cover many heights, so every second status is often enough for them. */
+  private static final int STATUSES_PER_VOTES = 2;
+
   private record Received(
       ListenAddress from,
       MachineView view,
@@ -47,6 +50,7 @@ final class StatusExchange {
   private final RecentVotes votes;
   private final MonotonicClock clock;
   private final Map<String, Received> received = new TreeMap<>();
+  private long statuses;
 
   StatusExchange(MachineLink link, MachinePort machine, RecentVotes votes, MonotonicClock clock) {
     this.link = link;
@@ -64,7 +68,7 @@ final class StatusExchange {
     Stream.concat(machine.addresses().stream(), running.stream())
         .distinct()
         .forEach(to -> link.send(to, own));
-    if (own.holds() && !running.isEmpty()) {
+    if (own.holds() && !running.isEmpty() && statuses++ % STATUSES_PER_VOTES == 0) {
       for (ChainId chain : votes.newestChains()) {
         MachineMessage.SeenVotes seen = seen(chain);
         running.forEach(to -> link.send(to, seen));
