@@ -45,6 +45,8 @@ import org.alphadelta.wire.Samples;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The seat and the data that it protects, on a real PostgreSQL. */
 class SeatIT extends OnPostgres {
@@ -539,6 +541,19 @@ class SeatIT extends OnPostgres {
       long start = System.nanoTime();
       session.awaitChangeOrEnd(seat.seat().epoch(), PATIENCE.multipliedBy(2));
       assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(PATIENCE);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"m3, true", "m2, false", "'', false"})
+  void aMachineIsABystanderOnlyIfItCouldNotTakeTheSeat(String offered, boolean isBystander)
+      throws Exception {
+    try (HeldSeat seat = one.take();
+        Connection open = two.watch()) {
+      MachineSession session = new MachineSession(open, "m2", "m2");
+      assertThat(session.hasGoneToOther(seat.seat().epoch())).isFalse();
+      seat.giveUpTo(offered);
+      assertThat(session.hasGoneToOther(seat.seat().epoch())).isEqualTo(isBystander);
     }
   }
 
