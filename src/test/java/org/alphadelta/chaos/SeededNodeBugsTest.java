@@ -160,7 +160,7 @@ class SeededNodeBugsTest {
             "life = [{ does = upgrade }]\nfaults = [{ does = total-power-loss, at.step = alpha-stable, for = 1s }]")),
     JOURNAL_DIRECTORY_NOT_SYNCED(
         "app.NodeProcess",
-        "SyncedFiles.syncName(Files.createDirectories(home.journal()));",
+        "disk.mkdirs(home.journal()); disk.syncDirectory(AtomicFile.directory(home.journal()));",
         "",
         life(
             "network.starts-as = testnet\nlife = [{ does = upgrade, target = mainnet }, { does = wait }]\n"
