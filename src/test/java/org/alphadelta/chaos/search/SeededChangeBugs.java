@@ -41,8 +41,8 @@ enum SeededChangeBugs {
       "committee-rules",
       new SourceEdit(
           ChangeSchedule.class,
-          "Quorum.governanceNeeded(committee.keys(Role.GOVERNOR).size())",
-          "committee.keys(Role.GOVERNOR).size() / 2")),
+          ">= votesNeeded(context.committee())",
+          ">= context.committee().keys(Role.GOVERNOR).size() / 2")),
   NEWCOMER_NEED_NOT_CONFIRM(
       "committee-rules",
       new SourceEdit(ChangeSchedule.class, "&& !proposal.awaitsConfirmation()", "")),
