@@ -46,7 +46,14 @@ public sealed interface NodeEvent extends Canonical {
    */
   int MAX_BYTES = 64 * Codec.SMALL_BYTES;
 
-  private static String cut(String text) {
+  /**
+   * An event of a type {@code node.info.*}. Older releases skip it, so neither a signature nor the
+   * order of the other events may depend on it.
+   */
+  sealed interface Informational extends NodeEvent permits AdminEvent, DutyEvent, HomeEvent {}
+
+  /** Truncates a text to {@link #MAX_TEXT}. */
+  static String cut(String text) {
     return text.substring(0, Math.min(MAX_TEXT, text.length()));
   }
 

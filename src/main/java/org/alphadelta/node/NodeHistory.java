@@ -82,8 +82,10 @@ record NodeHistory(
       case NodeEvent.NodeStopped e -> {}
       case NodeEvent.SeatTaken e -> {}
       case NodeEvent.SeatLost e -> {}
+      case NodeEvent.Informational e -> {}
     }
-    return new NodeHistory(Optional.of(event), next, open, roots);
+    return new NodeHistory(
+        event instanceof NodeEvent.Informational ? last : Optional.of(event), next, open, roots);
   }
 
   boolean records(NodeEvent.AccountsInherited event) {

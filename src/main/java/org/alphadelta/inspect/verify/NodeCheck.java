@@ -30,7 +30,7 @@ final class NodeCheck implements SemanticCheck {
 
   @Override
   public void see(JournalRecord record, Canonical event, Consumer<String> wrong) {
-    if (event instanceof NodeEvent next) {
+    if (event instanceof NodeEvent next && !(next instanceof NodeEvent.Informational)) {
       if (before.isEmpty() != next instanceof JournalBegan) {
         wrong.accept(
             "journal-began must be the first event of this stream and must not be repeated");

@@ -62,6 +62,7 @@ final class SigningEvents {
 
   private void see(EventId at, NodeEvent event) {
     switch (event) {
+      case NodeEvent.Informational e -> {}
       case NodeEvent.SignStateCreated e -> state(at, e.chain(), e.key(), 0, Optional.empty());
       case NodeEvent.SignStateRaised e ->
           state(at, e.chain(), e.key(), e.height(), Optional.empty());

@@ -1,0 +1,4 @@
+package org.alphadelta.journal;
+
+/** What an operator has done to a home. */
+public non-sealed interface HomeEvent extends NodeEvent.Informational {}
