@@ -118,6 +118,15 @@ public final class EventCodecs {
     };
   }
 
+  /** Returns when a record's event happened or, if that is unknown, when it was recorded. */
+  public long occurredMillis(JournalRecord record) {
+    return read(record) instanceof EventReading.Known known
+            && known.event() instanceof Dated dated
+            && dated.occurredMillis() > 0
+        ? dated.occurredMillis()
+        : record.timeMillis();
+  }
+
   public EventReading read(JournalRecord record) {
     EventCodec<?> codec = byManifest.get(record.manifest());
     return codec == null
