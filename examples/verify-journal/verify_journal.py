@@ -745,6 +745,10 @@ node.sign-state-created.1 chain:ChainId key:key
 node.sign-state-raised.1 chain:ChainId key:key height:u64
 node.sign-state-ended.1 chain:ChainId key:key last_height:u64
 node.accounts-inherited.1 pair:GenesisPairId kind:1-2 root:hash proof:1-2 proven_on:hash height:u64 block:hash
+node.info.heights-missed.1 chain:ChainId validator:key first_height:u64 last_height:u64 missed:u64
+    first_block_millis:u64 last_block_millis:u64 cause:text detail:text
+node.info.validator-absent.1 chain:ChainId validator:key first_height:u64 last_height:u64 missed:u64
+    first_block_millis:u64 last_block_millis:u64
 node.seat-taken.1 machine:text epoch:u64 reason:text
 node.seat-lost.1 machine:text epoch:u64 reason:text
 node.condition-started.1 code:text subject:text since_millis:u64 sentence:text validators:key* height:u64? skipped:u32

@@ -15,6 +15,7 @@ public final class NodeEvents {
     all.addAll(GovernorCodecs.ALL);
     all.addAll(RatifierCodecs.ALL);
     all.addAll(ChangeCodecs.ALL);
+    all.addAll(DutyCodecs.ALL);
     all.addAll(GenesisCodecs.ALL);
     all.addAll(EvidenceCodecs.ALL);
     all.addAll(NodeCodecs.ALL);

@@ -1,0 +1,48 @@
+package org.alphadelta.journal;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.util.List;
+import org.alphadelta.core.Labeled;
+
+/** The codecs of {@link DutyEvent}. */
+final class DutyCodecs {
+  static final List<EventCodec<?>> ALL =
+      List.of(
+          new EventCodec<>(
+              "node.info.heights-missed.1",
+              DutyEvent.HeightsMissed.class,
+              (e, names) ->
+                  lenientFormat(
+                      "Validator %s missed %s. Cause: %s%s%s.",
+                      name(e, names),
+                      heights(e),
+                      e.cause(),
+                      Labeled.of(MissCause.class, e.cause())
+                          .map(known -> ", " + known.clause())
+                          .orElse(""),
+                      e.detail().isEmpty() ? "" : " (" + e.detail() + ")")),
+          new EventCodec<>(
+              "node.info.validator-absent.1",
+              DutyEvent.ValidatorAbsent.class,
+              (e, names) ->
+                  lenientFormat("This node saw no vote of %s at %s.", name(e, names), heights(e))));
+
+  private DutyCodecs() {}
+
+  private static String name(DutyEvent event, Names names) {
+    return names.on(event.chain().network()).of(event.validator().firstKey());
+  }
+
+  private static String heights(DutyEvent e) {
+    String heights =
+        e.missed() == 1
+            ? "height " + e.firstHeight()
+            : lenientFormat(
+                e.isUnbroken() ? "the %s heights %s to %s" : "%s of the heights %s to %s",
+                e.missed(),
+                e.firstHeight(),
+                e.lastHeight());
+    return lenientFormat("%s of %s g%s", heights, e.chain().kind().label(), e.chain().generation());
+  }
+}
