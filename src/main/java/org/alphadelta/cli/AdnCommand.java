@@ -61,7 +61,7 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
   }
 
   /** Returns the names from the command's {@code --home}, or else from its {@code --node}. */
-  protected final ValidatorNames names() {
+  protected ValidatorNames names() {
     if (names.isEmpty()) {
       names = Optional.of(KnownNames.of(spec));
     }

@@ -5,6 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.api.json.ValidatorApi.NamesJson;
+import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
@@ -53,8 +55,17 @@ public final class KnownNames {
         .orElse(ValidatorNames.NONE);
   }
 
+  /** Returns the names that a node reports, or none if it cannot be asked. */
+  public static ValidatorNames reported(NodeHttpClient node) {
+    try {
+      return node.get("/v1/validators/names", NamesJson.class).toNames();
+    } catch (OperatorError unusable) {
+      return ValidatorNames.NONE;
+    }
+  }
+
   /** Damage is ignored, so that a command can still inspect a broken home. */
-  private static ValidatorNames stored(HomeLayout home) {
+  public static ValidatorNames stored(HomeLayout home) {
     ValidatorNames names = ValidatorNames.NONE.withOwn(ownKeys(home));
     try {
       for (GenesisSummary pair : GenesisFiles.read(new ReadOnlyDisk(), home).pairs()) {

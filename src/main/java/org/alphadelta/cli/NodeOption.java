@@ -5,7 +5,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.alphadelta.api.json.ValidatorApi.NamesJson;
 import org.alphadelta.client.AdminFile;
 import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.config.ConfigException;
@@ -92,13 +91,7 @@ public final class NodeOption implements KnownNames.Node {
 
   @Override
   public ValidatorNames names() {
-    try {
-      return node.map(
-              url -> NodeHttpClient.at(url).get("/v1/validators/names", NamesJson.class).toNames())
-          .orElse(ValidatorNames.NONE);
-    } catch (OperatorError unusable) {
-      return ValidatorNames.NONE;
-    }
+    return node.map(NodeHttpClient::at).map(KnownNames::reported).orElse(ValidatorNames.NONE);
   }
 
   /** Fails with exit code 2 unless exactly one of {@code --node} and {@code --home} is given. */

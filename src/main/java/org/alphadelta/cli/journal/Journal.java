@@ -1,5 +1,6 @@
 package org.alphadelta.cli.journal;
 
+import com.google.common.base.Suppliers;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -8,8 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.KnownNames;
 import org.alphadelta.cli.ProgressLine;
 import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.client.AdminFile;
@@ -18,6 +21,7 @@ import org.alphadelta.cluster.DatabaseRecords;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.inspect.read.AnchorFindings;
 import org.alphadelta.inspect.read.ExportFile;
 import org.alphadelta.inspect.read.Finding;
@@ -39,11 +43,25 @@ import org.alphadelta.store.disk.HomeLayout;
  * @param home the node directory that stores the journal; empty for an export, a remote node or a
  *     database
  * @param running whether the records come from a running node or a database
+ * @param names the validators' names, as the journal's source claims them
  */
 public record Journal(
-    RecordSource source, List<Finding> findings, Optional<HomeLayout> home, boolean running) {
+    RecordSource source,
+    List<Finding> findings,
+    Optional<HomeLayout> home,
+    boolean running,
+    Supplier<ValidatorNames> names) {
   public Journal {
     findings = List.copyOf(findings);
+  }
+
+  Journal(RecordSource source, List<Finding> findings, Optional<HomeLayout> home, boolean running) {
+    this(source, findings, home, running, () -> ValidatorNames.NONE);
+  }
+
+  /** Returns a copy with these names, which are looked up when they are first needed. */
+  Journal named(Supplier<ValidatorNames> lookup) {
+    return new Journal(source, findings, home, running, Suppliers.memoize(lookup::get));
   }
 
   /**
@@ -95,7 +113,7 @@ public record Journal(
    * checks each record or shows progress.
    */
   Journal through(RecordSource view) {
-    return new Journal(view, findings, home, running);
+    return new Journal(view, findings, home, running, names);
   }
 
   /**
@@ -127,7 +145,8 @@ public record Journal(
   /** Opens the journal of a running node through its public port. */
   public static Journal ofNode(NodeHttpClient node) {
     return new Journal(
-        RemoteRecords.of(node, /* isAdminPort= */ false), List.of(), Optional.empty(), true);
+            RemoteRecords.of(node, /* isAdminPort= */ false), List.of(), Optional.empty(), true)
+        .named(() -> KnownNames.reported(node));
   }
 
   /** Opens a file written by {@code adn journal export}. */
@@ -143,6 +162,10 @@ public record Journal(
    */
   public static Journal ofHome(Path directory, CliContext context) throws IOException {
     HomeLayout home = HomeFiles.existing(directory);
+    return open(home, context).named(() -> KnownNames.stored(home));
+  }
+
+  private static Journal open(HomeLayout home, CliContext context) throws IOException {
     Optional<NodeConfig> config = SharedRecords.shared(home, context);
     if (config.isPresent()) {
       AnchorFindings.Comparison anchor =

@@ -2,8 +2,10 @@ package org.alphadelta.cli.journal;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.inspect.explain.Story;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.store.disk.HomeLayout;
@@ -19,6 +21,7 @@ abstract class JournalVerb extends AdnCommand {
   @Mixin private final JournalReader reader = new JournalReader();
 
   private Optional<EventCodecs> codecs = Optional.empty();
+  private Supplier<ValidatorNames> names = () -> ValidatorNames.NONE;
 
   /** Prints the command's result, and returns the exit code to use if the journal is undamaged. */
   protected abstract int show(Journal journal) throws Exception;
@@ -41,8 +44,14 @@ abstract class JournalVerb extends AdnCommand {
   }
 
   @Override
+  protected final ValidatorNames names() {
+    return names.get();
+  }
+
+  @Override
   protected final int run() throws Exception {
     Journal journal = journal();
+    names = journal.names();
     codecs = Optional.of(Story.named(context().codecs(), journal.source()));
 
     ContinuityCheck read = new ContinuityCheck(journal.source());
