@@ -43,6 +43,7 @@ public final class RunFacts {
   private final Scenario scenario;
   private final SignatureVerifier verifier;
   private final LifeFacts life;
+  private final Strikes strikes;
   private final PaymentFacts payments = new PaymentFacts();
   private final Map<ChainName, ObservedChain> chains = new EnumMap<>(ChainName.class);
   private final TransferFacts transfers = new TransferFacts(this);
@@ -75,6 +76,7 @@ public final class RunFacts {
     this.scenario = scenario;
     this.verifier = verifier;
     this.life = new LifeFacts(this, scenario);
+    this.strikes = new Strikes(scenario);
   }
 
   public Scenario scenario() {
@@ -83,6 +85,10 @@ public final class RunFacts {
 
   LifeFacts life() {
     return life;
+  }
+
+  Strikes strikes() {
+    return strikes;
   }
 
   PaymentFacts payments() {
@@ -323,6 +329,9 @@ public final class RunFacts {
     entry = next.index();
     millis = next.millis();
     life.follow(next.event());
+    if (!isEngineOnly()) {
+      strikes.follow(next);
+    }
     payments.follow(next.event(), this);
     transfers.follow(next.event());
     News news = new News(new ArrayList<>(), new ArrayList<>());
