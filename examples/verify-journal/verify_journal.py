@@ -739,6 +739,11 @@ genesis.cache-quarantined.1 pair:GenesisPairId reason:text
 evidence.found.1 chain:ChainId evidence:Evidence
 
 node.journal-began.1 before:StreamPosition*
+node.info.restored.1 occurred_millis:u64 backup:text backup_millis:u64 kept:StreamPosition* replaced:StreamPosition*
+node.info.anchor-accepted.1 occurred_millis:u64 kept:StreamPosition* replaced:StreamPosition*
+node.info.recovered.1 occurred_millis:u64 kind:text epoch:u64 reason:text
+node.info.moved.1 occurred_millis:u64 kind:text machine:text
+node.info.release-changed.1 previous:text current:text
 node.started.1 build:text version:text configuration:hash last_end:text recovered:text* changed_settings:text*
 node.stopped.1 exit_code:u32 reason:text
 node.sign-state-created.1 chain:ChainId key:key

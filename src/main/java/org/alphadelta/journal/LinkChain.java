@@ -21,6 +21,14 @@ public record LinkChain(@Field(1) String stream, @Field(2) long sequence, @Field
     implements Canonical {
   public static final Codec<LinkChain> CODEC = Codec.of(LinkChain.class);
 
+  /** Returns the position of a stream in a list, or its start if the list lacks it. */
+  public static LinkChain among(List<LinkChain> ends, String stream) {
+    return ends.stream()
+        .filter(end -> end.stream().equals(stream))
+        .findFirst()
+        .orElse(start(stream));
+  }
+
   /** Returns the position before a stream's first record. */
   public static LinkChain start(String stream) {
     return new LinkChain(stream, 0, JournalRecord.NOTHING_BEFORE);

@@ -87,6 +87,11 @@ public sealed interface NodeEvent extends Canonical {
       recovered = recovered.stream().limit(MAX_LINES).map(NodeEvent::cut).toList();
       changedSettings = changedSettings.stream().limit(MAX_LINES).toList();
     }
+
+    /** Returns the version with the build. */
+    public String release() {
+      return version + " (" + build + ")";
+    }
   }
 
   /**

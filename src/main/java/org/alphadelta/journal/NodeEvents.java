@@ -17,6 +17,7 @@ public final class NodeEvents {
     all.addAll(ChangeCodecs.ALL);
     all.addAll(DutyCodecs.ALL);
     all.addAll(GenesisCodecs.ALL);
+    all.addAll(HomeCodecs.ALL);
     all.addAll(EvidenceCodecs.ALL);
     all.addAll(NodeCodecs.ALL);
 
