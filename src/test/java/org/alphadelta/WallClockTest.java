@@ -72,6 +72,7 @@ class WallClockTest {
           Map.entry("org.alphadelta.app.StartCommand", "the same in a handover"),
           Map.entry("org.alphadelta.node.NodeFacts", "when a condition began, for people"),
           Map.entry("org.alphadelta.cli.node.StatusCommand", "the same for a stopped node"),
+          Map.entry("org.alphadelta.cli.debug.DumpCommand", "when a dump was taken, for people"),
           Map.entry("org.alphadelta.log.LogAppender", "the time of a line that counts other lines"),
           Map.entry("org.alphadelta.p2p.mesh.PeerRoster", "when a peer came or left, for people"),
           Map.entry("org.alphadelta.api.journal.Analyses", "when a check ended, for people"),

@@ -47,6 +47,7 @@ import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.crypto.VerifiedSignatures;
 import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.log.LogAppender;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.metrics.NodeMetrics;
 import org.alphadelta.node.ArchivedChains;
@@ -216,6 +217,8 @@ final class NodeProcess {
     } catch (OperatorError e) {
       return new Stop(ExitCode.USAGE, String.valueOf(e.getMessage()));
     }
+    disk.mkdirs(AtomicFile.directory(home.recentLog()));
+    LogAppender.copyTo(home.recentLog());
     ProcessLog.starting(
         context.build(),
         config,

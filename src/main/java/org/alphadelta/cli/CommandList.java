@@ -27,7 +27,7 @@ final class CommandList {
           "adn",
               ImmutableMap.of(
                   "Run a node",
-                  "init start status watch config log",
+                  "init start status watch config log debug",
                   "Develop and test",
                   "testnet chaos bench",
                   "Hold and send credits",

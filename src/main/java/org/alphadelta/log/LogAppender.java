@@ -5,6 +5,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -30,7 +31,9 @@ public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
   private final ZoneId zone = ZoneId.systemDefault();
   private final LogThrottle throttle = new LogThrottle(MonotonicClock.system());
   private final LogQueue queue =
-      new LogQueue(new FileOutputStream(FileDescriptor.err), this::lossReport);
+      new LogQueue(
+          new FileOutputStream(FileDescriptor.err), lost -> lossReport(lost, "standard error"));
+  private volatile Optional<LogQueue> recent = Optional.empty();
   private volatile LogFormat format = LogFormat.TEXT;
   private volatile boolean isExiting;
   private volatile boolean isBlocked;
@@ -38,6 +41,18 @@ public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
   /** Sets the form of all further lines of this process. */
   public static void use(LogFormat format) {
     installed().ifPresent(appender -> appender.format = format);
+  }
+
+  /** Also writes all further lines to a {@link RecentLog}, whose directory must exist. */
+  public static void copyTo(Path file) {
+    installed().filter(one -> one.recent.isEmpty()).ifPresent(one -> one.startCopy(file));
+  }
+
+  /** The copy has its own thread, because standard error must report a disk that hangs. */
+  private void startCopy(Path file) {
+    LogQueue copy = new LogQueue(new RecentLog(file), lost -> lossReport(lost, "the disk"));
+    recent = Optional.of(copy);
+    Thread.ofPlatform().daemon().name("recent-log").start(() -> write(copy, Duration.ofHours(1)));
   }
 
   /** Writes the pending counts and lines, before the process ends without its shutdown hooks. */
@@ -62,7 +77,7 @@ public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
   @Override
   public void start() {
     super.start();
-    Thread.ofPlatform().daemon().name("log").start(this::write);
+    Thread.ofPlatform().daemon().name("log").start(() -> write(queue, TICK));
     try {
       Runtime.getRuntime().addShutdownHook(new Thread(this::exit, "log-exit"));
     } catch (IllegalStateException alreadyExiting) {
@@ -87,13 +102,15 @@ public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
   }
 
   private void add(LogContent entry) {
-    queue.add(format.render(entry, zone));
+    String line = format.render(entry, zone);
+    queue.add(line);
+    recent.ifPresent(copy -> copy.add(line));
   }
 
-  private void write() {
+  private void write(LogQueue lines, Duration tick) {
     try {
       while (true) {
-        queue.writeNext(TICK);
+        lines.writeNext(tick);
         synchronized (throttle) {
           throttle.endExpired(Instant.now()).forEach(this::add);
         }
@@ -124,14 +141,18 @@ public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
       if (!isBlocked && !queue.awaitEmpty(EXIT_TIMEOUT)) {
         isBlocked = true;
       }
+      Optional<LogQueue> copy = recent;
+      if (copy.isPresent() && !copy.get().awaitEmpty(EXIT_TIMEOUT)) {
+        recent = Optional.empty();
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private String lossReport(long count) {
+  private String lossReport(long count, String target) {
     LogCode code = LogCode.LOG_LINES_LOST;
-    String message = count + " lines were lost, because standard error was blocked or full";
+    String message = count + " lines were lost, because " + target + " was blocked or full";
     return format.render(
         new LogContent(
             Instant.now(), code.level().name(), code, message, Map.of("lost", count), List.of()),

@@ -149,8 +149,12 @@ public record Journal(
         .named(() -> KnownNames.reported(node));
   }
 
-  /** Opens a file written by {@code adn journal export}. */
+  /** Opens a file written by {@code adn journal export} or {@code adn debug dump}. */
   static Journal ofExport(Path file) throws IOException {
+    Optional<DumpedJournal> dump = DumpedJournal.open(file);
+    if (dump.isPresent()) {
+      return dump.get().journal();
+    }
     ExportFile export = ExportFile.open(file);
     return new Journal(export, export.findings(), Optional.empty(), false);
   }

@@ -57,7 +57,7 @@ final class JournalVerify extends AdnCommand {
       names = "--node-key",
       paramLabel = "KEY",
       description =
-          "Public key that signed the checkpoint, as a verifier key or 64 hexadecimal digits (default: the "
+          "Public key that signed the checkpoint or dump, as a verifier key or 64 hexadecimal digits (default: the "
               + "home's node key).")
   private Optional<String> nodeKey = Optional.empty();
 
@@ -85,8 +85,7 @@ final class JournalVerify extends AdnCommand {
 
   @Override
   protected int run() throws IOException {
-    Journal journal = reader.read(context()).counted(progress());
-    VerificationReport report = verify(journal);
+    VerificationReport report = verify(reader.read(context()));
     progress().erase();
     String verdict = report.verdict().label();
     record Report(
@@ -132,8 +131,14 @@ final class JournalVerify extends AdnCommand {
     };
   }
 
-  private VerificationReport verify(Journal journal) throws IOException {
+  private VerificationReport verify(Journal opened) throws IOException {
+    Journal journal = opened.counted(progress());
     List<Finding> known = new ArrayList<>();
+    if (opened.source() instanceof DumpedJournal dump) {
+      dump.checkSignature(nodeKey.map(any -> CheckpointFile.key(nodeKey, Optional.empty())))
+          .filter(one -> !journal.findings().contains(one))
+          .ifPresent(known::add);
+    }
     if (checkpoint.isPresent()) {
       known.addAll(
           CheckpointFile.compare(

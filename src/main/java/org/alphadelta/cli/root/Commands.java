@@ -26,6 +26,7 @@ import org.alphadelta.cli.StandardOutput;
 import org.alphadelta.cli.TimeInput;
 import org.alphadelta.cli.backup.BackupCommand;
 import org.alphadelta.cli.cluster.ClusterCommand;
+import org.alphadelta.cli.debug.DebugCommand;
 import org.alphadelta.cli.genesis.CertificateCommand;
 import org.alphadelta.cli.genesis.GenesisCommandGroup;
 import org.alphadelta.cli.journal.JournalCommand;
@@ -142,6 +143,7 @@ public final class Commands {
     all.put("watch", () -> new WatchCommand());
     all.put("version", () -> new VersionCommand());
     all.put("log", () -> new LogCommand());
+    all.put("debug", () -> new DebugCommand(Commands::named));
     all.put("config", () -> new ConfigCommand());
     all.put("keys", () -> new KeysCommand());
     all.put("genesis", () -> new GenesisCommandGroup());

@@ -31,8 +31,13 @@ public record Checkpoint(String origin, long size, Hash root) {
 
   /** Returns the current checkpoint of every stream. */
   public static List<Checkpoint> of(RecordSource source) {
+    return of(source, source.streams());
+  }
+
+  /** Like {@link #of(RecordSource)}, for these streams. */
+  public static List<Checkpoint> of(RecordSource source, List<String> streams) {
     List<Checkpoint> all = new ArrayList<>();
-    for (String stream : source.streams()) {
+    for (String stream : streams) {
       of(source, stream, Long.MAX_VALUE).ifPresent(all::add);
     }
     return all;
@@ -82,9 +87,14 @@ public record Checkpoint(String origin, long size, Hash root) {
    * and its origin names the key. Each other is an extension line {@code ORIGIN SIZE ROOT}.
    */
   public static SignedNote sign(List<Checkpoint> all, KeyPair key) {
+    return SignedNote.sign(text(all), all.getFirst().origin(), key);
+  }
+
+  /** Returns the text that {@link #sign} signs. */
+  public static String text(List<Checkpoint> all) {
     StringBuilder text = new StringBuilder(all.getFirst().text("\n"));
     all.stream().skip(1).forEach(other -> text.append(other.text(" ")));
-    return SignedNote.sign(text.toString(), all.getFirst().origin(), key);
+    return text.toString();
   }
 
   /**

@@ -308,6 +308,11 @@ public record HomeLayout(Path root, Path records) {
     return root.resolve("run").resolve("admin.json");
   }
 
+  /** A copy of the log's newest lines, for {@code adn debug dump}. */
+  public Path recentLog() {
+    return root.resolve("run").resolve("recent.log");
+  }
+
   public Path temporary() {
     return root.resolve("run").resolve("tmp");
   }

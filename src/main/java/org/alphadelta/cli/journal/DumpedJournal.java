@@ -1,0 +1,280 @@
+package org.alphadelta.cli.journal;
+
+import com.google.common.base.Suppliers;
+import com.google.common.collect.Multimaps;
+import com.google.common.io.MoreFiles;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.ProviderNotFoundException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.KnownNames;
+import org.alphadelta.cli.SharedRecords;
+import org.alphadelta.config.ClusterKeys;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.DisplayName;
+import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.inspect.read.AnchorFindings;
+import org.alphadelta.inspect.read.ExportFile;
+import org.alphadelta.inspect.read.Finding;
+import org.alphadelta.inspect.read.RecordJson;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.read.StoppedJournal;
+import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.inspect.read.VerificationReport;
+import org.alphadelta.inspect.verify.Checkpoint;
+import org.alphadelta.inspect.verify.SignedNote;
+import org.alphadelta.journal.Streams;
+import org.alphadelta.store.disk.HomeLayout;
+
+/**
+ * The journal in an archive of {@code adn debug dump}. Its folder has an export, another for each
+ * machine of a cluster, and one signed checkpoint of all their streams.
+ */
+public final class DumpedJournal implements RecordSource {
+  public static final String FOLDER = "journal";
+
+  private static final String EVENTS = "events";
+  private static final String EXPORT = ".jsonl";
+  private static final String CHECKPOINT = "checkpoint";
+  private static final String NODE_KEY = "node-key.pub";
+  private static final String NAMES = "names.txt";
+  private static final int MAX_TEXT_BYTES = 1 << 20;
+
+  private final Path folder;
+  private final SortedMap<String, ExportFile> byStream = new TreeMap<>();
+  private final List<Finding> findings = new ArrayList<>();
+
+  private DumpedJournal(Path folder) throws IOException {
+    this.folder = folder;
+    try (DirectoryStream<Path> files =
+        Files.newDirectoryStream(folder, EVENTS + "{,@*}" + EXPORT)) {
+      for (Path file : files) {
+        ExportFile export = ExportFile.open(file);
+        String name = MoreFiles.getNameWithoutExtension(file);
+        export.streams().forEach(stream -> byStream.put(Streams.beside(name, stream), export));
+        findings.addAll(export.findings());
+      }
+    }
+  }
+
+  /** Returns empty if the file is no ZIP archive. The archive stays open until the process ends. */
+  static Optional<DumpedJournal> open(Path file) throws IOException {
+    if (!Files.isRegularFile(file) || !text(file, 2).equals("PK")) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(new DumpedJournal(FileSystems.newFileSystem(file).getPath(FOLDER)));
+    } catch (IOException | ProviderNotFoundException e) {
+      throw OperatorError.no(
+          file + " is a damaged archive, or has no journal. Create one with 'adn debug dump'.");
+    }
+  }
+
+  private static String text(Path file, int maxBytes) throws IOException {
+    if (!Files.isRegularFile(file)) {
+      return "";
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      return new String(in.readNBytes(maxBytes), StandardCharsets.UTF_8);
+    }
+  }
+
+  private List<String> lines(String name) throws IOException {
+    return text(folder.resolve(name), MAX_TEXT_BYTES).lines().toList();
+  }
+
+  Journal journal() throws IOException {
+    List<Finding> all = new ArrayList<>(findings);
+    checkSignature(Optional.empty()).filter(DumpedJournal::isDamage).ifPresent(all::add);
+    return new Journal(this, all, Optional.empty(), false, Suppliers.ofInstance(names()));
+  }
+
+  private static boolean isDamage(Finding finding) {
+    return finding.kind().verdict() == VerificationReport.Verdict.WRONG;
+  }
+
+  /** Returns the names that the node knew. They are not signed. */
+  private ValidatorNames names() throws IOException {
+    SortedMap<PublicKey, DisplayName> names = new TreeMap<>();
+    for (String line : lines(NAMES)) {
+      String[] words = line.split(" ", 2);
+      key(words[0])
+          .ifPresent(
+              key ->
+                  DisplayName.parse(words[words.length - 1])
+                      .ifPresent(name -> names.put(key, name)));
+    }
+    return new ValidatorNames(names);
+  }
+
+  private static Optional<PublicKey> key(String hex) {
+    try {
+      return Optional.of(PublicKey.ofHex(hex));
+    } catch (IllegalArgumentException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Checks that the signature covers exactly these records.
+   *
+   * @param trusted the node key that the reader expects; anybody can sign with the archive's own
+   */
+  Optional<Finding> checkSignature(Optional<PublicKey> trusted) throws IOException {
+    List<String> lines = lines(CHECKPOINT);
+    Optional<PublicKey> own = key(String.join("", lines(NODE_KEY)));
+    Optional<PublicKey> signer = trusted.or(() -> own);
+    if (lines.isEmpty() || signer.isEmpty()) {
+      return finding(
+          trusted.isPresent() ? Finding.Kind.WRONG : Finding.Kind.UNKNOWN,
+          "this dump is not signed; see its README.txt");
+    }
+    SignedNote note = SignedNote.parse(lines).getFirst();
+    if (!note.isSignedBy(lines.getFirst(), signer.get(), Ed25519.verifier())) {
+      return finding(
+          Finding.Kind.WRONG, "this dump is not signed by node key " + signer.get().hex());
+    }
+    List<Checkpoint> found = Checkpoint.of(this, allStreams());
+    if (found.isEmpty() || !note.text().equals(Checkpoint.text(found))) {
+      return finding(
+          Finding.Kind.REWRITTEN, "the records of this dump differ from those that were signed");
+    }
+    return trusted.isPresent()
+        ? Optional.empty()
+        : finding(
+            Finding.Kind.UNCHECKED,
+            "this dump is signed by node key "
+                + signer.get().hex()
+                + "; give --node-key to require the key that you know");
+  }
+
+  private static Optional<Finding> finding(Finding.Kind kind, String what) {
+    return Optional.of(new Finding(kind, Optional.empty(), Optional.empty(), 0, what));
+  }
+
+  @Override
+  public List<String> streams() {
+    return allStreams().stream().filter(name -> !Streams.isOfMachine(name)).toList();
+  }
+
+  @Override
+  public List<String> allStreams() {
+    return List.copyOf(byStream.keySet());
+  }
+
+  @Override
+  public void read(String stream, long from, Visitor visitor) {
+    Optional.ofNullable(byStream.get(stream))
+        .ifPresent(export -> export.read(Streams.stored(stream), from, visitor));
+  }
+
+  /** Fills the folder from a home, without asking its node. Each step may fail by itself. */
+  public static final class Writer {
+    private final HomeLayout home;
+    private final CliContext context;
+
+    /** The exports that have begun, and have not ended with a sound journal. */
+    private final AtomicInteger unsound = new AtomicInteger();
+
+    public Writer(HomeLayout home, CliContext context) {
+      this.home = home;
+      this.context = context;
+    }
+
+    /** Exports the streams of a clustered validator and its machines from the database. */
+    public void exportShared(Path folder) throws IOException {
+      Journal shared = Journal.ofHome(home.root(), context);
+      List<String> streams = shared.source().allStreams();
+      unsound.incrementAndGet();
+      Files.createDirectories(folder);
+      for (var file :
+          Multimaps.index(streams, stream -> Streams.beside(stream, EVENTS)).asMap().entrySet()) {
+        export(shared.source(), file.getValue(), folder.resolve(file.getKey() + EXPORT));
+      }
+      unsound.addAndGet(shared.isDamaged() ? 0 : -1);
+    }
+
+    /** Exports the home's files. They are newer than a cluster's copy, which they replace. */
+    public void exportLocal(Path folder) throws IOException {
+      unsound.incrementAndGet();
+      Optional<String> machine =
+          SharedRecords.shared(home, context)
+              .map(config -> config.settings().get(ClusterKeys.MACHINE));
+      HomeLayout own = machine.isPresent() ? home.follower() : home;
+      AnchorFindings.Comparison anchor = AnchorFindings.begin(own);
+      StoppedJournal files = StoppedJournal.of(StoppedJournal.directory(own));
+      export(
+          files.source(),
+          files.source().streams().stream()
+              .filter(name -> machine.isEmpty() || Streams.isKeptByMachines(name))
+              .toList(),
+          Files.createDirectories(folder)
+              .resolve(
+                  machine.map(name -> Streams.ofMachine(EVENTS, name)).orElse(EVENTS) + EXPORT));
+      if (files.files().damages().isEmpty()
+          && anchor.with(files.source()).stream().noneMatch(DumpedJournal::isDamage)) {
+        unsound.decrementAndGet();
+      }
+    }
+
+    /** Exports the journal from before a handover to mainnet, if there is one. */
+    public void exportArchive(Path file) throws IOException {
+      if (Files.isDirectory(home.archive().journal())) {
+        RecordSource source = StoppedJournal.of(home.archive().journal()).source();
+        export(source, source.streams(), file);
+      }
+    }
+
+    private static void export(RecordSource source, Collection<String> streams, Path file)
+        throws IOException {
+      try (BufferedWriter out = Files.newBufferedWriter(file)) {
+        for (String stream : streams) {
+          for (var records = Timeline.of(source, List.of(stream)).records().iterator();
+              records.hasNext(); ) {
+            out.write(RecordJson.exported(records.next()) + "\n");
+          }
+        }
+      }
+    }
+
+    /** Signs the exports with the node key, unless one is incomplete or damaged. */
+    public void sign(Path folder) throws IOException, ConfigException, KeyFileException {
+      DumpedJournal written = new DumpedJournal(Files.createDirectories(folder));
+      List<Checkpoint> all = Checkpoint.of(written, written.allStreams());
+      if (unsound.get() > 0 || all.isEmpty()) {
+        throw OperatorError.no("the journal is empty, damaged or not wholly exported");
+      }
+      KeyPair key = HomeFiles.nodeKey(HomeFiles.config(home, context));
+      Files.writeString(folder.resolve(NODE_KEY), key.publicKey().hex() + "\n");
+      Files.writeString(folder.resolve(CHECKPOINT), Checkpoint.sign(all, key).toString());
+    }
+
+    public void writeNames(Path folder) throws IOException {
+      Files.write(
+          folder.resolve(NAMES),
+          Json.list(
+              KnownNames.stored(home).names().entrySet(),
+              one -> one.getKey().hex() + " " + one.getValue()));
+    }
+  }
+}
