@@ -107,7 +107,7 @@ groups:
         for: 15s
         annotations:
           summary: "{{ $labels.instance }} has a disk or an actor that does not respond."
-          next_step: "Check the disk that it names. If it names an actor, take a thread dump and restart the node."
+          next_step: "Check the disk that it names. If it names an actor, run 'adn debug dump' and restart the node."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/resources.md"
 
       - alert: AdnSignerAway

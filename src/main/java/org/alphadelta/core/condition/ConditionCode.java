@@ -19,7 +19,7 @@ public enum ConditionCode implements Labeled {
       0,
       "resources",
       "A disk of this node has not responded for 5 s, or one of its actors for 20 s.",
-      "Check the disk that it names. If it names an actor, take a thread dump and restart the node."),
+      "Check the disk that it names. If it names an actor, run 'adn debug dump' and restart the node."),
   DATABASE_TROUBLE(
       CRITICAL,
       3,
