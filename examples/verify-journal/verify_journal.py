@@ -628,6 +628,7 @@ JournalRecord stream:text sequence:u64 previous:hash manifest:text payload:bytes
     correlation:Correlation? cause:EventId?
 Correlation subject:1-4 id:hash
 EventId stream:text sequence:u64
+BlockEvent event:bytes block_time:1-9223372036854775807
 StreamPosition stream:text sequence:u64 link:hash
 JournalAnchor journal:hash? newest:StreamPosition* before:StreamPosition*
 
@@ -814,6 +815,13 @@ def _layouts() -> dict[str, list[Field]]:
 
 LAYOUTS = _layouts()
 
+_FROM_BLOCK = re.compile(
+    r"(governor\..*-recorded|ratifier\..*|node\.accounts-inherited|succession\.(alpha-stable|completed|source-closed)"
+    r"|validators\.(change-(proposed|scheduled|closed|effective)|ballot-counted|sync-confirmed|delta-followed))\.\d"
+)
+# The manifests whose payload is a BlockEvent, each with the manifest of the event inside.
+DATED = {f"{name[:-1]}{int(name[-1]) + 1}": name for name in LAYOUTS if _FROM_BLOCK.fullmatch(name)}
+
 
 class Value(dict[str, Any]):
     """A decoded message: its fields by name, and its encoding in `raw`."""
@@ -832,6 +840,8 @@ def shortest_varint(data: bytes, at: int) -> tuple[int, int]:
 
 def decode(layout: str, data: bytes) -> Value:
     """Decodes a value. Raises Malformed if the bytes are not a canonical encoding."""
+    if layout in DATED:
+        return decode(DATED[layout], decode("BlockEvent", data)["event"])
     fields = LAYOUTS[layout]
     value, at, last = Value(), 0, 0
     value.raw = data
@@ -1233,14 +1243,14 @@ class JournalCheck:
             self.report.event("rewritten", stream, sequence, "the records up to here do not match the checkpoint")
 
     def _payload(self, stream: str, sequence: int, record: Value) -> None:
-        manifest = record["manifest"]
+        manifest = DATED.get(record["manifest"], record["manifest"])
         if manifest not in LAYOUTS or "." not in manifest:
             kind = "unchecked" if stream == "node" and manifest.startswith("node.info.") else "unknown"
             self.report.event(kind, stream, sequence, f"this verifier does not know the event type {manifest!r}")
             return
         try:
             require(len(record["payload"]) <= MAX_PAYLOAD, f"the payload is too large: {len(record['payload'])} bytes")
-            event = decode(manifest, record["payload"])
+            event = decode(record["manifest"], record["payload"])
             if manifest in ("genesis.imported.1", "genesis.accepted.1"):
                 self.accepted.add(event["pair"].raw)
             if manifest == "node.accounts-inherited.1":

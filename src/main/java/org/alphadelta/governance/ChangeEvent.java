@@ -1,5 +1,8 @@
 package org.alphadelta.governance;
 
+import org.alphadelta.core.FromBlock;
+import org.alphadelta.chaos.nodes.Computers.Place;
+import org.alphadelta.core.chain.ChainKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -25,10 +28,12 @@ public sealed interface ChangeEvent extends Canonical {
   sealed interface Own extends ChangeEvent {}
 
   /** A step of a change on Alpha. All nodes record the same steps. */
-  sealed interface Step extends ChangeEvent {
+  sealed interface Step extends ChangeEvent, FromBlock {
     Hash id();
 
     long height();
+
+@Override default Place place() { return Place.onAlpha(height(), chain()); }
   }
 
   /**
@@ -132,9 +137,20 @@ public sealed interface ChangeEvent extends Canonical {
       @Field(3) long height,
       @Field(4) ValidatorChange change,
       @Field(5) long members)
-      implements Step {}
+      implements Step {
+@Override
+public Place place() {
+return Place.onAlpha(height - 1, chain); // the block that names the new committee
+
+}
+}
 
   /** The old committee has signed its last Delta block, at Delta's {@code closingHeight}. */
   record DeltaFollowed(@Field(1) Hash chain, @Field(2) Hash id, @Field(3) long closingHeight)
-      implements ChangeEvent {}
+      implements ChangeEvent, FromBlock {
+@Override
+public Place place() {
+return new Place(ChainKind.DELTA, closingHeight, chain);
+}
+}
 }

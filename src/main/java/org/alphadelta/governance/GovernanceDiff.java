@@ -1,5 +1,6 @@
 package org.alphadelta.governance;
 
+import org.alphadelta.core.FromBlock;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -11,7 +12,7 @@ import org.alphadelta.governance.GovernorCommand.Observe;
 
 /**
  * Compares a chain's governance state with this node's journal, and returns events for whatever the
- * journal lacks. The events come in this order: new proposals, votes, readiness reports, vote
+ * journal lacks. The events are sorted by height, and within a height come in this order: new proposals, votes, readiness reports, vote
  * counts, closed proposals.
  *
  * <p>If the journal already records a proposal as closed, no votes or readiness reports are added
@@ -42,7 +43,8 @@ final class GovernanceDiff {
     diff.readiness();
     diff.tallies();
     diff.statuses();
-    return diff.events;
+    diff.events.sort(Comparator.comparingLong(event -> ((FromBlock) event).place().height()));
+return diff.events;
   }
 
   /**
@@ -96,8 +98,7 @@ final class GovernanceDiff {
             new GovernorEvent.TallyRecorded(
                 now.chain(),
                 proposal.id(),
-                now.height(),
-                proposal.governors(),
+                now.state().votesOn(proposal.id()).values().stream().mapToLong(CastBallot::height).max().orElse(now.height()), proposal.governors(),
                 proposal.publics()));
       }
     }

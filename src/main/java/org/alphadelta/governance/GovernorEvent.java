@@ -1,5 +1,7 @@
 package org.alphadelta.governance;
 
+import org.alphadelta.core.FromBlock;
+import org.alphadelta.chaos.nodes.Computers.Place;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -28,7 +30,12 @@ public sealed interface GovernorEvent extends Canonical {
   /** An upgrade proposal was included in a block. */
   @Encoded(maxBytes = Committee.MAX_BYTES)
   record ProposalRecorded(@Field(1) Hash chain, @Field(2) Proposal proposal)
-      implements GovernorEvent {}
+      implements GovernorEvent, FromBlock {
+@Override
+public Place place() {
+return Place.onAlpha(proposal.createdAtHeight(), chain);
+}
+}
 
   /**
    * A validator's vote on an upgrade proposal was included in a block. A later vote from the same
@@ -39,14 +46,14 @@ public sealed interface GovernorEvent extends Canonical {
       @Field(2) Hash proposal,
       @Field(3) PublicKey voter,
       @Field(4) Role role,
-      @Field(5) CastBallot cast)
-      implements GovernorEvent {
+      @Field(5) CastBallot cast) implements GovernorEvent, FromBlock {
     public static final Codec<VoteRecorded> CODEC =
         Codec.of(VoteRecorded.class).with(5, FieldType.message(CastBallot.RECORDED));
 
     public VoteRecorded {
-      cast = cast.recorded();
-    }
+      cast = cast.recorded(); }
+
+@Override public Place place() { return Place.onAlpha(cast.height(), chain); }
   }
 
   /**
@@ -58,22 +65,38 @@ public sealed interface GovernorEvent extends Canonical {
       @Field(2) Hash proposal,
       @Field(3) PublicKey voter,
       @Field(4) Readiness readiness)
-      implements GovernorEvent {}
+      implements GovernorEvent, FromBlock {
+@Override
+public Place place() {
+return Place.onAlpha(readiness.height(), chain);
+}
+}
 
-  record TallyRecorded(
+  /** The counts after the vote at {@code height}. In 0.2.0, that may be a later height. */
+record TallyRecorded(
       @Field(1) Hash chain,
       @Field(2) Hash proposal,
       @Field(3) long height,
       @Field(4) BallotCount governors,
       @Field(5) BallotCount publics)
-      implements GovernorEvent {}
+      implements GovernorEvent, FromBlock {
+@Override
+public Place place() {
+return Place.onAlpha(height, chain);
+}
+}
 
   record StatusRecorded(
       @Field(1) Hash chain,
       @Field(2) Hash proposal,
       @Field(3) long height,
       @Field(4) ProposalStatus status)
-      implements GovernorEvent {}
+      implements GovernorEvent, FromBlock {
+@Override
+public Place place() {
+return Place.onAlpha(height, chain);
+}
+}
 
   /**
    * This node verified a genesis parameter file against its content id (a hash) and saved the file

@@ -1,5 +1,7 @@
 package org.alphadelta.governance;
 
+import org.alphadelta.chaos.nodes.Computers.Place;
+import org.alphadelta.core.FromBlock;
 import java.util.Optional;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Committee;
@@ -13,7 +15,7 @@ import org.alphadelta.core.codec.Field;
  * upgrade proposal exactly once. Events written by earlier adn versions lack the {@link Decision},
  * which holds the result of each approval rule.
  */
-public sealed interface RatifierEvent extends Canonical {
+public sealed interface RatifierEvent extends Canonical, FromBlock {
   /** Returns the Alpha genesis hash of the chain that this event belongs to. */
   Hash chain();
 
@@ -27,6 +29,8 @@ public sealed interface RatifierEvent extends Canonical {
   BallotCount governors();
 
   BallotCount publics();
+
+@Override default Place place() { return Place.onAlpha(height(), block()); }
 
   /**
    * An upgrade proposal was approved in {@code block} at {@code height}. {@code stayers} are the

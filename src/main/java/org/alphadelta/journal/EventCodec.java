@@ -1,5 +1,7 @@
 package org.alphadelta.journal;
 
+import org.alphadelta.core.FromBlock;
+import org.alphadelta.core.Digits;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -63,17 +65,35 @@ public record EventCodec<E extends Canonical>(
     return new EventCodec<>(manifest, type, formatter, belongs::apply);
   }
 
+  /** Returns the next version's manifest, whose payload is a {@link BlockEvent}, if there is one. */
+  Optional<String> datedManifest() {
+    int version = manifest.lastIndexOf('.') + 1;
+    return FromBlock.class.isAssignableFrom(type)
+        ? Optional.of(manifest.substring(0, version) + (Digits.toLong(manifest.substring(version)) + 1))
+        : Optional.empty();
+  }
+
   Optional<Correlation> correlation(Object event) {
     return subject.apply(type.cast(event));
   }
 
   /** Decodes a payload into an event, or reports it as malformed. */
-  EventReading read(Bytes payload, Names names) {
-    return switch (Codec.forType(type).decode(payload)) {
-      case Decoded.Malformed<E> malformed ->
-          new EventReading.Malformed(manifest, malformed.rejection().sentence());
-      case Decoded.Ok<E> ok ->
-          new EventReading.Known(ok.value(), () -> formatter.apply(ok.value(), names));
+  EventReading read(String stored, Bytes payload, Names names) {
+    if (stored.equals(manifest)) {
+      return read(stored, payload, Optional.empty(), names);
+    }
+    return switch (BlockEvent.CODEC.decode(payload)) {
+      case Decoded.Malformed<BlockEvent> malformed -> new EventReading.Malformed(stored, malformed.rejection().sentence());
+      case Decoded.Ok<BlockEvent> ok -> read(stored, ok.value().event(), Optional.of(ok.value().blockTimeMillis()), names);
     };
+  }
+
+  private EventReading read(String stored, Bytes event, Optional<Long> blockMillis, Names names) {
+    return switch (Codec.forType(type).decode(event)) {
+      case Decoded.Malformed<E> malformed ->
+          new EventReading.Malformed(stored, malformed.rejection().sentence());
+      case Decoded.Ok<E> ok ->
+          new EventReading.Known(ok.value(), blockMillis, () -> formatter.apply(ok.value(), names));
+};
   }
 }

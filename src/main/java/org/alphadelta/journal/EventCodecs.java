@@ -1,5 +1,7 @@
 package org.alphadelta.journal;
 
+import org.alphadelta.core.Bytes;
+import java.util.Comparator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +35,8 @@ public final class EventCodecs {
     this.names = names;
     for (EventCodec<?> codec : codecs) {
       if (byManifest.put(codec.manifest(), codec) != null
-          || byType.put(codec.type().getName(), codec) != null) {
+          || codec.datedManifest().map(dated -> byManifest.put(dated, codec)).isPresent()
+|| byType.put(codec.type().getName(), codec) != null) {
         throw new IllegalArgumentException("two codecs for one manifest or type: " + codec);
       }
     }
@@ -55,7 +58,7 @@ public final class EventCodecs {
    * event that mentions a validator.
    */
   public EventCodecs on(NetworkId network) {
-    return new EventCodecs(List.copyOf(byManifest.values()), names.on(network));
+    return new EventCodecs(all(), names.on(network));
   }
 
   /**
@@ -76,7 +79,7 @@ public final class EventCodecs {
 
   /** Returns all codecs, sorted by manifest. */
   public List<EventCodec<?>> all() {
-    return List.copyOf(byManifest.values());
+    return byType.values().stream().sorted(Comparator.comparing(codec -> codec.manifest())).toList();
   }
 
   /** Returns the codec for an event. A missing codec is a bug. */
@@ -120,19 +123,22 @@ public final class EventCodecs {
 
   /** Returns when a record's event happened or, if that is unknown, when it was recorded. */
   public long occurredMillis(JournalRecord record) {
-    return read(record) instanceof EventReading.Known known
-            && known.event() instanceof Dated dated
-            && dated.occurredMillis() > 0
-        ? dated.occurredMillis()
-        : record.timeMillis();
+    return ownMillis(record).orElse(record.timeMillis());
   }
 
+  /** Returns the time that an event carries, which is that of its block. */
+  public Optional<Long> ownMillis(JournalRecord record) {
+    return read(record) instanceof EventReading.Known known ? known.ownMillis() : Optional.empty();
+}
+
   public EventReading read(JournalRecord record) {
-    EventCodec<?> codec = byManifest.get(record.manifest());
-    return codec == null
-        ? new EventReading.Unknown(record.manifest())
-        : codec.read(record.payload(), names);
+    return read(record.manifest(), record.payload());
   }
+
+  public EventReading read(String manifest, Bytes payload) {
+    EventCodec<?> codec = byManifest.get(manifest);
+    return codec == null ? new EventReading.Unknown(manifest) : codec.read(manifest, payload, names);
+}
 
   /** Returns whether a build that lacks this record's event type may skip it. */
   public static boolean isInformational(JournalRecord record) {

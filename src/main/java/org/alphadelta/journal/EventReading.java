@@ -1,5 +1,6 @@
 package org.alphadelta.journal;
 
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.alphadelta.core.codec.Canonical;
 
@@ -17,9 +18,16 @@ public sealed interface EventReading {
   /**
    * A decoded event. The sentence that describes it is built on demand, because that costs more
    * than decoding.
-   */
-  record Known(Canonical event, Supplier<String> telling) implements EventReading {
-    public String sentence() {
+   *
+ * @param blockMillis the time of the event's block, if the payload is a {@link BlockEvent}
+ */
+ record Known(Canonical event, Optional<Long> blockMillis, Supplier<String> telling) implements EventReading {
+    /** Returns the time that the event carries, in its own fields or beside them. */
+public Optional<Long> ownMillis() {
+return event instanceof Dated dated ? Optional.of(dated.occurredMillis()).filter(millis -> millis > 0) : blockMillis;
+}
+
+public String sentence() {
       return telling.get();
     }
   }

@@ -1,5 +1,7 @@
 package org.alphadelta.journal;
 
+import org.alphadelta.core.Bytes;
+import java.util.Optional;
 import static com.google.common.base.Strings.lenientFormat;
 
 import org.alphadelta.core.codec.Canonical;
@@ -10,12 +12,21 @@ import org.alphadelta.core.codec.Canonical;
  */
 public record Linked<E extends Canonical>(JournalRecord record, E event) {
   public Linked {
-    if (!record.payload().equals(event.canonical())) {
+    Bytes encoded = event.canonical();
+if (!record.payload().equals(encoded) && !BlockEvent.CODEC.decode(record.payload()).toOptional().map(BlockEvent::event).equals(Optional.of(encoded))) {
       throw new IllegalArgumentException(
           lenientFormat(
               "%s %s: the payload does not encode the event %s",
               record.stream(), record.sequence(), event));
     }
+  }
+
+  /** Returns a new record of a {@link FromBlock} event in the version that has its block's time. */
+  public Linked<E> dated(long blockMillis, EventCodecs codecs) {
+    JournalRecord open = new JournalRecord(record.stream(), record.sequence(), record.previous(),
+        codecs.codecOf(event).datedManifest().orElseThrow(), new BlockEvent(event.canonical(), blockMillis).canonical(),
+        record.timeMillis(), record.link(), record.correlation(), record.cause());
+    return new Linked<>(open.linked(), event);
   }
 
   public long sequence() {

@@ -1,5 +1,7 @@
 package org.alphadelta.journal;
 
+import org.alphadelta.core.FromBlock;
+import org.alphadelta.chaos.nodes.Computers.Place;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.consensus.message.Position;
@@ -185,13 +187,18 @@ public sealed interface NodeEvent extends Canonical {
       @Field(5) Hash provenOn,
       @Field(6) long height,
       @Field(7) Hash block)
-      implements NodeEvent {
+      implements NodeEvent, FromBlock {
+@Override
+public Place place() {
+return new Place(kind, height, block);
+}
+
 
     /** Returns the event for a verified proof. */
     public static AccountsInherited of(GenesisPairId pair, Inheritance proof) {
       return switch (proof) {
         case Inheritance.FromSource from -> {
-          Header last = from.closing().orElse(from.activation()).header();
+          Header last = from.header();
           yield new AccountsInherited(
               pair,
               proof.kind(),

@@ -335,7 +335,8 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       }
       case ChainPair.AlphaMarked marked -> terms.running().ifPresent(term -> term.on(marked));
       case ChainPair.Inherited(var pair, var proof, var replyTo) -> {
-        var event = NodeEvent.AccountsInherited.of(pair, proof);
+        setup.environment().stores().addProven(proof.header());
+var event = NodeEvent.AccountsInherited.of(pair, proof);
         children.journal().tell(new NodeJournal.Inherited(event, replyTo));
         pairs.inherited(pair, event);
         terms.running().ifPresent(term -> term.inherited(pair, event));

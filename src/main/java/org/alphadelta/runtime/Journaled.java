@@ -1,5 +1,6 @@
 package org.alphadelta.runtime;
 
+import org.alphadelta.core.FromBlock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,20 +35,22 @@ public record Journaled<E extends Canonical, B>(
    * hash of the record before it.
    *
    * @param causes looks up the earlier record that a new record cites as its cause
+   * @param blocks has the times of the blocks that the events come from
    */
   public List<Linked<E>> link(
-      List<? extends E> events, EventCodecs codecs, long timeMillis, Causes causes) {
+      List<? extends E> events, EventCodecs codecs, long timeMillis, Causes causes, OpenStores blocks) {
     List<Linked<E>> linked = new ArrayList<>();
     LinkChain at = chain;
     Map<Hash, EventId> before = new TreeMap<>();
     for (E event : events) {
-      Linked<E> next =
-          at.next(
+      Linked<E> plain = at.next(
               event,
               codecs,
               timeMillis,
               subject -> Optional.ofNullable(before.get(subject)).or(() -> causes.of(subject)));
-      linked.add(next);
+      long blockMillis = event instanceof FromBlock from ? blocks.blockMillis(from.place()).orElse(0L) : 0;
+Linked<E> next = blockMillis > 0 ? plain.dated(blockMillis, codecs) : plain;
+linked.add(next);
       at = at.after(next);
       next.record()
           .correlation()

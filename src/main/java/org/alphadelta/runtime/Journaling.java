@@ -15,6 +15,7 @@ import org.alphadelta.journal.LinkChain;
  *     It saves the hash outside the journal, so that a shortened or rewritten journal can be
  *     detected.
  * @param listener receives each new record once it is durable, but no replayed record
+ * @param blocks has the times of the blocks that events come from
  */
 public record Journaling(
     EventCodecs codecs,
@@ -23,7 +24,7 @@ public record Journaling(
     Causes causes,
     StreamStates states,
     Consumer<JournalRecord> listener,
-    Place place) {
+    Place place, OpenStores blocks) {
   /** Where streams are stored: an Akka journal plugin, and a suffix for its persistence ids. */
   public record Place(String plugin, String idSuffix) {
     /** The actor system's default journal, which is in LevelDB. */
@@ -32,15 +33,16 @@ public record Journaling(
 
   public Journaling(
       EventCodecs codecs, InstantSource clock, Consumer<LinkChain> anchor, StreamStates states) {
-    this(codecs, clock, anchor, new Causes(), states, record -> {}, Place.LOCAL);
+    this(codecs, clock, anchor, new Causes(), states, record -> {}, Place.LOCAL, new OpenStores());
   }
 
   /** Returns a copy that also passes each new record to {@code more}. */
   public Journaling withListener(Consumer<JournalRecord> more) {
-    return new Journaling(codecs, clock, anchor, causes, states, listener.andThen(more), place);
+    return new Journaling(codecs, clock, anchor, causes, states, listener.andThen(more), place, blocks);
   }
 
   public Journaling at(Place other) {
-    return new Journaling(codecs, clock, anchor, causes, states, listener, other);
-  }
+    return new Journaling(codecs, clock, anchor, causes, states, listener, other, blocks); }
+
+public Journaling datedBy(OpenStores stores) { return new Journaling(codecs, clock, anchor, causes, states, listener, place, stores); }
 }

@@ -1,5 +1,9 @@
 package org.alphadelta.runtime;
 
+import org.alphadelta.core.FromBlock;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Header;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,12 +19,39 @@ import org.alphadelta.store.disk.StoreDamage;
 
 /**
  * The block stores that this node has open, so that it can prove their blocks on every connection,
- * and prove heights to its signer. Thread-safe.
+ * prove heights to its signer, and date journal events. Thread-safe.
  */
 public final class OpenStores {
   private final Map<ChainId, BlockStore> stores = new ConcurrentHashMap<>();
   private final Map<Hash, List<Runnable>> onRequest = new ConcurrentHashMap<>();
   private final ReadWriteLock lock = new ReentrantReadWriteLock();
+
+  /** The times of blocks that this node knows from proofs, by hash. An upgrade adds a few. */
+  private final Map<Hash, Long> provenMillis = new ConcurrentHashMap<>();
+
+  /** Lets {@link #blockMillis} find a verified header that no open store may have. */
+  public void addProven(Header header) {
+    provenMillis.put(header.hash(), header.timeMillis());
+  }
+
+  /** Returns a block's time, or empty if this node lacks the block. It may read from the disk. */
+  public Optional<Long> blockMillis(FromBlock.Place place) {
+    return Optional.ofNullable(provenMillis.get(place.hash()))
+        .or(() -> stores.keySet().stream()
+            .filter(chain -> chain.kind() == place.kind())
+            .sorted(Comparator.comparing(ChainId::genesis))
+            .flatMap(chain -> read(chain, store -> store.header(place.height())).stream())
+            .filter(header -> place.matches(alphaOf(header.chain()), header))
+            .map(Header::timeMillis)
+            .findFirst());
+  }
+
+  /** A node has one pair for each network and generation. */
+  private Hash alphaOf(ChainId chain) {
+    return stores.keySet().stream()
+        .filter(other -> other.kind() == ChainKind.ALPHA && other.network() == chain.network() && other.generation() == chain.generation())
+        .findAny().orElse(chain).genesis();
+  }
 
   public void add(ChainId chain, BlockStore store) {
     stores.put(chain, store);

@@ -1,5 +1,6 @@
 package org.alphadelta.app;
 
+import org.alphadelta.journal.BlockEvent;
 import static org.alphadelta.harness.ProposedUpgrade.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -203,7 +204,7 @@ class InheritedAccountsIT {
   private static List<AccountsInherited> inherited(LiveMember node) {
     return node.events("node")
         .filter(event -> event.manifest().contains("accounts-inherited"))
-        .map(event -> Codec.forType(AccountsInherited.class).decode(event.payload()).orThrow())
+        .map(event -> BlockEvent.CODEC.decode(event.payload()).orThrow().event()).map(event -> Codec.forType(AccountsInherited.class).decode(event).orThrow())
         .toList();
   }
 

@@ -1,5 +1,7 @@
 package org.alphadelta.app;
 
+import org.alphadelta.core.FromBlock;
+import org.alphadelta.journal.Linked;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -228,7 +230,8 @@ class SecondVerifierIT {
     for (Class<?> type : types) {
       for (int seed = 0; seed < SAMPLES; seed++) {
         Canonical event = (Canonical) new Samples(seed).of(type);
-        JournalRecord record = LinkChain.start("sample").next(event, codecs, seed).record();
+        Linked<Canonical> plain = LinkChain.start("sample").next(event, codecs, seed);
+JournalRecord record = (event instanceof FromBlock && seed % 2 == 1 ? plain.dated(seed, codecs) : plain).record();
         records.append(record.canonical().hex()).append("\n");
       }
     }

@@ -1,5 +1,8 @@
 package org.alphadelta.app;
 
+import org.alphadelta.journal.BlockEvent;
+import java.util.function.Consumer;
+import org.alphadelta.Records;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -82,12 +85,27 @@ class VerifiedHomeIT {
           "this governor has attested",
           h -> Files.delete(first(h.signing(), ".slot")));
 
-      showsWhatCanStillBeRead(home);
+      says(home, WRONG, "the event is dated", forged(all -> all.replaceAll(VerifiedHomeIT::backdated)));
+
+filtersByTheTimesOfBlocks(home);
+showsWhatCanStillBeRead(home);
       aNodeWithASignerMayLackItsVotes(home);
     }
   }
 
-  private void aNodeWithASignerMayLackItsVotes(Path home) throws IOException {
+  private static JournalRecord backdated(JournalRecord record) {
+if (!record.manifest().equals("governor.vote-recorded.2")) { return record; }
+BlockEvent vote = BlockEvent.CODEC.decode(record.payload()).orThrow();
+return Records.with(record, "payload", new BlockEvent(vote.event(), 1).canonical());
+}
+
+private void filtersByTheTimesOfBlocks(Path home) throws IOException {
+Path copy = copy(home);
+forged(all -> all.replaceAll(VerifiedHomeIT::backdated)).of(new HomeLayout(copy));
+assertThat(run(Stream.of("journal", "show", "--until=1970-01-01T00:01Z"), copy).out().lines()).isNotEmpty().allMatch(line -> line.contains("recorded the vote"));
+}
+
+private void aNodeWithASignerMayLackItsVotes(Path home) throws IOException {
     HomeLayout rebuilt = new HomeLayout(copy(home));
     without("governor.vote-cast").of(rebuilt);
     SignStates.of(rebuilt)
@@ -153,8 +171,11 @@ class VerifiedHomeIT {
   private static Change without(String... manifests) {
     Predicate<JournalRecord> wanted =
         record -> Stream.of(manifests).anyMatch(m -> record.manifest().startsWith(m));
-    return home -> {
-      Forgery.rewrite(home.journal(), records -> records.removeIf(wanted));
+    return forged(records -> records.removeIf(wanted));
+}
+
+private static Change forged(Consumer<List<JournalRecord>> change) {
+return home -> { Forgery.rewrite(home.journal(), change);
       assertThat(run(Stream.of("journal", "anchor", "--accept", "--yes"), home.root()).exitCode())
           .isZero();
     };

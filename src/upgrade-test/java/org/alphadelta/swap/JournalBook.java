@@ -63,6 +63,7 @@ final class JournalBook {
   private final SwapWorld world;
   private final Hash chain;
   private final Hash approved;
+private long blockMillis;
 
   private JournalBook(SwapWorld world) {
     this.world = world;
@@ -174,7 +175,10 @@ final class JournalBook {
   }
 
   /** Returns the journal of the fourth validator, which stays on the source chain. */
-  static List<JournalRecord> stayed() {
+  static List<JournalRecord> stayed() { return stayed(false); }
+
+/** Without {@code isDated}, the decision lacks its block's time, as in 0.2.0. */
+static List<JournalRecord> stayed(boolean isDated) {
     JournalBook book = new JournalBook(WORLD);
     book.begin(4);
     book.rejection();
@@ -182,7 +186,8 @@ final class JournalBook {
     book.at("03:05:20", new GovernorEvent.VoteCast(book.chain, book.approved, Ballot.NO));
     book.votes();
     book.start("03:13:40", "no end is recorded, so it was killed or the machine stopped");
-    book.approval("03:13:42");
+    book.blockMillis = isDated ? WORLD.certificate.activation().timeMillis() : 0;
+book.approval("03:13:42");
     return book.records;
   }
 
@@ -319,9 +324,10 @@ final class JournalBook {
             default -> ChainSwap.STREAM;
           };
       LinkChain end = ends.getOrDefault(stream, LinkChain.start(stream));
-      Linked<Canonical> next =
+      Linked<Canonical> plain =
           end.next(event, CODECS, millis, subject -> Optional.ofNullable(causes.get(subject)));
-      ends.put(stream, end.after(next));
+      Linked<Canonical> next = blockMillis > 0 ? plain.dated(blockMillis, CODECS) : plain;
+ends.put(stream, end.after(next));
       records.add(next.record());
       next.record()
           .correlation()

@@ -1,5 +1,6 @@
 package org.alphadelta.swap;
 
+import java.time.Instant;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -214,7 +215,7 @@ final class SwapWorld {
         new Header(
             sourceChain(),
             HEIGHT,
-            1_790_000_000_000L,
+            Instant.parse("2026-01-31T03:12:00Z").toEpochMilli(),
             Sha256.plain(Bytes.utf8("block before H")),
             Sha256.plain(Bytes.utf8("transactions of H")),
             Sha256.plain(Bytes.utf8("state after H")),

@@ -1,5 +1,9 @@
 package org.alphadelta.swap;
 
+import org.alphadelta.core.FromBlock;
+import org.alphadelta.journal.Dated;
+import org.alphadelta.chaos.nodes.Computers.Place;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Canonical;
@@ -43,7 +47,12 @@ public sealed interface ChainSwapEvent extends Canonical {
       @Field(4) Hash block,
       @Field(5) UpgradeCertificate certificate,
       @Field(6) boolean chosen)
-      implements ChainSwapEvent {}
+      implements ChainSwapEvent, Dated {
+@Override
+public long occurredMillis() {
+return certificate.activation().timeMillis();
+}
+}
 
   /**
    * After the upgrade was approved, this node rebuilt the new Alpha and Delta genesis blocks, and
@@ -64,7 +73,12 @@ public sealed interface ChainSwapEvent extends Canonical {
    * before the new Delta chain may start.
    */
   record AlphaStable(@Field(1) Hash proposal, @Field(2) long height, @Field(3) Hash head)
-      implements ChainSwapEvent {}
+      implements ChainSwapEvent, FromBlock {
+@Override
+public Place place() {
+return Place.onAlpha(height, head);
+}
+}
 
   /**
    * The stored genesis of the new Delta chain matches the upgrade proposal, and refers to the new
@@ -78,14 +92,24 @@ public sealed interface ChainSwapEvent extends Canonical {
 
   /** The upgrade is complete: the new Delta chain has executed its first block. */
   record Completed(@Field(1) Hash proposal, @Field(2) long height, @Field(3) Hash block)
-      implements ChainSwapEvent {}
+      implements ChainSwapEvent, FromBlock {
+@Override
+public Place place() {
+return new Place(ChainKind.DELTA, height, block);
+}
+}
 
   /**
    * The old Delta chain has committed the last block that the validators leaving in this upgrade
    * must sign. This validator now has no more duties on the old chains.
    */
   record SourceClosed(@Field(1) Hash proposal, @Field(2) long height, @Field(3) Hash block)
-      implements ChainSwapEvent {}
+      implements ChainSwapEvent, FromBlock {
+@Override
+public Place place() {
+return new Place(ChainKind.DELTA, height, block);
+}
+}
 
   /** The upgrade cannot continue. When a retry succeeds, {@link Resumed} is recorded. */
   @Encoded(maxBytes = Blocked.MAX_BYTES)

@@ -141,7 +141,7 @@ record EventDetails(RecordSource records, Map<String, Long> ends, EventCodecs co
         item.at().toString(),
         item.at().stream(),
         item.at().sequence(),
-        record.map(JournalRecord::timeMillis).orElse(0L),
+        record.map(JournalRecord::timeMillis).orElse(0L), record.map(codecs::occurredMillis).orElse(0L),
         record.map(found -> EventCodecs.kind(found.manifest())).orElse(""),
         reading.map(EventReading::label).orElse("unreadable"),
         cut(item.sentence(codecs), maxSentence),

@@ -93,13 +93,13 @@ final class Downtime {
    * @param followsStart whether {@code record} is the first journal record about the proposal since
    *     the node last started
    */
-  void addDecision(JournalRecord record, RatifierEvent decision, boolean followsStart) {
+  void addDecision(JournalRecord record, RatifierEvent decision, Optional<Long> blockMillis, boolean followsStart) {
     if (lastStart.isEmpty()) {
       return;
     }
     long started = lastStart.get().timeMillis();
     List<EventId> events = List.of(lastStart.get().id(), record.id());
-    Optional<Long> made = times.millis(decision);
+    Optional<Long> made = blockMillis.or(() -> times.millis(decision));
     if (made.isPresent() && made.get() < started) {
       draft.say(
           lenientFormat(

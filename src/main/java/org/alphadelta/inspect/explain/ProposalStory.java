@@ -165,7 +165,7 @@ public final class ProposalStory {
     } else if (reading instanceof EventReading.Known known
         && known.event() instanceof RatifierEvent event) {
       addVotes();
-      downtime.addDecision(record, event, followsStart);
+      downtime.addDecision(record, event, known.blockMillis(), followsStart);
       decided(record, event);
     } else if (subject == Correlation.Subject.UPGRADE) {
       upgraded(record);

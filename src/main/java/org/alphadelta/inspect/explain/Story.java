@@ -79,10 +79,11 @@ public record Story(List<Sentence> sentences) {
 
     /**
      * Adds a sentence to the explanation: the one-line description that {@link EventCodecs} gives
-     * for this journal record.
+     * for this journal record, after its block's time if it has one.
      */
     void say(JournalRecord record) {
-      say(codecs.sentence(record), record.id());
+      String when = codecs.ownMillis(record).map(own -> Timeline.time(own) + ": ").orElse("");
+say(when + codecs.sentence(record), record.id());
     }
 
     /** Puts a sentence before all others. */

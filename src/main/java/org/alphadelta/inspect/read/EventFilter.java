@@ -7,7 +7,7 @@ import org.alphadelta.journal.JournalRecord;
 
 /**
  * Selects journal events, for {@code adn journal show} and for the web console. An empty criterion
- * matches everything. Both times are inclusive.
+ * matches everything. Both times are inclusive, and apply to {@link EventCodecs#occurredMillis}.
  *
  * @param types event kinds, see {@link EventCodecs#kind}
  * @param subject a proposal id, a change id or an Alpha genesis hash, or its first digits
@@ -36,9 +36,16 @@ public record EventFilter(
     return item.readable().map(record -> matches(record, codecs)).orElse(true);
   }
 
-  private boolean matches(JournalRecord record, EventCodecs codecs) {
-    return record.timeMillis() >= sinceMillis
-        && record.timeMillis() <= untilMillis
+  private boolean isInPeriod(JournalRecord record, EventCodecs codecs) {
+if (sinceMillis == 0 && untilMillis == Long.MAX_VALUE) {
+return true; // without decoding the event
+}
+long millis = codecs.occurredMillis(record);
+return millis >= sinceMillis && millis <= untilMillis;
+}
+
+private boolean matches(JournalRecord record, EventCodecs codecs) {
+    return isInPeriod(record, codecs)
         && (types.isEmpty() || types.contains(EventCodecs.kind(record.manifest())))
         && (subject.isEmpty()
             || record.correlation().filter(of -> of.id().hex().startsWith(subject)).isPresent())

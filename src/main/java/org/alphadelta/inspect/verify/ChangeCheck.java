@@ -89,7 +89,7 @@ final class ChangeCheck implements SemanticCheck {
               .orElse(List.of());
       for (int i = 0; i < recorded.size(); i++) {
         Step step = recorded.get(i).event();
-        long block = step instanceof ChangeEffective ? step.height() - 1 : step.height();
+        long block = step.place().height();
         if (i >= real.size() && block > alpha.height()) {
           alpha.lacks(recorded.get(i).at(), block, true, findings);
         } else if (i >= real.size() || !real.get(i).equals(step)) {

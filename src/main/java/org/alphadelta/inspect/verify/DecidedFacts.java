@@ -141,7 +141,8 @@ public final class DecidedFacts {
       case PairStarted e -> accepted(record, e.target());
       case Offence e -> add(record, codecs.sentence(record), "");
       case NodeEvent own -> {}
-      default -> other(record);
+      case ChangeEvent e -> other(record, e.canonical()); // without its block's time
+default -> other(record, record.payload());
     }
   }
 
@@ -210,13 +211,13 @@ public final class DecidedFacts {
    * compared. For a step of an upgrade, only the kind of step and its upgrade are kept, because the
    * details differ between nodes. Any other event is identified by the hash of its bytes.
    */
-  private void other(JournalRecord record) {
+  private void other(JournalRecord record, Bytes event) {
     String about =
         record
             .correlation()
             .filter(subject -> subject.subject() == Correlation.Subject.UPGRADE)
             .map(Correlation::toString)
-            .orElseGet(() -> Sha256.plain(record.payload()).hex());
+            .orElseGet(() -> Sha256.plain(event).hex());
     add(record, EventCodecs.kind(record.manifest()) + " of " + about, "");
   }
 

@@ -1,5 +1,10 @@
 package org.alphadelta.inspect.verify;
 
+import java.util.ArrayList;
+import org.alphadelta.inspect.read.Timeline;
+import com.google.common.collect.Lists;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.FromBlock;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.nio.file.Files;
@@ -70,7 +75,10 @@ import org.alphadelta.store.signing.SigningFolder;
  * the upgrade certificates.
  */
 final class HomeComparison implements SemanticCheck {
-  private final HomeLayout home;
+  /** The most headers that are in memory at once. */
+private static final int MAX_HEADERS = 10_000;
+
+private final HomeLayout home;
   private final Optional<GenesisPairId> current;
   private final List<GenesisSummary> pairs;
   private final Optional<Pins> pins;
@@ -87,7 +95,11 @@ final class HomeComparison implements SemanticCheck {
 
   private final Set<ChainId> inherited = new HashSet<>();
 
-  /** Whether several machines have written this journal. */
+  private record TimeClaim(EventId at, FromBlock.Place block, long millis) {}
+
+private final List<TimeClaim> times = new ArrayList<>();
+
+/** Whether several machines have written this journal. */
   private boolean isShared;
 
   /** The caller fills {@code governance}, which must keep all votes. */
@@ -137,7 +149,24 @@ final class HomeComparison implements SemanticCheck {
     }
   }
 
-  private void requireAdmitted(GenesisPairId pair, Consumer<String> wrong) {
+  @Override
+public void seeTime(EventId at, FromBlock.Place block, long millis) { times.add(new TimeClaim(at, block, millis)); }
+
+/** Compares the events' times with the headers that a store has. Other checks report lost blocks. */
+private void compareTimes(Hash alpha, HeldChain held, Findings findings) {
+  List<TimeClaim> own = times.stream().filter(claim -> claim.block().kind() == held.kind()).toList();
+  for (List<TimeClaim> page : Lists.partition(own, MAX_HEADERS)) {
+  Map<Long, Header> headers = StoredBlocks.headers(held.store(), page.stream().map(claim -> claim.block().height()).collect(Collectors.toSet()));
+  for (TimeClaim claim : page) {
+    Header header = headers.get(claim.block().height());
+    if (header != null && header.timeMillis() != claim.millis() && claim.block().matches(alpha, header)) {
+      findings.wrong(claim.at(), lenientFormat("the event is dated %s, but %s block %s has the time %s", Timeline.time(claim.millis()), held.kind(), header.height(), Timeline.time(header.timeMillis())));
+    }
+  }
+  }
+}
+
+private void requireAdmitted(GenesisPairId pair, Consumer<String> wrong) {
     if (pins.isPresent() && !pins.get().admits(pair)) {
       wrong.accept("the node accepted " + pair + ", but the pin file names another genesis");
     }
@@ -390,6 +419,7 @@ final class HomeComparison implements SemanticCheck {
           StoredBlocks.hashes(
               held.store(), own.stream().map(BlockClaim::height).collect(Collectors.toSet()));
       own.forEach(claim -> claim(claim, hashes, held, findings));
+compareTimes(chain, held, findings);
     }
     ChainFacts facts = new ChainFacts(governance, chain);
     facts.compare(state, heldAlpha, findings);

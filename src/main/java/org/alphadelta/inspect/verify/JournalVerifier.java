@@ -1,5 +1,6 @@
 package org.alphadelta.inspect.verify;
 
+import org.alphadelta.core.FromBlock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -231,6 +232,9 @@ public final class JournalVerifier {
             checks.forEach(
                 check -> check.see(record, known.event(), what -> wrong(sequence, what)));
             governance.see(record, known.event());
+if (known.event() instanceof FromBlock from && known.blockMillis().isPresent()) {
+checks.forEach(check -> check.seeTime(record.id(), from.place(), known.blockMillis().get()));
+}
           }
         }
       }

@@ -1,5 +1,7 @@
 package org.alphadelta.inspect.verify;
 
+import org.alphadelta.core.FromBlock;
+import org.alphadelta.journal.EventId;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -19,6 +21,9 @@ import org.alphadelta.journal.JournalRecord;
 public interface SemanticCheck {
   /** Checks one record and passes a description of each problem to {@code wrong}. */
   void see(JournalRecord record, Canonical event, Consumer<String> wrong);
+
+  /** Notes that the event {@code at} gives a block this time. */
+  default void seeTime(EventId at, FromBlock.Place block, long millis) {}
 
   /** Runs the checks that need the whole journal. Called after the last event. */
   default void end(Findings findings) {}

@@ -133,7 +133,7 @@ function rails(lane, steps, index) {
 }
 
 function description(step) {
-  const millis = step.events.at(-1)?.time_millis;
+  const millis = step.events.at(-1)?.occurred_millis;
   const tone = step.state === 'failed' ? 'bad' : step.state === 'active' ? 'info' : 'neutral';
   return html`<div class="description">
     <div class="row">

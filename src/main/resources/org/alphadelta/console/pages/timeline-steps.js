@@ -182,7 +182,7 @@ function withObstacles(upgrade, steps) {
     return [event, later.map(stepOf).find(Boolean) ?? current];
   });
   for (const [event, step] of heldUp) step?.events.push(event);
-  for (const step of steps) step.events.sort((a, b) => a.time_millis - b.time_millis);
+  for (const step of steps) step.events.sort((a, b) => a.occurred_millis - b.occurred_millis);
   if (upgrade.stage === 'blocked' && current) {
     Object.assign(current, { state: 'failed', note: 'blocked' });
   }

@@ -1,5 +1,11 @@
 package org.alphadelta.inspect.verify;
 
+import org.alphadelta.journal.Linked;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.core.FromBlock;
+import org.alphadelta.runtime.Causes;
+import org.alphadelta.runtime.OpenStores;
+import org.alphadelta.voting.ChangeVoter;
 import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -76,7 +82,41 @@ class ChangeCheckTest {
   }
 
   @Test
-  void explainsAValidatorUnderAllItsKeys() {
+void stepsThatAreRecordedLateHaveTheTimesOfTheirBlocksAndAgreeWithUndatedOnes() {
+OpenStores stores = new OpenStores();
+stores.add(chains.alpha.chain(), chains.alphaStore);
+stores.add(chains.delta.chain(), chains.deltaStore);
+List<JournalRecord> dated = recorded(stores);
+List<JournalRecord> undated = recorded(new OpenStores());
+
+for (int i = 0; i < events.size(); i++) {
+FromBlock.Place place = ((FromBlock) events.get(i)).place();
+var store = events.get(i) instanceof ChangeEvent.Step ? chains.alphaStore : chains.deltaStore;
+assertThat(Histories.CODECS.occurredMillis(dated.get(i))).isEqualTo(store.header(place.height()).orElseThrow().timeMillis());
+assertThat(dated.get(i).manifest()).endsWith(".2");
+assertThat(Histories.CODECS.ownMillis(undated.get(i))).isEmpty();
+}
+assertThat(stores.blockMillis(FromBlock.Place.onAlpha(1, Histories.CHAIN))).isEmpty();
+var facts = DecidedFacts.of(RecordSource.of(dated), RecordSource.of(undated), Histories.CODECS);
+assertThat(facts.first()).hasSameSizeAs(events).isEqualTo(facts.second());
+}
+
+private List<JournalRecord> recorded(OpenStores stores) {
+return ChangeVoter.start().link(events, Histories.CODECS, 7, new Causes(), stores).stream().map(Linked::record).toList();
+}
+
+@Test
+void leavesOutTheChangesOfOtherValidators() {
+Hash other = Histories.PROPOSAL;
+events.add(new ChangeEvent.ChangeProposed(chain, other, 90, v(7), new ValidatorChange.Remove(v(2), Optional.empty())));
+events.add(new ChangeEvent.BallotCounted(chain, other, 91, v(7), Ballot.YES));
+RecordSource journal = RecordSource.of(Histories.stream(Streams.VALIDATORS, events));
+
+assertThat(ChangeStory.ofValidator(v(7), journal, Histories.CODECS).toString()).doesNotContain(other.brief());
+assertThat(ChangeStory.ofValidator(v(2), journal, Histories.CODECS).sentences()).hasSize(3);
+}
+
+@Test void explainsAValidatorUnderAllItsKeys() {
     RecordSource journal = RecordSource.of(Histories.stream(Streams.VALIDATORS, events));
 
     for (int key : List.of(4, 7)) {

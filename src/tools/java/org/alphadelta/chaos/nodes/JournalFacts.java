@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.nodes;
 
+import org.alphadelta.journal.NodeEvents;
+import org.alphadelta.journal.EventReading;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.api.json.JournalApi.EventJson;
@@ -20,22 +22,18 @@ import org.alphadelta.runtime.UpgradeStep;
 
 /** Translates the records of a node's journal into events of the history. */
 record JournalFacts(Homes homes, NodeHome node) {
-  private static final Map<String, Codec<? extends Canonical>> CODECS =
-      Map.of(
-          "evidence.found.1",
-          Codec.forType(Offence.class),
-          "node.sign-state-ended.1",
-          Codec.forType(NodeEvent.SignStateEnded.class),
-          "ratifier.proposal-approved.2",
-          Codec.forType(RatifierEvent.ProposalApproved.class),
-          "ratifier.proposal-closed.2",
-          Codec.forType(RatifierEvent.ProposalClosed.class),
-          "validators.change-scheduled.1",
-          Codec.forType(ChangeEvent.ChangeScheduled.class),
-          "genesis.accepted.1",
-          Codec.forType(GenesisEvent.GenesisAccepted.class));
+  private static final EventCodecs CODECS = NodeEvents.codecs();
 
-  /** Returns the event for a record, or empty if the history has no use for it. */
+/** Decodes an event of any version. Returns empty for the steps of an upgrade. */
+static Optional<Canonical> decode(EventJson record) {
+return switch (CODECS.read(record.manifest(), record.payload())) {
+case EventReading.Known known -> Optional.of(known.event());
+case EventReading.Unknown unknown -> Optional.empty();
+case EventReading.Malformed malformed -> throw new IllegalArgumentException(malformed.toString());
+};
+}
+
+/** Returns the event for a record, or empty if the history has no use for it. */
   Optional<Event> event(EventJson record) {
     String manifest = record.manifest();
     if (manifest.startsWith(Streams.SUCCESSION + ".")) {
@@ -45,9 +43,8 @@ record JournalFacts(Homes homes, NodeHome node) {
               : Labeled.of(UpgradeStep.class, kind))
           .map(step -> new Event.UpgradeStepReached(node.name(), step));
     }
-    return Optional.ofNullable(CODECS.get(manifest))
-        .flatMap(codec -> event(codec.decode(record.payload()).orThrow()));
-  }
+    return decode(record).flatMap(this::event);
+}
 
   private Optional<Event> event(Canonical journaled) {
     String name = node.name();

@@ -642,7 +642,7 @@ final class NodeAudit {
     return node.member()
         .events(stream)
         .filter(event -> EventCodecs.kind(event.manifest()).equals(kind))
-        .filter(event -> event.payload().hex().startsWith(FIRST_HASH_FIELD + chain))
+        .flatMap(event -> JournalFacts.decode(event).stream()).filter(event -> event.canonical().hex().startsWith(FIRST_HASH_FIELD + chain))
         .count();
   }
 

@@ -35,6 +35,7 @@ function details(record) {
 function summary(event) {
   return html`<p class="journal-lead">${readingBadge(event)} ${foreign(event.sentence)}</p>
     ${facts([
+      event.occurred_millis !== event.time_millis && ['Happened', format.time(event.occurred_millis)],
       event.time_millis > 0 && ['Recorded', html`${format.time(event.time_millis)}
         <span class="muted">(${format.ago(event.time_millis)})</span>`],
       event.cause && ['Caused by', eventLink(event.cause)],

@@ -56,7 +56,7 @@ export function readingBadge({ reading }) {
 /** Entries in the given order. The one whose id is `currentId` is highlighted. */
 export function entryList(entries, currentId) {
   const row = (entry) => html`<li aria-current=${entry.id === currentId ? 'true' : nothing}>
-    <span class="muted small">${entry.time_millis ? format.time(entry.time_millis) : ''}</span>
+    <span class="muted small">${entry.occurred_millis ? format.time(entry.occurred_millis) : ''}</span>
     <span>${eventLink(entry.id)}</span>
     <span class="journal-sentence">${readingBadge(entry)} ${named(entry.sentence)}</span>
   </li>`;
