@@ -1,5 +1,7 @@
 package org.alphadelta.cli.journal;
 
+import java.nio.file.Files;
+import org.alphadelta.store.disk.HomeLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +79,7 @@ final class JournalExplain extends JournalVerb {
           "The journal has no events for "
               + topic.label()
               + id.map(text -> " " + text).orElse("")
-              + ". 'adn journal explain join' shows where the journal begins.");
+              + ". " + whereElse());
     }
     List<Story.Sentence> cited =
         Json.list(
@@ -91,7 +93,15 @@ final class JournalExplain extends JournalVerb {
     return ExitCode.DONE;
   }
 
-  /** Returns the key of the validator with this address or name, or else the text itself. */
+  private String whereElse() {
+Optional<HomeLayout> archive = home().map(HomeLayout::archive).filter(old -> Files.isDirectory(old.journal()));
+if (archive.isPresent()) {
+return "This journal began with the handover to mainnet. For earlier events, use --home " + archive.get().root() + "/";
+}
+return "'adn journal explain join' shows where the journal begins." + (home().isEmpty() && topic == Question.Topic.UPGRADE ? " After a handover to mainnet, the earlier journal is in archive/ in the node's home." : "");
+}
+
+/** Returns the key of the validator with this address or name, or else the text itself. */
   private String key(String text) {
     return Address.ofAnyNetwork(text)
         .map(Address::key)

@@ -71,7 +71,7 @@ public final class ChangeStory {
   }
 
   /**
-   * Explains the changes that concern a validator, and its own proposals and votes. {@code key} is
+   * Explains the changes that concern a validator, but not those that it only proposed or voted on. {@code key} is
    * any key that the validator has had.
    */
   public static Story ofValidator(PublicKey key, RecordSource source, EventCodecs codecs) {
@@ -97,8 +97,6 @@ public final class ChangeStory {
                 || switch (one.event()) {
                   case ChangeRequested e -> concerns(e.change(), keys);
                   case RequestAbandoned e -> concerns(e.change(), keys);
-                  case ChangeProposed e -> keys.contains(e.proposer());
-                  case BallotCounted e -> keys.contains(e.voter());
                   case ChangeEvent other -> false;
                 });
   }
