@@ -83,7 +83,7 @@ class JournalCommandsTest {
     "5, --type governor.vote-recorded.1 --type proposal-approved --from 3",
     "13, --proposal PROPOSAL --stream governor",
     "2, --since 1970-01-01T00:00:01.012Z --until 1970-01-01T01:00:01.013+01:00",
-    "0, --since 1970-01-02",
+    "0, --since 1970-01-02T00:00Z",
     "3, --limit 3",
     "2, --type vote-recorded -n 2",
   })
@@ -96,7 +96,7 @@ class JournalCommandsTest {
   @ParameterizedTest
   @CsvSource({
     "2, show --type vote-recoded, vote-recorded",
-    "2, show --since 03:12, --since",
+    "2, show --since 25:12, --since",
     "3, show --stream nothing, 'evidence-alpha, genesis'",
     "3, event governor 99, governor 99",
     "2, event governor, event id",

@@ -1,5 +1,7 @@
 package org.alphadelta.cli.journal;
 
+import java.time.ZoneId;
+import java.util.function.Consumer;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.time.DateTimeException;
@@ -42,9 +44,8 @@ final class EventFilterOptions {
       names = "--since",
       paramLabel = "TIME",
       description =
-          "Show only events at or after this time, such as 1h (ago), 2026-01-31T03:12+01:00 or "
-              + "2026-01-31 (UTC).")
-  private Optional<String> since = Optional.empty();
+          "Show only events that happened at or after this time, such as 1h (ago), 10:02, yesterday, '2026-01-31 03:12' or 2026-01-31T03:12Z. A time without a zone is local.")
+private Optional<String> since = Optional.empty();
 
   @Option(
       names = "--until",
@@ -78,7 +79,7 @@ final class EventFilterOptions {
    * Returns the filter. Fails with exit code 2 for an invalid time or type, or 3 for an unknown
    * stream.
    */
-  EventFilter filter(Journal journal, EventCodecs codecs) {
+  EventFilter filter(Journal journal, EventCodecs codecs, Consumer<String> notes) {
     List<String> kinds = codecs.kinds();
     List<String> wanted = types.stream().map(EventFilterOptions::kind).toList();
     for (String type : wanted) {
@@ -96,8 +97,8 @@ final class EventFilterOptions {
         selected,
         Set.copyOf(wanted),
         proposal.map(id -> subject(id, journal).hex()).orElse(""),
-        since.map(typed -> millis("--since", typed)).orElse(0L),
-        until.map(typed -> millis("--until", typed)).orElse(Long.MAX_VALUE),
+        since.map(typed -> millis("--since", typed, notes)).orElse(0L),
+        until.map(typed -> millis("--until", typed, notes)).orElse(Long.MAX_VALUE),
         text);
   }
 
@@ -133,24 +134,8 @@ final class EventFilterOptions {
     }
   }
 
-  /** Parses a time or an age into Unix milliseconds. */
-  static long millis(String option, String text) {
-    Optional<Duration> ago = TimeInput.parse(text);
-    if (ago.isPresent()) {
-      return Math.max(0, System.currentTimeMillis() - ago.get().toMillis());
-    }
-    try {
-      Instant time =
-          text.contains("T")
-              ? OffsetDateTime.parse(text).toInstant()
-              : LocalDate.parse(text).atStartOfDay(ZoneOffset.UTC).toInstant();
-      return time.toEpochMilli();
-    } catch (DateTimeException | ArithmeticException e) {
-      throw OperatorError.usage(
-          option
-              + ": '"
-              + text
-              + "' is not a time. Give an age such as 1h, a date, or a time with its zone such as 2026-01-31T03:12:00Z.");
-    }
-  }
+/** Parses a time or an age into Unix milliseconds. {@code notes} is told the zone of a local time. */
+static long millis(String option, String text, Consumer<String> notes) {
+return new TypedTime(Instant.ofEpochMilli(System.currentTimeMillis()).atZone(ZoneId.systemDefault()), notes).millis(option, text);
+}
 }

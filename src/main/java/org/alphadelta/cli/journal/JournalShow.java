@@ -90,7 +90,7 @@ final class JournalShow extends JournalVerb {
     if (from.isPresent() && last.isPresent()) {
       throw OperatorError.usage("Give either --from or --last.");
     }
-    EventFilter filter = options.filter(journal, codecs());
+    EventFilter filter = options.filter(journal, codecs(), this::say);
     if (isDocument()) {
       printLine("{\"records\":[");
     }
