@@ -51,7 +51,8 @@ final class HolderTerm {
     Journaling own = node.setup().firstTerm().journaling();
     Journaling shared =
         new Journaling(own.codecs(), own.clock(), anchor, new StreamStates(anchor.current()))
-            .at(rows.place()).datedBy(own.blocks())
+            .at(rows.place())
+            .datedBy(own.blocks())
             .withListener(own.listener());
     var event = new NodeEvent.SeatTaken(seat.seat().holder(), seat.seat().epoch(), taken.reason());
     this.term =

@@ -446,7 +446,8 @@ final class NodeProcess {
         self.isPresent() ? config.home().validatorKeyFiles().publicKeys() : List.of();
     var names = new AtomicReference<>(ValidatorNames.NONE.withOwn(own));
     Journaling journaling =
-        new Journaling(context.codecs(), clock, anchor, states).datedBy(environment.stores())
+        new Journaling(context.codecs(), clock, anchor, states)
+            .datedBy(environment.stores())
             .withListener(
                 new JournalLog(
                     context.codecs(),

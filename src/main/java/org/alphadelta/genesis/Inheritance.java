@@ -64,8 +64,8 @@ public sealed interface Inheritance extends Canonical {
    */
   Hash root();
 
-/** Returns the header of the block that proves {@link #root}. */
-Header header();
+  /** Returns the header of the block that proves {@link #root}. */
+  Header header();
 
   /** Returns the chain that this proof is for. Callers must compare it with the one they need. */
   ChainKind kind();
@@ -106,9 +106,14 @@ Header header();
       return History.of(source.chain(), changes, Optional.of(activation.header()));
     }
 
-    @Override public Header header() { return closing.orElse(activation).header(); }
+    @Override
+    public Header header() {
+      return closing.orElse(activation).header();
+    }
 
-@Override public Hash root() { return closing.orElse(activation).trees().getFirst();
+    @Override
+    public Hash root() {
+      return closing.orElse(activation).trees().getFirst();
     }
 
     @Override

@@ -1,15 +1,14 @@
 package org.alphadelta.governance;
 
-import org.alphadelta.core.FromBlock;
-import org.alphadelta.chaos.nodes.Computers.Place;
-import org.alphadelta.core.chain.ChainKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.BlockId;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.CommitteeHistory;
+import org.alphadelta.core.chain.FromBlock;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Encoded;
@@ -33,7 +32,10 @@ public sealed interface ChangeEvent extends Canonical {
 
     long height();
 
-@Override default Place place() { return Place.onAlpha(height(), chain()); }
+    @Override
+    default Place place() {
+      return Place.onAlpha(height(), chain());
+    }
   }
 
   /**
@@ -138,19 +140,18 @@ public sealed interface ChangeEvent extends Canonical {
       @Field(4) ValidatorChange change,
       @Field(5) long members)
       implements Step {
-@Override
-public Place place() {
-return Place.onAlpha(height - 1, chain); // the block that names the new committee
-
-}
-}
+    @Override
+    public Place place() {
+      return Place.onAlpha(height - 1, chain); // the block that names the new committee
+    }
+  }
 
   /** The old committee has signed its last Delta block, at Delta's {@code closingHeight}. */
   record DeltaFollowed(@Field(1) Hash chain, @Field(2) Hash id, @Field(3) long closingHeight)
       implements ChangeEvent, FromBlock {
-@Override
-public Place place() {
-return new Place(ChainKind.DELTA, closingHeight, chain);
-}
-}
+    @Override
+    public Place place() {
+      return new Place(ChainKind.DELTA, closingHeight, chain);
+    }
+  }
 }

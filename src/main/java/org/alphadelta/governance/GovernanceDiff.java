@@ -1,19 +1,19 @@
 package org.alphadelta.governance;
 
-import org.alphadelta.core.FromBlock;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.UnsafeState;
+import org.alphadelta.core.chain.FromBlock;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.GovernorCommand.Observe;
 
 /**
  * Compares a chain's governance state with this node's journal, and returns events for whatever the
- * journal lacks. The events are sorted by height, and within a height come in this order: new proposals, votes, readiness reports, vote
- * counts, closed proposals.
+ * journal lacks. The events are sorted by height, and within a height come in this order: new
+ * proposals, votes, readiness reports, vote counts, closed proposals.
  *
  * <p>If the journal already records a proposal as closed, no votes or readiness reports are added
  * for it, because {@link GovernorState} has forgotten them.
@@ -44,7 +44,7 @@ final class GovernanceDiff {
     diff.tallies();
     diff.statuses();
     diff.events.sort(Comparator.comparingLong(event -> ((FromBlock) event).place().height()));
-return diff.events;
+    return diff.events;
   }
 
   /**
@@ -98,7 +98,11 @@ return diff.events;
             new GovernorEvent.TallyRecorded(
                 now.chain(),
                 proposal.id(),
-                now.state().votesOn(proposal.id()).values().stream().mapToLong(CastBallot::height).max().orElse(now.height()), proposal.governors(),
+                now.state().votesOn(proposal.id()).values().stream()
+                    .mapToLong(CastBallot::height)
+                    .max()
+                    .orElse(now.height()),
+                proposal.governors(),
                 proposal.publics()));
       }
     }

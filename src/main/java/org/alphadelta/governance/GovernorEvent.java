@@ -1,11 +1,10 @@
 package org.alphadelta.governance;
 
-import org.alphadelta.core.FromBlock;
-import org.alphadelta.chaos.nodes.Computers.Place;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.FromBlock;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
@@ -31,11 +30,11 @@ public sealed interface GovernorEvent extends Canonical {
   @Encoded(maxBytes = Committee.MAX_BYTES)
   record ProposalRecorded(@Field(1) Hash chain, @Field(2) Proposal proposal)
       implements GovernorEvent, FromBlock {
-@Override
-public Place place() {
-return Place.onAlpha(proposal.createdAtHeight(), chain);
-}
-}
+    @Override
+    public Place place() {
+      return Place.onAlpha(proposal.createdAtHeight(), chain);
+    }
+  }
 
   /**
    * A validator's vote on an upgrade proposal was included in a block. A later vote from the same
@@ -46,14 +45,19 @@ return Place.onAlpha(proposal.createdAtHeight(), chain);
       @Field(2) Hash proposal,
       @Field(3) PublicKey voter,
       @Field(4) Role role,
-      @Field(5) CastBallot cast) implements GovernorEvent, FromBlock {
+      @Field(5) CastBallot cast)
+      implements GovernorEvent, FromBlock {
     public static final Codec<VoteRecorded> CODEC =
         Codec.of(VoteRecorded.class).with(5, FieldType.message(CastBallot.RECORDED));
 
     public VoteRecorded {
-      cast = cast.recorded(); }
+      cast = cast.recorded();
+    }
 
-@Override public Place place() { return Place.onAlpha(cast.height(), chain); }
+    @Override
+    public Place place() {
+      return Place.onAlpha(cast.height(), chain);
+    }
   }
 
   /**
@@ -66,25 +70,25 @@ return Place.onAlpha(proposal.createdAtHeight(), chain);
       @Field(3) PublicKey voter,
       @Field(4) Readiness readiness)
       implements GovernorEvent, FromBlock {
-@Override
-public Place place() {
-return Place.onAlpha(readiness.height(), chain);
-}
-}
+    @Override
+    public Place place() {
+      return Place.onAlpha(readiness.height(), chain);
+    }
+  }
 
   /** The counts after the vote at {@code height}. In 0.2.0, that may be a later height. */
-record TallyRecorded(
+  record TallyRecorded(
       @Field(1) Hash chain,
       @Field(2) Hash proposal,
       @Field(3) long height,
       @Field(4) BallotCount governors,
       @Field(5) BallotCount publics)
       implements GovernorEvent, FromBlock {
-@Override
-public Place place() {
-return Place.onAlpha(height, chain);
-}
-}
+    @Override
+    public Place place() {
+      return Place.onAlpha(height, chain);
+    }
+  }
 
   record StatusRecorded(
       @Field(1) Hash chain,
@@ -92,11 +96,11 @@ return Place.onAlpha(height, chain);
       @Field(3) long height,
       @Field(4) ProposalStatus status)
       implements GovernorEvent, FromBlock {
-@Override
-public Place place() {
-return Place.onAlpha(height, chain);
-}
-}
+    @Override
+    public Place place() {
+      return Place.onAlpha(height, chain);
+    }
+  }
 
   /**
    * This node verified a genesis parameter file against its content id (a hash) and saved the file

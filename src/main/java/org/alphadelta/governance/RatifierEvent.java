@@ -1,10 +1,9 @@
 package org.alphadelta.governance;
 
-import org.alphadelta.chaos.nodes.Computers.Place;
-import org.alphadelta.core.FromBlock;
 import java.util.Optional;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.FromBlock;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Encoded;
@@ -30,7 +29,10 @@ public sealed interface RatifierEvent extends Canonical, FromBlock {
 
   BallotCount publics();
 
-@Override default Place place() { return Place.onAlpha(height(), block()); }
+  @Override
+  default Place place() {
+    return Place.onAlpha(height(), block());
+  }
 
   /**
    * An upgrade proposal was approved in {@code block} at {@code height}. {@code stayers} are the

@@ -1,12 +1,12 @@
 package org.alphadelta.journal;
 
-import org.alphadelta.core.FromBlock;
-import org.alphadelta.core.Digits;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Digits;
+import org.alphadelta.core.chain.FromBlock;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Decoded;
@@ -65,11 +65,14 @@ public record EventCodec<E extends Canonical>(
     return new EventCodec<>(manifest, type, formatter, belongs::apply);
   }
 
-  /** Returns the next version's manifest, whose payload is a {@link BlockEvent}, if there is one. */
+  /**
+   * Returns the next version's manifest, whose payload is a {@link BlockEvent}, if there is one.
+   */
   Optional<String> datedManifest() {
     int version = manifest.lastIndexOf('.') + 1;
     return FromBlock.class.isAssignableFrom(type)
-        ? Optional.of(manifest.substring(0, version) + (Digits.toLong(manifest.substring(version)) + 1))
+        ? Optional.of(
+            manifest.substring(0, version) + (Digits.toLong(manifest.substring(version)) + 1))
         : Optional.empty();
   }
 
@@ -83,8 +86,10 @@ public record EventCodec<E extends Canonical>(
       return read(stored, payload, Optional.empty(), names);
     }
     return switch (BlockEvent.CODEC.decode(payload)) {
-      case Decoded.Malformed<BlockEvent> malformed -> new EventReading.Malformed(stored, malformed.rejection().sentence());
-      case Decoded.Ok<BlockEvent> ok -> read(stored, ok.value().event(), Optional.of(ok.value().blockTimeMillis()), names);
+      case Decoded.Malformed<BlockEvent> malformed ->
+          new EventReading.Malformed(stored, malformed.rejection().sentence());
+      case Decoded.Ok<BlockEvent> ok ->
+          read(stored, ok.value().event(), Optional.of(ok.value().blockTimeMillis()), names);
     };
   }
 
@@ -94,6 +99,6 @@ public record EventCodec<E extends Canonical>(
           new EventReading.Malformed(stored, malformed.rejection().sentence());
       case Decoded.Ok<E> ok ->
           new EventReading.Known(ok.value(), blockMillis, () -> formatter.apply(ok.value(), names));
-};
+    };
   }
 }

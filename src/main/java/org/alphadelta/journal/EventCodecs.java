@@ -1,12 +1,12 @@
 package org.alphadelta.journal;
 
-import org.alphadelta.core.Bytes;
-import java.util.Comparator;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.UnsafeState;
@@ -36,7 +36,7 @@ public final class EventCodecs {
     for (EventCodec<?> codec : codecs) {
       if (byManifest.put(codec.manifest(), codec) != null
           || codec.datedManifest().map(dated -> byManifest.put(dated, codec)).isPresent()
-|| byType.put(codec.type().getName(), codec) != null) {
+          || byType.put(codec.type().getName(), codec) != null) {
         throw new IllegalArgumentException("two codecs for one manifest or type: " + codec);
       }
     }
@@ -79,7 +79,9 @@ public final class EventCodecs {
 
   /** Returns all codecs, sorted by manifest. */
   public List<EventCodec<?>> all() {
-    return byType.values().stream().sorted(Comparator.comparing(codec -> codec.manifest())).toList();
+    return byType.values().stream()
+        .sorted(Comparator.comparing(codec -> codec.manifest()))
+        .toList();
   }
 
   /** Returns the codec for an event. A missing codec is a bug. */
@@ -129,7 +131,7 @@ public final class EventCodecs {
   /** Returns the time that an event carries, which is that of its block. */
   public Optional<Long> ownMillis(JournalRecord record) {
     return read(record) instanceof EventReading.Known known ? known.ownMillis() : Optional.empty();
-}
+  }
 
   public EventReading read(JournalRecord record) {
     return read(record.manifest(), record.payload());
@@ -137,8 +139,10 @@ public final class EventCodecs {
 
   public EventReading read(String manifest, Bytes payload) {
     EventCodec<?> codec = byManifest.get(manifest);
-    return codec == null ? new EventReading.Unknown(manifest) : codec.read(manifest, payload, names);
-}
+    return codec == null
+        ? new EventReading.Unknown(manifest)
+        : codec.read(manifest, payload, names);
+  }
 
   /** Returns whether a build that lacks this record's event type may skip it. */
   public static boolean isInformational(JournalRecord record) {

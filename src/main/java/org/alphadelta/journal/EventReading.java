@@ -19,15 +19,18 @@ public sealed interface EventReading {
    * A decoded event. The sentence that describes it is built on demand, because that costs more
    * than decoding.
    *
- * @param blockMillis the time of the event's block, if the payload is a {@link BlockEvent}
- */
- record Known(Canonical event, Optional<Long> blockMillis, Supplier<String> telling) implements EventReading {
+   * @param blockMillis the time of the event's block, if the payload is a {@link BlockEvent}
+   */
+  record Known(Canonical event, Optional<Long> blockMillis, Supplier<String> telling)
+      implements EventReading {
     /** Returns the time that the event carries, in its own fields or beside them. */
-public Optional<Long> ownMillis() {
-return event instanceof Dated dated ? Optional.of(dated.occurredMillis()).filter(millis -> millis > 0) : blockMillis;
-}
+    public Optional<Long> ownMillis() {
+      return event instanceof Dated dated
+          ? Optional.of(dated.occurredMillis()).filter(millis -> millis > 0)
+          : blockMillis;
+    }
 
-public String sentence() {
+    public String sentence() {
       return telling.get();
     }
   }

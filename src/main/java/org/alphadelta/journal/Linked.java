@@ -1,9 +1,9 @@
 package org.alphadelta.journal;
 
-import org.alphadelta.core.Bytes;
-import java.util.Optional;
 import static com.google.common.base.Strings.lenientFormat;
 
+import java.util.Optional;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 
 /**
@@ -13,7 +13,12 @@ import org.alphadelta.core.codec.Canonical;
 public record Linked<E extends Canonical>(JournalRecord record, E event) {
   public Linked {
     Bytes encoded = event.canonical();
-if (!record.payload().equals(encoded) && !BlockEvent.CODEC.decode(record.payload()).toOptional().map(BlockEvent::event).equals(Optional.of(encoded))) {
+    if (!record.payload().equals(encoded)
+        && !BlockEvent.CODEC
+            .decode(record.payload())
+            .toOptional()
+            .map(BlockEvent::event)
+            .equals(Optional.of(encoded))) {
       throw new IllegalArgumentException(
           lenientFormat(
               "%s %s: the payload does not encode the event %s",
@@ -23,9 +28,17 @@ if (!record.payload().equals(encoded) && !BlockEvent.CODEC.decode(record.payload
 
   /** Returns a new record of a {@link FromBlock} event in the version that has its block's time. */
   public Linked<E> dated(long blockMillis, EventCodecs codecs) {
-    JournalRecord open = new JournalRecord(record.stream(), record.sequence(), record.previous(),
-        codecs.codecOf(event).datedManifest().orElseThrow(), new BlockEvent(event.canonical(), blockMillis).canonical(),
-        record.timeMillis(), record.link(), record.correlation(), record.cause());
+    JournalRecord open =
+        new JournalRecord(
+            record.stream(),
+            record.sequence(),
+            record.previous(),
+            codecs.codecOf(event).datedManifest().orElseThrow(),
+            new BlockEvent(event.canonical(), blockMillis).canonical(),
+            record.timeMillis(),
+            record.link(),
+            record.correlation(),
+            record.cause());
     return new Linked<>(open.linked(), event);
   }
 

@@ -1,7 +1,5 @@
 package org.alphadelta.journal;
 
-import org.alphadelta.core.FromBlock;
-import org.alphadelta.chaos.nodes.Computers.Place;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.consensus.message.Position;
@@ -12,6 +10,7 @@ import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.FromBlock;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Canonical;
@@ -188,11 +187,10 @@ public sealed interface NodeEvent extends Canonical {
       @Field(6) long height,
       @Field(7) Hash block)
       implements NodeEvent, FromBlock {
-@Override
-public Place place() {
-return new Place(kind, height, block);
-}
-
+    @Override
+    public Place place() {
+      return new Place(kind, height, block);
+    }
 
     /** Returns the event for a verified proof. */
     public static AccountsInherited of(GenesisPairId pair, Inheritance proof) {

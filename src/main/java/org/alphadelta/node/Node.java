@@ -336,7 +336,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       case ChainPair.AlphaMarked marked -> terms.running().ifPresent(term -> term.on(marked));
       case ChainPair.Inherited(var pair, var proof, var replyTo) -> {
         setup.environment().stores().addProven(proof.header());
-var event = NodeEvent.AccountsInherited.of(pair, proof);
+        var event = NodeEvent.AccountsInherited.of(pair, proof);
         children.journal().tell(new NodeJournal.Inherited(event, replyTo));
         pairs.inherited(pair, event);
         terms.running().ifPresent(term -> term.inherited(pair, event));

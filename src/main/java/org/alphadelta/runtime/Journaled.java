@@ -1,6 +1,5 @@
 package org.alphadelta.runtime;
 
-import org.alphadelta.core.FromBlock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +8,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.UnsafeState;
+import org.alphadelta.core.chain.FromBlock;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
@@ -38,19 +38,25 @@ public record Journaled<E extends Canonical, B>(
    * @param blocks has the times of the blocks that the events come from
    */
   public List<Linked<E>> link(
-      List<? extends E> events, EventCodecs codecs, long timeMillis, Causes causes, OpenStores blocks) {
+      List<? extends E> events,
+      EventCodecs codecs,
+      long timeMillis,
+      Causes causes,
+      OpenStores blocks) {
     List<Linked<E>> linked = new ArrayList<>();
     LinkChain at = chain;
     Map<Hash, EventId> before = new TreeMap<>();
     for (E event : events) {
-      Linked<E> plain = at.next(
+      Linked<E> plain =
+          at.next(
               event,
               codecs,
               timeMillis,
               subject -> Optional.ofNullable(before.get(subject)).or(() -> causes.of(subject)));
-      long blockMillis = event instanceof FromBlock from ? blocks.blockMillis(from.place()).orElse(0L) : 0;
-Linked<E> next = blockMillis > 0 ? plain.dated(blockMillis, codecs) : plain;
-linked.add(next);
+      long blockMillis =
+          event instanceof FromBlock from ? blocks.blockMillis(from.place()).orElse(0L) : 0;
+      Linked<E> next = blockMillis > 0 ? plain.dated(blockMillis, codecs) : plain;
+      linked.add(next);
       at = at.after(next);
       next.record()
           .correlation()

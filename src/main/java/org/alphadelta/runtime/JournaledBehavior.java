@@ -52,7 +52,12 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
   protected final Effect<Linked<E>, Journaled<E, S>> persist(
       Journaled<E, S> journal, List<? extends E> events, Consumer<S> then) {
     List<Linked<E>> linked =
-        journal.link(events, journaling.codecs(), journaling.clock().millis(), journaling.causes(), journaling.blocks());
+        journal.link(
+            events,
+            journaling.codecs(),
+            journaling.clock().millis(),
+            journaling.causes(),
+            journaling.blocks());
     return linked.isEmpty()
         ? Effect().none().thenRun(after -> then.accept(after.state()))
         : Effect()

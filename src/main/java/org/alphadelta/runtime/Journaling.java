@@ -24,7 +24,8 @@ public record Journaling(
     Causes causes,
     StreamStates states,
     Consumer<JournalRecord> listener,
-    Place place, OpenStores blocks) {
+    Place place,
+    OpenStores blocks) {
   /** Where streams are stored: an Akka journal plugin, and a suffix for its persistence ids. */
   public record Place(String plugin, String idSuffix) {
     /** The actor system's default journal, which is in LevelDB. */
@@ -38,11 +39,15 @@ public record Journaling(
 
   /** Returns a copy that also passes each new record to {@code more}. */
   public Journaling withListener(Consumer<JournalRecord> more) {
-    return new Journaling(codecs, clock, anchor, causes, states, listener.andThen(more), place, blocks);
+    return new Journaling(
+        codecs, clock, anchor, causes, states, listener.andThen(more), place, blocks);
   }
 
   public Journaling at(Place other) {
-    return new Journaling(codecs, clock, anchor, causes, states, listener, other, blocks); }
+    return new Journaling(codecs, clock, anchor, causes, states, listener, other, blocks);
+  }
 
-public Journaling datedBy(OpenStores stores) { return new Journaling(codecs, clock, anchor, causes, states, listener, place, stores); }
+  public Journaling datedBy(OpenStores stores) {
+    return new Journaling(codecs, clock, anchor, causes, states, listener, place, stores);
+  }
 }

@@ -1,8 +1,5 @@
 package org.alphadelta.runtime;
 
-import org.alphadelta.core.FromBlock;
-import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.Header;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +11,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.FromBlock;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.store.disk.StoreDamage;
 
@@ -37,20 +37,28 @@ public final class OpenStores {
   /** Returns a block's time, or empty if this node lacks the block. It may read from the disk. */
   public Optional<Long> blockMillis(FromBlock.Place place) {
     return Optional.ofNullable(provenMillis.get(place.hash()))
-        .or(() -> stores.keySet().stream()
-            .filter(chain -> chain.kind() == place.kind())
-            .sorted(Comparator.comparing(ChainId::genesis))
-            .flatMap(chain -> read(chain, store -> store.header(place.height())).stream())
-            .filter(header -> place.matches(alphaOf(header.chain()), header))
-            .map(Header::timeMillis)
-            .findFirst());
+        .or(
+            () ->
+                stores.keySet().stream()
+                    .filter(chain -> chain.kind() == place.kind())
+                    .sorted(Comparator.comparing(ChainId::genesis))
+                    .flatMap(chain -> read(chain, store -> store.header(place.height())).stream())
+                    .filter(header -> place.matches(alphaOf(header.chain()), header))
+                    .map(Header::timeMillis)
+                    .findFirst());
   }
 
   /** A node has one pair for each network and generation. */
   private Hash alphaOf(ChainId chain) {
     return stores.keySet().stream()
-        .filter(other -> other.kind() == ChainKind.ALPHA && other.network() == chain.network() && other.generation() == chain.generation())
-        .findAny().orElse(chain).genesis();
+        .filter(
+            other ->
+                other.kind() == ChainKind.ALPHA
+                    && other.network() == chain.network()
+                    && other.generation() == chain.generation())
+        .findAny()
+        .orElse(chain)
+        .genesis();
   }
 
   public void add(ChainId chain, BlockStore store) {

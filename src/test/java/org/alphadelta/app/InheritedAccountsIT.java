@@ -1,6 +1,5 @@
 package org.alphadelta.app;
 
-import org.alphadelta.journal.BlockEvent;
 import static org.alphadelta.harness.ProposedUpgrade.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -21,6 +20,7 @@ import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.Simulated;
+import org.alphadelta.journal.BlockEvent;
 import org.alphadelta.journal.NodeEvent.AccountsInherited;
 import org.alphadelta.journal.NodeEvent.InheritanceProof;
 import org.alphadelta.ledger.Mappings;
@@ -204,7 +204,8 @@ class InheritedAccountsIT {
   private static List<AccountsInherited> inherited(LiveMember node) {
     return node.events("node")
         .filter(event -> event.manifest().contains("accounts-inherited"))
-        .map(event -> BlockEvent.CODEC.decode(event.payload()).orThrow().event()).map(event -> Codec.forType(AccountsInherited.class).decode(event).orThrow())
+        .map(event -> BlockEvent.CODEC.decode(event.payload()).orThrow().event())
+        .map(event -> Codec.forType(AccountsInherited.class).decode(event).orThrow())
         .toList();
   }
 

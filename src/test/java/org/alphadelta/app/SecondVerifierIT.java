@@ -1,7 +1,5 @@
 package org.alphadelta.app;
 
-import org.alphadelta.core.FromBlock;
-import org.alphadelta.journal.Linked;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -25,6 +23,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Vectors;
+import org.alphadelta.core.chain.FromBlock;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyFile;
@@ -40,6 +39,7 @@ import org.alphadelta.journal.EventCodec;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
+import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.runtime.Pairs;
 import org.alphadelta.store.disk.HomeLayout;
@@ -231,7 +231,9 @@ class SecondVerifierIT {
       for (int seed = 0; seed < SAMPLES; seed++) {
         Canonical event = (Canonical) new Samples(seed).of(type);
         Linked<Canonical> plain = LinkChain.start("sample").next(event, codecs, seed);
-JournalRecord record = (event instanceof FromBlock && seed % 2 == 1 ? plain.dated(seed, codecs) : plain).record();
+        JournalRecord record =
+            (event instanceof FromBlock && seed % 2 == 1 ? plain.dated(seed, codecs) : plain)
+                .record();
         records.append(record.canonical().hex()).append("\n");
       }
     }

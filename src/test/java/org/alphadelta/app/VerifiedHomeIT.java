@@ -1,8 +1,5 @@
 package org.alphadelta.app;
 
-import org.alphadelta.journal.BlockEvent;
-import java.util.function.Consumer;
-import org.alphadelta.Records;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -10,9 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.Records;
 import org.alphadelta.ShortRun;
 import org.alphadelta.backup.SignStates;
 import org.alphadelta.cli.Typed;
@@ -23,6 +22,7 @@ import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.Simulated;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.inspect.read.Forgery;
+import org.alphadelta.journal.BlockEvent;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.FileDisk;
@@ -85,27 +85,35 @@ class VerifiedHomeIT {
           "this governor has attested",
           h -> Files.delete(first(h.signing(), ".slot")));
 
-      says(home, WRONG, "the event is dated", forged(all -> all.replaceAll(VerifiedHomeIT::backdated)));
+      says(
+          home,
+          WRONG,
+          "the event is dated",
+          forged(all -> all.replaceAll(VerifiedHomeIT::backdated)));
 
-filtersByTheTimesOfBlocks(home);
-showsWhatCanStillBeRead(home);
+      filtersByTheTimesOfBlocks(home);
+      showsWhatCanStillBeRead(home);
       aNodeWithASignerMayLackItsVotes(home);
     }
   }
 
   private static JournalRecord backdated(JournalRecord record) {
-if (!record.manifest().equals("governor.vote-recorded.2")) { return record; }
-BlockEvent vote = BlockEvent.CODEC.decode(record.payload()).orThrow();
-return Records.with(record, "payload", new BlockEvent(vote.event(), 1).canonical());
-}
+    if (!record.manifest().equals("governor.vote-recorded.2")) {
+      return record;
+    }
+    BlockEvent vote = BlockEvent.CODEC.decode(record.payload()).orThrow();
+    return Records.with(record, "payload", new BlockEvent(vote.event(), 1).canonical());
+  }
 
-private void filtersByTheTimesOfBlocks(Path home) throws IOException {
-Path copy = copy(home);
-forged(all -> all.replaceAll(VerifiedHomeIT::backdated)).of(new HomeLayout(copy));
-assertThat(run(Stream.of("journal", "show", "--until=1970-01-01T00:01Z"), copy).out().lines()).isNotEmpty().allMatch(line -> line.contains("recorded the vote"));
-}
+  private void filtersByTheTimesOfBlocks(Path home) throws IOException {
+    Path copy = copy(home);
+    forged(all -> all.replaceAll(VerifiedHomeIT::backdated)).of(new HomeLayout(copy));
+    assertThat(run(Stream.of("journal", "show", "--until=1970-01-01T00:01Z"), copy).out().lines())
+        .isNotEmpty()
+        .allMatch(line -> line.contains("recorded the vote"));
+  }
 
-private void aNodeWithASignerMayLackItsVotes(Path home) throws IOException {
+  private void aNodeWithASignerMayLackItsVotes(Path home) throws IOException {
     HomeLayout rebuilt = new HomeLayout(copy(home));
     without("governor.vote-cast").of(rebuilt);
     SignStates.of(rebuilt)
@@ -172,10 +180,11 @@ private void aNodeWithASignerMayLackItsVotes(Path home) throws IOException {
     Predicate<JournalRecord> wanted =
         record -> Stream.of(manifests).anyMatch(m -> record.manifest().startsWith(m));
     return forged(records -> records.removeIf(wanted));
-}
+  }
 
-private static Change forged(Consumer<List<JournalRecord>> change) {
-return home -> { Forgery.rewrite(home.journal(), change);
+  private static Change forged(Consumer<List<JournalRecord>> change) {
+    return home -> {
+      Forgery.rewrite(home.journal(), change);
       assertThat(run(Stream.of("journal", "anchor", "--accept", "--yes"), home.root()).exitCode())
           .isZero();
     };

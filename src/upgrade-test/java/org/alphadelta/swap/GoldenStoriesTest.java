@@ -113,14 +113,15 @@ class GoldenStoriesTest {
   }
 
   @Test
-void onlyAJournalWithoutBlockTimesLeavesOpenWhetherTheNodeWasDown() {
-newest("old", JournalBook.stayed(false), BlockTimes.UNKNOWN);
-newest("new", JournalBook.stayed(true), BlockTimes.UNKNOWN);
-assertThat(stories.get("old")).contains("may have been down");
-assertThat(stories.get("new")).contains("The block is dated 2026-01-31T03:12:00.000Z");
-}
+  void onlyAJournalWithoutBlockTimesLeavesOpenWhetherTheNodeWasDown() {
+    newest("old", JournalBook.stayed(false), BlockTimes.UNKNOWN);
+    newest("new", JournalBook.stayed(true), BlockTimes.UNKNOWN);
+    assertThat(stories.get("old")).contains("may have been down");
+    assertThat(stories.get("new")).contains("The block is dated 2026-01-31T03:12:00.000Z");
+  }
 
-@Test void anUpgradedNodeAndALaterJoinerHaveTheGenesisInCommon() {
+  @Test
+  void anUpgradedNodeAndALaterJoinerHaveTheGenesisInCommon() {
     GenesisPairId target =
         JournalBook.upgraded().stream()
             .map(record -> ((EventReading.Known) CODECS.read(record)).event())

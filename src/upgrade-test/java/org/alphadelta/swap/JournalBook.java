@@ -63,7 +63,7 @@ final class JournalBook {
   private final SwapWorld world;
   private final Hash chain;
   private final Hash approved;
-private long blockMillis;
+  private long blockMillis;
 
   private JournalBook(SwapWorld world) {
     this.world = world;
@@ -175,10 +175,12 @@ private long blockMillis;
   }
 
   /** Returns the journal of the fourth validator, which stays on the source chain. */
-  static List<JournalRecord> stayed() { return stayed(false); }
+  static List<JournalRecord> stayed() {
+    return stayed(false);
+  }
 
-/** Without {@code isDated}, the decision lacks its block's time, as in 0.2.0. */
-static List<JournalRecord> stayed(boolean isDated) {
+  /** Without {@code isDated}, the decision lacks its block's time, as in 0.2.0. */
+  static List<JournalRecord> stayed(boolean isDated) {
     JournalBook book = new JournalBook(WORLD);
     book.begin(4);
     book.rejection();
@@ -187,7 +189,7 @@ static List<JournalRecord> stayed(boolean isDated) {
     book.votes();
     book.start("03:13:40", "no end is recorded, so it was killed or the machine stopped");
     book.blockMillis = isDated ? WORLD.certificate.activation().timeMillis() : 0;
-book.approval("03:13:42");
+    book.approval("03:13:42");
     return book.records;
   }
 
@@ -327,7 +329,7 @@ book.approval("03:13:42");
       Linked<Canonical> plain =
           end.next(event, CODECS, millis, subject -> Optional.ofNullable(causes.get(subject)));
       Linked<Canonical> next = blockMillis > 0 ? plain.dated(blockMillis, CODECS) : plain;
-ends.put(stream, end.after(next));
+      ends.put(stream, end.after(next));
       records.add(next.record());
       next.record()
           .correlation()

@@ -1,16 +1,15 @@
 package org.alphadelta.swap;
 
-import org.alphadelta.core.FromBlock;
-import org.alphadelta.journal.Dated;
-import org.alphadelta.chaos.nodes.Computers.Place;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.FromBlock;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.journal.Dated;
 import org.alphadelta.journal.PairStarted;
 import org.alphadelta.runtime.UpgradeProtocol.Occasion;
 
@@ -48,11 +47,11 @@ public sealed interface ChainSwapEvent extends Canonical {
       @Field(5) UpgradeCertificate certificate,
       @Field(6) boolean chosen)
       implements ChainSwapEvent, Dated {
-@Override
-public long occurredMillis() {
-return certificate.activation().timeMillis();
-}
-}
+    @Override
+    public long occurredMillis() {
+      return certificate.activation().timeMillis();
+    }
+  }
 
   /**
    * After the upgrade was approved, this node rebuilt the new Alpha and Delta genesis blocks, and
@@ -74,11 +73,11 @@ return certificate.activation().timeMillis();
    */
   record AlphaStable(@Field(1) Hash proposal, @Field(2) long height, @Field(3) Hash head)
       implements ChainSwapEvent, FromBlock {
-@Override
-public Place place() {
-return Place.onAlpha(height, head);
-}
-}
+    @Override
+    public Place place() {
+      return Place.onAlpha(height, head);
+    }
+  }
 
   /**
    * The stored genesis of the new Delta chain matches the upgrade proposal, and refers to the new
@@ -93,11 +92,11 @@ return Place.onAlpha(height, head);
   /** The upgrade is complete: the new Delta chain has executed its first block. */
   record Completed(@Field(1) Hash proposal, @Field(2) long height, @Field(3) Hash block)
       implements ChainSwapEvent, FromBlock {
-@Override
-public Place place() {
-return new Place(ChainKind.DELTA, height, block);
-}
-}
+    @Override
+    public Place place() {
+      return new Place(ChainKind.DELTA, height, block);
+    }
+  }
 
   /**
    * The old Delta chain has committed the last block that the validators leaving in this upgrade
@@ -105,11 +104,11 @@ return new Place(ChainKind.DELTA, height, block);
    */
   record SourceClosed(@Field(1) Hash proposal, @Field(2) long height, @Field(3) Hash block)
       implements ChainSwapEvent, FromBlock {
-@Override
-public Place place() {
-return new Place(ChainKind.DELTA, height, block);
-}
-}
+    @Override
+    public Place place() {
+      return new Place(ChainKind.DELTA, height, block);
+    }
+  }
 
   /** The upgrade cannot continue. When a retry succeeds, {@link Resumed} is recorded. */
   @Encoded(maxBytes = Blocked.MAX_BYTES)

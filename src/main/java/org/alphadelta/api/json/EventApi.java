@@ -66,7 +66,9 @@ public interface EventApi {
       @JsonPropertyDescription("If `tallied`, the other validators' votes.")
           @JsonInclude(NON_ABSENT)
           Optional<BallotCount> publics,
-      @JsonPropertyDescription("When this node journaled it.") @Numeric long timeMillis,@JsonPropertyDescription("Its block's time if that is known, or else `time_millis`.") @Numeric long occurredMillis,
+      @JsonPropertyDescription("When this node journaled it.") @Numeric long timeMillis,
+      @JsonPropertyDescription("Its block's time if that is known, or else `time_millis`.") @Numeric
+          long occurredMillis,
       @JsonPropertyDescription("The event in words, which may change.") String sentence) {}
 
   /** A vote or a readiness report on an upgrade proposal. */
@@ -77,7 +79,9 @@ public interface EventApi {
       @JsonPropertyDescription("The vote. It replaces an earlier one.") @JsonInclude(NON_ABSENT)
           Optional<Ballot> ballot,
       @JsonPropertyDescription("The height of the Alpha block.") long height,
-      @JsonPropertyDescription("When this node journaled it.") @Numeric long timeMillis,@JsonPropertyDescription("Its block's time if that is known, or else `time_millis`.") @Numeric long occurredMillis,
+      @JsonPropertyDescription("When this node journaled it.") @Numeric long timeMillis,
+      @JsonPropertyDescription("Its block's time if that is known, or else `time_millis`.") @Numeric
+          long occurredMillis,
       @JsonPropertyDescription("The event in words, which may change.") String sentence) {}
 
   /** A step towards new chains. */
@@ -87,7 +91,9 @@ public interface EventApi {
           Optional<Hash> proposalId,
       @JsonPropertyDescription("The new chains, if the step names them.") @JsonInclude(NON_ABSENT)
           Optional<PairJson> target,
-      @JsonPropertyDescription("When this node journaled it.") @Numeric long timeMillis,@JsonPropertyDescription("Its block's time if that is known, or else `time_millis`.") @Numeric long occurredMillis,
+      @JsonPropertyDescription("When this node journaled it.") @Numeric long timeMillis,
+      @JsonPropertyDescription("Its block's time if that is known, or else `time_millis`.") @Numeric
+          long occurredMillis,
       @JsonPropertyDescription("The event in words, which may change.") String sentence) {}
 
   /** A peer that has come or gone. Like the public list of peers, it has no host or port. */

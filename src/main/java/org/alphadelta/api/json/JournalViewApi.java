@@ -23,7 +23,10 @@ public interface JournalViewApi {
       String stream,
       long sequence,
       @JsonPropertyDescription("When it was journaled, or 0 if it is unreadable.") @Numeric
-          long timeMillis,@JsonPropertyDescription("Its block's time if that is known, or else `time_millis`.") @Numeric long occurredMillis, String type,
+          long timeMillis,
+      @JsonPropertyDescription("Its block's time if that is known, or else `time_millis`.") @Numeric
+          long occurredMillis,
+      String type,
       @JsonPropertyDescription("`known`, `unknown`, `malformed` or `unreadable`.") String reading,
       @JsonPropertyDescription("The event in words, which may change.") String sentence,
       Optional<String> correlation,

@@ -170,7 +170,8 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
   }
 
   private Optional<EventBatch.Event> typed(JournalRecord record, EventReading.Known known) {
-    TypedEvents build = new TypedEvents(record, known.ownMillis().orElse(record.timeMillis()), known.sentence());
+    TypedEvents build =
+        new TypedEvents(record, known.ownMillis().orElse(record.timeMillis()), known.sentence());
     return switch (known.event()) {
       case GovernorEvent.ProposalRecorded e ->
           build.proposal(
@@ -229,7 +230,8 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
               height,
               Optional.empty(),
               Optional.empty(),
-              record.timeMillis(), occurredMillis,
+              record.timeMillis(),
+              occurredMillis,
               sentence));
     }
 
@@ -243,7 +245,8 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
               e.height(),
               Optional.of(e.governors()),
               Optional.of(e.publics()),
-              record.timeMillis(), occurredMillis,
+              record.timeMillis(),
+              occurredMillis,
               sentence));
     }
 
@@ -251,7 +254,8 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
       String kind = ballot.isPresent() ? "ballot" : "readiness";
       return event(
           Topic.VOTE,
-          new VoteEventJson(kind, id, voter, ballot, height, record.timeMillis(), occurredMillis, sentence));
+          new VoteEventJson(
+              kind, id, voter, ballot, height, record.timeMillis(), occurredMillis, sentence));
     }
 
     Optional<EventBatch.Event> upgrade(Optional<Hash> id, Optional<GenesisPairId> target) {
@@ -259,7 +263,8 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
       String step = record.stream().equals(Streams.GENESIS) ? "genesis-" + kind : kind;
       return event(
           Topic.UPGRADE,
-          new UpgradeEventJson(step, id, target.map(PairJson::of), record.timeMillis(), occurredMillis, sentence));
+          new UpgradeEventJson(
+              step, id, target.map(PairJson::of), record.timeMillis(), occurredMillis, sentence));
     }
 
     private static Optional<EventBatch.Event> event(Topic topic, Record data) {

@@ -1,22 +1,16 @@
 package org.alphadelta.cli.journal;
 
-import java.time.ZoneId;
-import java.util.function.Consumer;
 import static com.google.common.base.Strings.lenientFormat;
 
-import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.alphadelta.cli.HashPrefix;
-import org.alphadelta.cli.TimeInput;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.inspect.explain.Question;
@@ -45,7 +39,7 @@ final class EventFilterOptions {
       paramLabel = "TIME",
       description =
           "Show only events that happened at or after this time, such as 1h (ago), 10:02, yesterday, '2026-01-31 03:12' or 2026-01-31T03:12Z. A time without a zone is local.")
-private Optional<String> since = Optional.empty();
+  private Optional<String> since = Optional.empty();
 
   @Option(
       names = "--until",
@@ -134,8 +128,12 @@ private Optional<String> since = Optional.empty();
     }
   }
 
-/** Parses a time or an age into Unix milliseconds. {@code notes} is told the zone of a local time. */
-static long millis(String option, String text, Consumer<String> notes) {
-return new TypedTime(Instant.ofEpochMilli(System.currentTimeMillis()).atZone(ZoneId.systemDefault()), notes).millis(option, text);
-}
+  /**
+   * Parses a time or an age into Unix milliseconds. {@code notes} is told the zone of a local time.
+   */
+  static long millis(String option, String text, Consumer<String> notes) {
+    return new TypedTime(
+            Instant.ofEpochMilli(System.currentTimeMillis()).atZone(ZoneId.systemDefault()), notes)
+        .millis(option, text);
+  }
 }

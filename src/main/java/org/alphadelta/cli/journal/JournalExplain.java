@@ -1,7 +1,6 @@
 package org.alphadelta.cli.journal;
 
 import java.nio.file.Files;
-import org.alphadelta.store.disk.HomeLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +15,7 @@ import org.alphadelta.inspect.explain.Question;
 import org.alphadelta.inspect.explain.Story;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.Streams;
+import org.alphadelta.store.disk.HomeLayout;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -79,7 +79,8 @@ final class JournalExplain extends JournalVerb {
           "The journal has no events for "
               + topic.label()
               + id.map(text -> " " + text).orElse("")
-              + ". " + whereElse());
+              + ". "
+              + whereElse());
     }
     List<Story.Sentence> cited =
         Json.list(
@@ -94,14 +95,20 @@ final class JournalExplain extends JournalVerb {
   }
 
   private String whereElse() {
-Optional<HomeLayout> archive = home().map(HomeLayout::archive).filter(old -> Files.isDirectory(old.journal()));
-if (archive.isPresent()) {
-return "This journal began with the handover to mainnet. For earlier events, use --home " + archive.get().root() + "/";
-}
-return "'adn journal explain join' shows where the journal begins." + (home().isEmpty() && topic == Question.Topic.UPGRADE ? " After a handover to mainnet, the earlier journal is in archive/ in the node's home." : "");
-}
+    Optional<HomeLayout> archive =
+        home().map(HomeLayout::archive).filter(old -> Files.isDirectory(old.journal()));
+    if (archive.isPresent()) {
+      return "This journal began with the handover to mainnet. For earlier events, use --home "
+          + archive.get().root()
+          + "/";
+    }
+    return "'adn journal explain join' shows where the journal begins."
+        + (home().isEmpty() && topic == Question.Topic.UPGRADE
+            ? " After a handover to mainnet, the earlier journal is in archive/ in the node's home."
+            : "");
+  }
 
-/** Returns the key of the validator with this address or name, or else the text itself. */
+  /** Returns the key of the validator with this address or name, or else the text itself. */
   private String key(String text) {
     return Address.ofAnyNetwork(text)
         .map(Address::key)

@@ -69,7 +69,7 @@ final class JournalReplay extends JournalVerb {
         to.filter(TypedIds::isEvent).map(text -> TypedIds.event("--to", text));
     long untilMillis =
         to.filter(text -> event.isEmpty())
-            .map(text -> EventFilterOptions.millis("--to", text))
+            .map(text -> EventFilterOptions.millis("--to", text, this::say))
             .orElse(Long.MAX_VALUE);
     // Streams that have passed the --to time. They stay finished even if the clock was set back
     // later.

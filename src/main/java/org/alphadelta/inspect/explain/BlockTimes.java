@@ -12,7 +12,8 @@ import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.StoreDamage;
 
 /**
- * Looks up the timestamp of the block that decided a proposal. Only journals of 0.2.0 need this, because their events lack that time.
+ * Looks up the timestamp of the block that decided a proposal. Only journals of 0.2.0 need this,
+ * because their events lack that time.
  */
 public interface BlockTimes {
   BlockTimes UNKNOWN = decision -> Optional.empty();

@@ -11,7 +11,6 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.governance.Application;
 import org.alphadelta.governance.ChangeEvent;
-import org.alphadelta.governance.ChangeEvent.BallotCounted;
 import org.alphadelta.governance.ChangeEvent.ChangeEffective;
 import org.alphadelta.governance.ChangeEvent.ChangeProposed;
 import org.alphadelta.governance.ChangeEvent.ChangeRequested;
@@ -71,8 +70,8 @@ public final class ChangeStory {
   }
 
   /**
-   * Explains the changes that concern a validator, but not those that it only proposed or voted on. {@code key} is
-   * any key that the validator has had.
+   * Explains the changes that concern a validator, but not those that it only proposed or voted on.
+   * {@code key} is any key that the validator has had.
    */
   public static Story ofValidator(PublicKey key, RecordSource source, EventCodecs codecs) {
     ChangeStory all = new ChangeStory(source, codecs);

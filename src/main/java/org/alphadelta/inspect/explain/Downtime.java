@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.alphadelta.governance.RatifierEvent;
 import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 
@@ -35,13 +36,23 @@ final class Downtime {
 
   private long pendingTakeovers;
 
+  /**
+   * The newest restore or similar loss. The node may have run in the time that the journal lacks.
+   */
+  private Optional<JournalRecord> loss = Optional.empty();
+
+  private Optional<JournalRecord> pendingLoss = Optional.empty();
+
   Downtime(Story.Draft draft, BlockTimes times) {
     this.draft = draft;
     this.times = times;
   }
 
   void see(JournalRecord record, NodeEvent event) {
-    if (event instanceof NodeEvent.NodeStarted started) {
+    if (event instanceof HomeEvent home && home.mayHaveLostEvents()) {
+      loss = Optional.of(record);
+      pendingLoss = draft.last().map(any -> record);
+    } else if (event instanceof NodeEvent.NodeStarted started) {
       lastStart = Optional.of(record);
       if (draft.last().isPresent()) {
         pendingStarts++;
@@ -76,6 +87,8 @@ final class Downtime {
    */
   boolean tell() {
     boolean any = pendingStart.isPresent();
+    pendingLoss.ifPresent(draft::say);
+    pendingLoss = Optional.empty();
     Stream.concat(pendingStart.stream(), pendingTakeover.stream())
         .sorted(Comparator.comparingLong(sentence -> sentence.events().getLast().sequence()))
         .forEachOrdered(sentence -> draft.say(sentence.text(), sentence.events()));
@@ -93,14 +106,24 @@ final class Downtime {
    * @param followsStart whether {@code record} is the first journal record about the proposal since
    *     the node last started
    */
-  void addDecision(JournalRecord record, RatifierEvent decision, Optional<Long> blockMillis, boolean followsStart) {
+  void addDecision(
+      JournalRecord record,
+      RatifierEvent decision,
+      Optional<Long> blockMillis,
+      boolean followsStart) {
     if (lastStart.isEmpty()) {
       return;
     }
     long started = lastStart.get().timeMillis();
     List<EventId> events = List.of(lastStart.get().id(), record.id());
     Optional<Long> made = blockMillis.or(() -> times.millis(decision));
-    if (made.isPresent() && made.get() < started) {
+    if (made.isPresent() && loss.isPresent() && made.get() < loss.get().timeMillis()) {
+      draft.say(
+          lenientFormat(
+              "Whether the node ran when height %s was decided is unknown, because its journal may have lost events since.",
+              decision.height()),
+          List.of(loss.get().id(), record.id()));
+    } else if (made.isPresent() && made.get() < started) {
       draft.say(
           lenientFormat(
               "Height %s was decided while the node was down or catching up. The block is dated"

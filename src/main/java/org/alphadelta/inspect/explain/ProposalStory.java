@@ -78,7 +78,7 @@ public final class ProposalStory {
     Timeline.records(source).forEachOrdered(story::take);
     story.end();
     story.advice();
-story.verdict();
+    story.verdict();
     return story.draft.story();
   }
 
@@ -319,15 +319,23 @@ story.verdict();
   }
 
   /** Says where the operator can go on from a handover, or from staying. */
-private void advice() {
-if (finished.filter(last -> is(last, "handed-over")).isPresent()) {
-draft.say("The next build begins a new journal, and moves this one to archive/. Read it there with --home HOME/archive.", finished.get().id());
-} else if (decision.orElse(null) instanceof RatifierEvent.ProposalApproved && !upgraded && blocked.isEmpty() && joined.isEmpty() && own.filter(vote -> vote.ballot() == Ballot.YES).isEmpty()) {
-draft.say("To move to the new chains, run 'adn upgrade follow'; see docs/runbooks/left-behind.md.", decidedAt.orElseThrow());
-}
-}
+  private void advice() {
+    if (finished.filter(last -> is(last, "handed-over")).isPresent()) {
+      draft.say(
+          "The next build begins a new journal, and moves this one to archive/. Read it there with --home HOME/archive.",
+          finished.get().id());
+    } else if (decision.orElse(null) instanceof RatifierEvent.ProposalApproved
+        && !upgraded
+        && blocked.isEmpty()
+        && joined.isEmpty()
+        && own.filter(vote -> vote.ballot() == Ballot.YES).isEmpty()) {
+      draft.say(
+          "To move to the new chains, run 'adn upgrade follow'; see docs/runbooks/left-behind.md.",
+          decidedAt.orElseThrow());
+    }
+  }
 
-private void verdict() {
+  private void verdict() {
     String name = "Proposal " + id.brief();
     if (decision.orElse(null) instanceof RatifierEvent.ProposalClosed closed) {
       draft.lead(

@@ -83,7 +83,7 @@ public record Story(List<Sentence> sentences) {
      */
     void say(JournalRecord record) {
       String when = codecs.ownMillis(record).map(own -> Timeline.time(own) + ": ").orElse("");
-say(when + codecs.sentence(record), record.id());
+      say(when + codecs.sentence(record), record.id());
     }
 
     /** Puts a sentence before all others. */

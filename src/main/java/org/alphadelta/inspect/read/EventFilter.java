@@ -37,14 +37,14 @@ public record EventFilter(
   }
 
   private boolean isInPeriod(JournalRecord record, EventCodecs codecs) {
-if (sinceMillis == 0 && untilMillis == Long.MAX_VALUE) {
-return true; // without decoding the event
-}
-long millis = codecs.occurredMillis(record);
-return millis >= sinceMillis && millis <= untilMillis;
-}
+    if (sinceMillis == 0 && untilMillis == Long.MAX_VALUE) {
+      return true; // without decoding the event
+    }
+    long millis = codecs.occurredMillis(record);
+    return millis >= sinceMillis && millis <= untilMillis;
+  }
 
-private boolean matches(JournalRecord record, EventCodecs codecs) {
+  private boolean matches(JournalRecord record, EventCodecs codecs) {
     return isInPeriod(record, codecs)
         && (types.isEmpty() || types.contains(EventCodecs.kind(record.manifest())))
         && (subject.isEmpty()

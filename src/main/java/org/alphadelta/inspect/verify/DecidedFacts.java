@@ -142,7 +142,7 @@ public final class DecidedFacts {
       case Offence e -> add(record, codecs.sentence(record), "");
       case NodeEvent own -> {}
       case ChangeEvent e -> other(record, e.canonical()); // without its block's time
-default -> other(record, record.payload());
+      default -> other(record, record.payload());
     }
   }
 

@@ -1,14 +1,11 @@
 package org.alphadelta.inspect.verify;
 
-import java.util.ArrayList;
-import org.alphadelta.inspect.read.Timeline;
-import com.google.common.collect.Lists;
-import org.alphadelta.core.chain.Header;
-import org.alphadelta.core.FromBlock;
 import static com.google.common.base.Strings.lenientFormat;
 
+import com.google.common.collect.Lists;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,7 +25,9 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.CommitteeHistory;
+import org.alphadelta.core.chain.FromBlock;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.crypto.Ed25519;
@@ -45,6 +44,7 @@ import org.alphadelta.governance.GovernorEvent.VoteRecorded;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.RatifierEvent.ProposalApproved;
 import org.alphadelta.inspect.read.Findings;
+import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
@@ -76,9 +76,9 @@ import org.alphadelta.store.signing.SigningFolder;
  */
 final class HomeComparison implements SemanticCheck {
   /** The most headers that are in memory at once. */
-private static final int MAX_HEADERS = 10_000;
+  private static final int MAX_HEADERS = 10_000;
 
-private final HomeLayout home;
+  private final HomeLayout home;
   private final Optional<GenesisPairId> current;
   private final List<GenesisSummary> pairs;
   private final Optional<Pins> pins;
@@ -97,9 +97,9 @@ private final HomeLayout home;
 
   private record TimeClaim(EventId at, FromBlock.Place block, long millis) {}
 
-private final List<TimeClaim> times = new ArrayList<>();
+  private final List<TimeClaim> times = new ArrayList<>();
 
-/** Whether several machines have written this journal. */
+  /** Whether several machines have written this journal. */
   private boolean isShared;
 
   /** The caller fills {@code governance}, which must keep all votes. */
@@ -150,23 +150,40 @@ private final List<TimeClaim> times = new ArrayList<>();
   }
 
   @Override
-public void seeTime(EventId at, FromBlock.Place block, long millis) { times.add(new TimeClaim(at, block, millis)); }
+  public void seeTime(EventId at, FromBlock.Place block, long millis) {
+    times.add(new TimeClaim(at, block, millis));
+  }
 
-/** Compares the events' times with the headers that a store has. Other checks report lost blocks. */
-private void compareTimes(Hash alpha, HeldChain held, Findings findings) {
-  List<TimeClaim> own = times.stream().filter(claim -> claim.block().kind() == held.kind()).toList();
-  for (List<TimeClaim> page : Lists.partition(own, MAX_HEADERS)) {
-  Map<Long, Header> headers = StoredBlocks.headers(held.store(), page.stream().map(claim -> claim.block().height()).collect(Collectors.toSet()));
-  for (TimeClaim claim : page) {
-    Header header = headers.get(claim.block().height());
-    if (header != null && header.timeMillis() != claim.millis() && claim.block().matches(alpha, header)) {
-      findings.wrong(claim.at(), lenientFormat("the event is dated %s, but %s block %s has the time %s", Timeline.time(claim.millis()), held.kind(), header.height(), Timeline.time(header.timeMillis())));
+  /**
+   * Compares the events' times with the headers that a store has. Other checks report lost blocks.
+   */
+  private void compareTimes(Hash alpha, HeldChain held, Findings findings) {
+    List<TimeClaim> own =
+        times.stream().filter(claim -> claim.block().kind() == held.kind()).toList();
+    for (List<TimeClaim> page : Lists.partition(own, MAX_HEADERS)) {
+      Map<Long, Header> headers =
+          StoredBlocks.headers(
+              held.store(),
+              page.stream().map(claim -> claim.block().height()).collect(Collectors.toSet()));
+      for (TimeClaim claim : page) {
+        Header header = headers.get(claim.block().height());
+        if (header != null
+            && header.timeMillis() != claim.millis()
+            && claim.block().matches(alpha, header)) {
+          findings.wrong(
+              claim.at(),
+              lenientFormat(
+                  "the event is dated %s, but %s block %s has the time %s",
+                  Timeline.time(claim.millis()),
+                  held.kind(),
+                  header.height(),
+                  Timeline.time(header.timeMillis())));
+        }
+      }
     }
   }
-  }
-}
 
-private void requireAdmitted(GenesisPairId pair, Consumer<String> wrong) {
+  private void requireAdmitted(GenesisPairId pair, Consumer<String> wrong) {
     if (pins.isPresent() && !pins.get().admits(pair)) {
       wrong.accept("the node accepted " + pair + ", but the pin file names another genesis");
     }
@@ -419,7 +436,7 @@ private void requireAdmitted(GenesisPairId pair, Consumer<String> wrong) {
           StoredBlocks.hashes(
               held.store(), own.stream().map(BlockClaim::height).collect(Collectors.toSet()));
       own.forEach(claim -> claim(claim, hashes, held, findings));
-compareTimes(chain, held, findings);
+      compareTimes(chain, held, findings);
     }
     ChainFacts facts = new ChainFacts(governance, chain);
     facts.compare(state, heldAlpha, findings);

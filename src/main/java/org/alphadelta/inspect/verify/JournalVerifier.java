@@ -1,6 +1,5 @@
 package org.alphadelta.inspect.verify;
 
-import org.alphadelta.core.FromBlock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.FromBlock;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.inspect.read.Finding;
@@ -232,9 +232,10 @@ public final class JournalVerifier {
             checks.forEach(
                 check -> check.see(record, known.event(), what -> wrong(sequence, what)));
             governance.see(record, known.event());
-if (known.event() instanceof FromBlock from && known.blockMillis().isPresent()) {
-checks.forEach(check -> check.seeTime(record.id(), from.place(), known.blockMillis().get()));
-}
+            if (known.event() instanceof FromBlock from && known.blockMillis().isPresent()) {
+              checks.forEach(
+                  check -> check.seeTime(record.id(), from.place(), known.blockMillis().get()));
+            }
           }
         }
       }

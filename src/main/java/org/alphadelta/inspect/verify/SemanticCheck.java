@@ -1,15 +1,15 @@
 package org.alphadelta.inspect.verify;
 
-import org.alphadelta.core.FromBlock;
-import org.alphadelta.journal.EventId;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.FromBlock;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.inspect.read.Findings;
+import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 
 /**

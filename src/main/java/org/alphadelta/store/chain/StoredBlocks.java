@@ -78,8 +78,12 @@ public record StoredBlocks(SortedMap<Long, CommittedBlock> blocks) {
   /** Returns the headers at these heights, unless they are pruned. */
   public static Map<Long, Header> headers(Path directory, Set<Long> heights) {
     Map<Long, Header> headers = new TreeMap<>();
-    for (byte[] value : values(directory, heights.stream().map(BlockKeys::header).toList()).values()) {
-      Header.CODEC.decode(Bytes.of(value)).toOptional().ifPresent(header -> headers.put(header.height(), header));
+    for (byte[] value :
+        values(directory, heights.stream().map(BlockKeys::header).toList()).values()) {
+      Header.CODEC
+          .decode(Bytes.of(value))
+          .toOptional()
+          .ifPresent(header -> headers.put(header.height(), header));
     }
     return headers;
   }
@@ -87,8 +91,8 @@ public record StoredBlocks(SortedMap<Long, CommittedBlock> blocks) {
   /** Returns the block hashes at these heights, as far as {@link LevelBlockStore#hash} has them. */
   public static Map<Long, Hash> hashes(Path directory, Set<Long> heights) {
     Map<Long, Hash> hashes = new TreeMap<>();
-headers(directory, heights).forEach((height, header) -> hashes.put(height, header.hash()));
-List<Long> pruned = heights.stream().filter(height -> !hashes.containsKey(height)).toList();
+    headers(directory, heights).forEach((height, header) -> hashes.put(height, header.hash()));
+    List<Long> pruned = heights.stream().filter(height -> !hashes.containsKey(height)).toList();
     Map<Bytes, byte[]> groups =
         values(directory, pruned.stream().map(HeaderPruning::hashesOf).toList());
     HeaderPruning old = new HeaderPruning(key -> Optional.ofNullable(groups.get(Bytes.of(key))));

@@ -1,11 +1,5 @@
 package org.alphadelta.inspect.verify;
 
-import org.alphadelta.journal.Linked;
-import org.alphadelta.governance.Ballot;
-import org.alphadelta.core.FromBlock;
-import org.alphadelta.runtime.Causes;
-import org.alphadelta.runtime.OpenStores;
-import org.alphadelta.voting.ChangeVoter;
 import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,8 +10,10 @@ import java.util.Optional;
 import org.alphadelta.Records;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.FromBlock;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Application;
+import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ChangeEvent;
 import org.alphadelta.governance.ChangeRules;
 import org.alphadelta.governance.ChangeVoterState;
@@ -30,10 +26,14 @@ import org.alphadelta.inspect.explain.Question;
 import org.alphadelta.inspect.read.Findings;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.runtime.Causes;
+import org.alphadelta.runtime.OpenStores;
 import org.alphadelta.runtime.Pairs;
+import org.alphadelta.voting.ChangeVoter;
 import org.junit.jupiter.api.Test;
 
 /** Verifies and explains the journal of a chain on which v4 rotates to v7, and then leaves. */
@@ -82,41 +82,51 @@ class ChangeCheckTest {
   }
 
   @Test
-void stepsThatAreRecordedLateHaveTheTimesOfTheirBlocksAndAgreeWithUndatedOnes() {
-OpenStores stores = new OpenStores();
-stores.add(chains.alpha.chain(), chains.alphaStore);
-stores.add(chains.delta.chain(), chains.deltaStore);
-List<JournalRecord> dated = recorded(stores);
-List<JournalRecord> undated = recorded(new OpenStores());
+  void stepsThatAreRecordedLateHaveTheTimesOfTheirBlocksAndAgreeWithUndatedOnes() {
+    OpenStores stores = new OpenStores();
+    stores.add(chains.alpha.chain(), chains.inMemory(ChainKind.ALPHA));
+    stores.add(chains.delta.chain(), chains.inMemory(ChainKind.DELTA));
+    List<JournalRecord> dated = recorded(stores);
+    List<JournalRecord> undated = recorded(new OpenStores());
 
-for (int i = 0; i < events.size(); i++) {
-FromBlock.Place place = ((FromBlock) events.get(i)).place();
-var store = events.get(i) instanceof ChangeEvent.Step ? chains.alphaStore : chains.deltaStore;
-assertThat(Histories.CODECS.occurredMillis(dated.get(i))).isEqualTo(store.header(place.height()).orElseThrow().timeMillis());
-assertThat(dated.get(i).manifest()).endsWith(".2");
-assertThat(Histories.CODECS.ownMillis(undated.get(i))).isEmpty();
-}
-assertThat(stores.blockMillis(FromBlock.Place.onAlpha(1, Histories.CHAIN))).isEmpty();
-var facts = DecidedFacts.of(RecordSource.of(dated), RecordSource.of(undated), Histories.CODECS);
-assertThat(facts.first()).hasSameSizeAs(events).isEqualTo(facts.second());
-}
+    for (int i = 0; i < events.size(); i++) {
+      FromBlock.Place place = ((FromBlock) events.get(i)).place();
+      var store =
+          events.get(i) instanceof ChangeEvent.Step
+              ? chains.inMemory(ChainKind.ALPHA)
+              : chains.inMemory(ChainKind.DELTA);
+      assertThat(Histories.CODECS.occurredMillis(dated.get(i)))
+          .isEqualTo(store.header(place.height()).orElseThrow().timeMillis());
+      assertThat(dated.get(i).manifest()).endsWith(".2");
+      assertThat(Histories.CODECS.ownMillis(undated.get(i))).isEmpty();
+    }
+    assertThat(stores.blockMillis(FromBlock.Place.onAlpha(1, Histories.CHAIN))).isEmpty();
+    var facts = DecidedFacts.of(RecordSource.of(dated), RecordSource.of(undated), Histories.CODECS);
+    assertThat(facts.first()).hasSameSizeAs(events).isEqualTo(facts.second());
+  }
 
-private List<JournalRecord> recorded(OpenStores stores) {
-return ChangeVoter.start().link(events, Histories.CODECS, 7, new Causes(), stores).stream().map(Linked::record).toList();
-}
+  private List<JournalRecord> recorded(OpenStores stores) {
+    return ChangeVoter.start().link(events, Histories.CODECS, 7, new Causes(), stores).stream()
+        .map(Linked::record)
+        .toList();
+  }
 
-@Test
-void leavesOutTheChangesOfOtherValidators() {
-Hash other = Histories.PROPOSAL;
-events.add(new ChangeEvent.ChangeProposed(chain, other, 90, v(7), new ValidatorChange.Remove(v(2), Optional.empty())));
-events.add(new ChangeEvent.BallotCounted(chain, other, 91, v(7), Ballot.YES));
-RecordSource journal = RecordSource.of(Histories.stream(Streams.VALIDATORS, events));
+  @Test
+  void leavesOutTheChangesOfOtherValidators() {
+    Hash other = Histories.PROPOSAL;
+    events.add(
+        new ChangeEvent.ChangeProposed(
+            chain, other, 90, v(7), new ValidatorChange.Remove(v(2), Optional.empty())));
+    events.add(new ChangeEvent.BallotCounted(chain, other, 91, v(7), Ballot.YES));
+    RecordSource journal = RecordSource.of(Histories.stream(Streams.VALIDATORS, events));
 
-assertThat(ChangeStory.ofValidator(v(7), journal, Histories.CODECS).toString()).doesNotContain(other.brief());
-assertThat(ChangeStory.ofValidator(v(2), journal, Histories.CODECS).sentences()).hasSize(3);
-}
+    assertThat(ChangeStory.ofValidator(v(7), journal, Histories.CODECS).toString())
+        .doesNotContain(other.brief());
+    assertThat(ChangeStory.ofValidator(v(2), journal, Histories.CODECS).sentences()).hasSize(3);
+  }
 
-@Test void explainsAValidatorUnderAllItsKeys() {
+  @Test
+  void explainsAValidatorUnderAllItsKeys() {
     RecordSource journal = RecordSource.of(Histories.stream(Streams.VALIDATORS, events));
 
     for (int key : List.of(4, 7)) {

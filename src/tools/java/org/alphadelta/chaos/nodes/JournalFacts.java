@@ -1,8 +1,5 @@
 package org.alphadelta.chaos.nodes;
 
-import org.alphadelta.journal.NodeEvents;
-import org.alphadelta.journal.EventReading;
-import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.api.json.JournalApi.EventJson;
 import org.alphadelta.chaos.history.Event;
@@ -10,13 +7,14 @@ import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.consensus.message.Offence;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.core.codec.Codec;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.governance.ChangeEvent;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.RatifierEvent;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.runtime.UpgradeStep;
 
@@ -24,16 +22,17 @@ import org.alphadelta.runtime.UpgradeStep;
 record JournalFacts(Homes homes, NodeHome node) {
   private static final EventCodecs CODECS = NodeEvents.codecs();
 
-/** Decodes an event of any version. Returns empty for the steps of an upgrade. */
-static Optional<Canonical> decode(EventJson record) {
-return switch (CODECS.read(record.manifest(), record.payload())) {
-case EventReading.Known known -> Optional.of(known.event());
-case EventReading.Unknown unknown -> Optional.empty();
-case EventReading.Malformed malformed -> throw new IllegalArgumentException(malformed.toString());
-};
-}
+  /** Decodes an event of any version. Returns empty for the steps of an upgrade. */
+  static Optional<Canonical> decode(EventJson record) {
+    return switch (CODECS.read(record.manifest(), record.payload())) {
+      case EventReading.Known known -> Optional.of(known.event());
+      case EventReading.Unknown unknown -> Optional.empty();
+      case EventReading.Malformed malformed ->
+          throw new IllegalArgumentException(malformed.toString());
+    };
+  }
 
-/** Returns the event for a record, or empty if the history has no use for it. */
+  /** Returns the event for a record, or empty if the history has no use for it. */
   Optional<Event> event(EventJson record) {
     String manifest = record.manifest();
     if (manifest.startsWith(Streams.SUCCESSION + ".")) {
@@ -44,7 +43,7 @@ case EventReading.Malformed malformed -> throw new IllegalArgumentException(malf
           .map(step -> new Event.UpgradeStepReached(node.name(), step));
     }
     return decode(record).flatMap(this::event);
-}
+  }
 
   private Optional<Event> event(Canonical journaled) {
     String name = node.name();

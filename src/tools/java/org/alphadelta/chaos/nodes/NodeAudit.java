@@ -642,7 +642,8 @@ final class NodeAudit {
     return node.member()
         .events(stream)
         .filter(event -> EventCodecs.kind(event.manifest()).equals(kind))
-        .flatMap(event -> JournalFacts.decode(event).stream()).filter(event -> event.canonical().hex().startsWith(FIRST_HASH_FIELD + chain))
+        .flatMap(event -> JournalFacts.decode(event).stream())
+        .filter(event -> event.canonical().hex().startsWith(FIRST_HASH_FIELD + chain))
         .count();
   }
 

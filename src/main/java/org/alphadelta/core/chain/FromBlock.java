@@ -1,7 +1,7 @@
-package org.alphadelta.core;
+package org.alphadelta.core.chain;
 
-import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.Hash;
+
 /** A journal event that reports what a block did. The journal adds that block's time to it. */
 public interface FromBlock {
   /** Returns the block in which the event happened. */
