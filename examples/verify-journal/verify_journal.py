@@ -739,6 +739,9 @@ genesis.cache-quarantined.1 pair:GenesisPairId reason:text
 
 evidence.found.1 chain:ChainId evidence:Evidence
 
+node.info.admin-request.1 caller:text machine:text operation:text detail:text proposal:hash?
+node.info.admin-outcome.1 caller:text machine:text operation:text detail:text proposal:hash? outcome:text result:hash?
+    skipped:u64
 node.journal-began.1 before:StreamPosition*
 node.info.restored.1 occurred_millis:u64 backup:text backup_millis:u64 kept:StreamPosition* replaced:StreamPosition*
 node.info.anchor-accepted.1 occurred_millis:u64 kept:StreamPosition* replaced:StreamPosition*

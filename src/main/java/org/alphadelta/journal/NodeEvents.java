@@ -12,6 +12,7 @@ public final class NodeEvents {
 
   public static EventCodecs codecs() {
     List<EventCodec<?>> all = new ArrayList<>();
+    all.addAll(AdminCodecs.ALL);
     all.addAll(GovernorCodecs.ALL);
     all.addAll(RatifierCodecs.ALL);
     all.addAll(ChangeCodecs.ALL);
