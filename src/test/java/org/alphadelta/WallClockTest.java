@@ -53,6 +53,13 @@ class WallClockTest {
           Map.entry("org.alphadelta.bench.AgeBench", "the time of a block"),
           Map.entry("org.alphadelta.harness.SimulatedDatabase", "the clock of a simulated server"),
           Map.entry("org.alphadelta.harness.played.PlayedChain", "the time of a block"),
+          Map.entry(
+              "org.alphadelta.store.signing.SigningOrigin", "the date of a recovery, for people"),
+          Map.entry("org.alphadelta.cluster.SharedHome", "the same in a cluster"),
+          Map.entry("org.alphadelta.cluster.Migration", "the date of a move, for people"),
+          Map.entry(
+              "org.alphadelta.cli.journal.JournalRepairCommands$Anchor",
+              "the date of a new anchor, for people"),
           Map.entry("org.alphadelta.cli.backup.BackupCreate", "when a backup was made"),
           Map.entry("org.alphadelta.cli.backup.BackupRestore", "whether a move is too old"),
           Map.entry("org.alphadelta.cli.node.CertifiedHeights", "whether a block is new"),

@@ -37,7 +37,7 @@ final class Contents {
       Pattern.compile(
           "(archive/|follower/)?("
               + "config/([^/]+\\.conf|pins\\.json|database-ca\\.pem)"
-              + "|signing/(journal\\.anchor|origin|stopped|[^/]+\\.(state|slot)|certificates/[^/]+)"
+              + "|signing/(journal\\.(anchor|pending)|origin|stopped|[^/]+\\.(state|slot)|certificates/[^/]+)"
               + "|(journal|mempool|params|state)/[^/]+"
               + "|chains/(current|[^/]+/(genesis\\.pair|attestations|dropped))"
               + "|chains/[^/]+/(alpha|delta)/(consensus\\.log|blocks/(pages/)?[^/]+)"

@@ -16,6 +16,12 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Hash;
+import org.alphadelta.home.JournalRepair;
+import org.alphadelta.journal.Dated;
+import org.alphadelta.journal.HomeEvent;
+import org.alphadelta.journal.LinkChain;
+import org.alphadelta.journal.Streams;
+import org.alphadelta.runtime.PendingEvents;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
@@ -54,12 +60,14 @@ public final class Restore {
   private final StoredBackup backup;
   private final HomeLayout home;
   private final SigningHold hold;
+  private final Instant now;
   private final List<SignRecord> states = new ArrayList<>();
   private final Room room = new Room();
   private final Map<Hash, Path> pageTables = new HashMap<>();
   private Optional<String> notAMove = Optional.empty();
 
-  private Restore(Disk disk, StoredBackup backup, HomeLayout home) {
+  private Restore(Disk disk, StoredBackup backup, HomeLayout home, Instant now) {
+    this.now = now;
     this.disk = disk;
     this.backup = backup;
     this.home = home;
@@ -76,7 +84,7 @@ public final class Restore {
   public static Restore plan(
       Disk disk, StoredBackup backup, RestoreTarget to, Path scratch, Instant now)
       throws IOException {
-    Restore restore = new Restore(disk, backup, to.home());
+    Restore restore = new Restore(disk, backup, to.home(), now);
     HomeLayout saved = new HomeLayout(scratch);
     backup.extract(path -> isSignState(path) || path.startsWith("config/"), saved);
     if (!Files.exists(saved.config())) {
@@ -90,7 +98,7 @@ public final class Restore {
       throw backup.invalid(damage.what());
     }
     to.requireFits(backup.manifest(), saved);
-    restore.planSigning(SignStates.of(saved), now);
+    restore.planSigning(SignStates.of(saved));
     if (restore.outcome() != Outcome.MOVED) {
       restore.hold.requireNotRetired();
     }
@@ -102,7 +110,7 @@ public final class Restore {
     return path.startsWith("signing/") && path.endsWith(".state");
   }
 
-  private void planSigning(Map<Path, SignRecord> saved, Instant now) {
+  private void planSigning(Map<Path, SignRecord> saved) {
     Map<Path, SignRecord> merged = new TreeMap<>(SignStates.of(home));
     saved.forEach((path, record) -> merged.merge(path, record, SignStates::merge));
     states.addAll(merged.values());
@@ -197,9 +205,15 @@ public final class Restore {
   /** Restores the backup, durably. The caller must have held the home's lock since the plan. */
   public void run() throws IOException {
     try {
-      makeWay();
+      RestoreNote note =
+          RestoreNote.parse(hold.restoring().lines())
+              .orElseGet(
+                  () ->
+                      new RestoreNote(now.toEpochMilli(), isWriting() ? List.of() : journalEnds()));
+      makeWay(note);
       writeFiles();
       HomeCheck.start(disk, home, backup.manifest().origin());
+      leaveEvent(note);
       if (outcome() == Outcome.MOVED) {
         hold.retired().clear();
         new SigningOrigin(disk, home, backup.manifest().origin().validator().orElseThrow())
@@ -215,10 +229,36 @@ public final class Restore {
     }
   }
 
-  private void makeWay() {
+  /** The backup of a cluster's machine has only that machine's own journal. */
+  private HomeLayout journalOwner() {
+    return backup.manifest().origin().clustered() ? home.follower() : home;
+  }
+
+  private List<LinkChain> journalEnds() {
+    try {
+      return new JournalRepair(disk, journalOwner())
+          .ends().stream().filter(end -> Streams.isKnown(end.stream())).toList();
+    } catch (DiskFailure | StoreDamage unreadable) {
+      return List.of(); // that may be the reason for the restore
+    }
+  }
+
+  private void leaveEvent(RestoreNote note) {
+    long millis = Math.max(note.beganMillis(), now.toEpochMilli());
+    long made = Instant.parse(backup.manifest().origin().created()).toEpochMilli();
+    new PendingEvents(disk, journalOwner())
+        .add(
+            outcome() == Outcome.MOVED
+                ? new HomeEvent.Moved(millis, HomeEvent.Moved.HOME, "")
+                : new HomeEvent.Restored(
+                    millis, backup.name(), made, journalEnds(), note.replaced()),
+            last -> last instanceof Dated dated && dated.occurredMillis() >= note.beganMillis());
+  }
+
+  private void makeWay(RestoreNote note) {
     boolean repeated = isWriting();
     if (!repeated) {
-      hold.restoring().set(List.of());
+      hold.restoring().set(note.lines());
     }
     if (backup.manifest().origin().clustered()) {
       disk.mkdirs(home.follower().records());
@@ -231,7 +271,7 @@ public final class Restore {
         new Quarantine(disk, home).take(old);
       }
     }
-    hold.restoring().set(List.of(WRITING));
+    hold.restoring().set(note.lines(WRITING));
   }
 
   private void writeFiles() throws IOException {

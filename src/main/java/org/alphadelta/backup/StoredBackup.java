@@ -59,6 +59,11 @@ public final class StoredBackup {
     return backup;
   }
 
+  /** Returns the directory's name. Its path would tell the journal's readers about this machine. */
+  String name() {
+    return String.valueOf(directory.toAbsolutePath().normalize().getFileName());
+  }
+
   /** Reads and verifies only the manifest. It fails like {@link #open}. */
   static BackupManifest manifestOf(Path directory) throws IOException {
     if (!Files.exists(directory)) {

@@ -2,6 +2,7 @@ package org.alphadelta.cluster;
 
 import java.io.IOException;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +16,9 @@ import org.alphadelta.home.JournalCopy;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoppedJournal;
+import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.JournalAnchor;
+import org.alphadelta.runtime.PendingEvents;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
@@ -147,7 +150,9 @@ public final class Migration {
       database.fill(
           validator,
           seat -> {
-            new SharedHome(disk, home, seat).copyThere();
+            SharedHome shared = new SharedHome(disk, home, seat);
+            shared.copyThere();
+            shared.noteArrival(database.machine());
             SharedJournal.copy(journal, seat);
           });
       remember();
@@ -181,6 +186,11 @@ public final class Migration {
         disk.syncDirectory(home.root().resolve("keys"));
       }
       if (disk.exists(home.follower().records())) {
+        String kind = HomeEvent.Moved.OUT_OF_CLUSTER;
+        new PendingEvents(disk, home)
+            .add(
+                new HomeEvent.Moved(Instant.now().toEpochMilli(), kind, database.machine()),
+                last -> last instanceof HomeEvent.Moved same && same.kind().equals(kind));
         new Quarantine(disk, home).take(home.follower().records());
       }
       EditedConfig.write(home, text -> EditedConfig.without(text, ClusterKeys.MACHINE.key()));

@@ -3,6 +3,7 @@ package org.alphadelta.cluster;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +24,9 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.ledger.SharedBlocks;
+import org.alphadelta.runtime.PendingEvents;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.chain.StoredBlocks;
@@ -56,10 +59,12 @@ public final class SharedHome {
   private final SharedStore store;
   private final SharedDisk disk;
   private final LocalCopies copies;
+  private final Seat taken;
 
   public SharedHome(Disk local, HomeLayout home, HeldSeat seat) {
     this.local = local;
     this.home = home;
+    this.taken = seat.seat();
     this.store = new SharedStore(seat);
     this.disk = new SharedDisk(local, home, store);
     this.copies = new LocalCopies(local, home);
@@ -208,7 +213,7 @@ public final class SharedHome {
       if (!all.silent().isEmpty()) {
         forbidSeen();
       }
-      store.trust();
+      trust();
     } else {
       store.giveUp();
     }
@@ -229,6 +234,20 @@ public final class SharedHome {
       }
     }
     uploadLost();
+    trust();
+  }
+
+  /** Ends the pause. No term can journal its event before that has succeeded. */
+  private void trust() {
+    Seat.Doubt doubt = taken.doubt();
+    new PendingEvents(disk, home)
+        .add(
+            new HomeEvent.Recovered(
+                Instant.now().toEpochMilli(),
+                HomeEvent.Recovered.DATABASE,
+                doubt.since(),
+                doubt.reason()),
+            last -> last instanceof HomeEvent.Recovered same && same.epoch() == doubt.since());
     store.trust();
   }
 
@@ -458,6 +477,18 @@ public final class SharedHome {
   void copyThere() {
     store.entries();
     copies.all().forEach(this::upload);
+  }
+
+  /**
+   * Leaves the event of a move into the cluster only in the database, so that it commits with it.
+   */
+  void noteArrival(String machine) {
+    var moved =
+        new HomeEvent.Moved(Instant.now().toEpochMilli(), HomeEvent.Moved.INTO_CLUSTER, machine);
+    disk.replace(
+        home.pendingEvents(),
+        new PendingEvents(local, home).with(moved, last -> false),
+        Optional.empty());
   }
 
   /**

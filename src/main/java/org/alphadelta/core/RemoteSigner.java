@@ -12,6 +12,11 @@ public interface RemoteSigner extends Signer {
   /** Returns whether a request could be sent now. */
   boolean isConnected();
 
+  /** Returns the date that the signer has reported for its last recovery, or 0. */
+  default long recoveredMillis() {
+    return 0;
+  }
+
   /** Returns the signer's sentence for each recent request that its operator must approve. */
   List<String> awaitingApproval();
 

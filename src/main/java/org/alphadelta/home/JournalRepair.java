@@ -1,16 +1,19 @@
 package org.alphadelta.home;
 
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.inspect.read.JournalScan;
 import org.alphadelta.inspect.read.StoredAnchor;
 import org.alphadelta.inspect.read.StoredEntry;
 import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Streams;
+import org.alphadelta.runtime.PendingEvents;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.Quarantine;
@@ -33,6 +36,37 @@ public record JournalRepair(Disk disk, HomeLayout home) {
    * @throws StoreDamage if the journal itself is damaged
    */
   public JournalAnchor accept() {
+    JournalAnchor now = scan();
+    replaceAnchor(now);
+    return now;
+  }
+
+  /** Like {@link #accept()}, on an operator's word. The next start journals that. */
+  public JournalAnchor accept(Instant time) {
+    JournalAnchor now = scan();
+    PendingEvents pending = new PendingEvents(disk, home);
+    // An interrupted attempt has seen the old anchor, which may be gone now.
+    if (pending.all().stream()
+        .noneMatch(
+            event ->
+                event instanceof HomeEvent.AnchorAccepted same
+                    && same.kept().equals(now.newest()))) {
+      pending.add(
+          new HomeEvent.AnchorAccepted(time.toEpochMilli(), now.newest(), anchored()),
+          last -> false);
+    }
+    replaceAnchor(now);
+    return now;
+  }
+
+  /** Returns the last record of each stream that the journal or its anchor still shows. */
+  public List<LinkChain> ends() {
+    JournalScan scan = new JournalScan(JournalAnchor.EMPTY);
+    LevelFiles.look(home.journal(), scan);
+    return scan.newest(anchored());
+  }
+
+  private JournalAnchor scan() {
     JournalCopy.finish(disk, home);
     JournalScan scan = new JournalScan(JournalAnchor.EMPTY);
     LevelFiles.look(home.journal(), scan).requireUndamaged();
@@ -41,9 +75,7 @@ public record JournalRepair(Disk disk, HomeLayout home) {
         scan.source(home.journal())
             .find(new EventId(Streams.NODE, 1))
             .flatMap(StoredEntry::readable);
-    JournalAnchor now = JournalAnchor.of(first.map(JournalRecord::link), scan.newest());
-    replaceAnchor(now);
-    return now;
+    return JournalAnchor.of(first.map(JournalRecord::link), scan.newest());
   }
 
   /**
@@ -64,9 +96,7 @@ public record JournalRepair(Disk disk, HomeLayout home) {
    */
   public Retired retire() {
     JournalCopy.finish(disk, home);
-    JournalScan scan = new JournalScan(JournalAnchor.EMPTY);
-    LevelFiles.look(home.journal(), scan);
-    List<LinkChain> links = scan.newest(anchored());
+    List<LinkChain> links = ends();
     Optional<Path> kept = Optional.empty();
     if (!disk.list(home.journal()).isEmpty()) {
       kept = Optional.of(new Quarantine(disk, home).take(home.journal()));

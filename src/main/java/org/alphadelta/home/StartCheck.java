@@ -85,7 +85,7 @@ public final class StartCheck {
   private static String cut(Disk disk, HomeLayout home, LevelFiles.Torn torn) {
     Path kept = new Quarantine(disk, home).takeEnd(torn.file(), torn.offset());
     return torn.file()
-        + ": removed an incomplete write that a crash left at byte "
+        + ": removed an incomplete write at byte "
         + torn.offset()
         + "; the removed bytes are kept in "
         + kept;

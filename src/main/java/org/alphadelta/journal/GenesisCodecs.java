@@ -22,7 +22,7 @@ final class GenesisCodecs {
               new EventCodec<>(
                   "genesis.imported.1",
                   GenesisImported.class,
-                  e -> "The operator imported the genesis of " + e.pair() + "."),
+                  e -> "Took the genesis of " + e.pair() + " from this home's files."),
               new EventCodec<>(
                   "genesis.accepted.1",
                   GenesisAccepted.class,

@@ -51,7 +51,7 @@ final class NodeCodecs {
                           + (e.changedSettings().isEmpty()
                               ? ""
                               : " (changed: " + String.join(", ", e.changedSettings()) + ")"),
-                      e.lastEnd(),
+                      e.previousRun(),
                       String.join("", e.recovered().stream().map(line -> "; " + line).toList()))),
           new EventCodec<>(
               "node.stopped.1",
@@ -62,7 +62,7 @@ final class NodeCodecs {
               SignStateCreated.class,
               (e, names) ->
                   lenientFormat(
-                      "Key %s may sign on %s.",
+                      "Key %s has a signing state for %s.",
                       names.on(e.chain().network()).of(e.key().firstKey()), e.chain())),
           new EventCodec<>(
               "node.sign-state-raised.1",
@@ -71,7 +71,7 @@ final class NodeCodecs {
                   e.isForEver()
                       ? barred(names, e.key(), e.chain(), Bar.RECOVERED_LATER)
                       : lenientFormat(
-                          "The operator raised the watermark: key %s signs nothing on %s up to height %s.",
+                          "The watermark of key %s on %s was raised up to height %s.",
                           names.on(e.chain().network()).of(e.key().firstKey()),
                           e.chain(),
                           e.height())),
@@ -121,7 +121,7 @@ final class NodeCodecs {
                   e.key()
                       + e.lastedMillis()
                           .map(millis -> " ended after " + Durations.text(millis) + ".")
-                          .orElse(" still lasted when the previous run or term ended.")));
+                          .orElse(" has no recorded end in the previous run or term.")));
 
   private NodeCodecs() {}
 

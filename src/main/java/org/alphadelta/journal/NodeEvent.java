@@ -83,10 +83,18 @@ public sealed interface NodeEvent extends Canonical {
       @Field(value = 6, max = MAX_LINES) List<String> changedSettings)
       implements NodeEvent {
 
+    /** A kill leaves no stop, but neither does a failed disk or a file system's snapshot. */
+    public static final String NO_END = "unknown, because no end is recorded";
+
     public NodeStarted {
       lastEnd = cut(lastEnd);
       recovered = recovered.stream().limit(MAX_LINES).map(NodeEvent::cut).toList();
       changedSettings = changedSettings.stream().limit(MAX_LINES).toList();
+    }
+
+    /** Returns {@link #lastEnd} without the guess that version 0.2.0 has stored. */
+    public String previousRun() {
+      return lastEnd.startsWith("no end is recorded") ? NO_END : lastEnd;
     }
 
     /** Returns the version with the build. */
@@ -113,7 +121,10 @@ public sealed interface NodeEvent extends Canonical {
   record SignStateCreated(@Field(1) ChainId chain, @Field(2) ValidatorId key)
       implements NodeEvent {}
 
-  /** The operator raised the watermark to this height, unless {@link #isForEver}. */
+  /**
+   * The watermark was raised into this height, unless {@link #isForEver}. The file does not say by
+   * whom: a backup, a recovery and a forgotten signature all do that.
+   */
   record SignStateRaised(@Field(1) ChainId chain, @Field(2) ValidatorId key, @Field(3) long height)
       implements NodeEvent {
     /** Returns whether a recovery on later chains has barred the whole chain. */

@@ -95,7 +95,7 @@ public enum LogCode {
   GENESIS_UNUSABLE(WARN, FEW, "The governors attest files that are no valid genesis."),
   GENESIS_INHERITANCE_FETCHED(INFO, FEW, "The accounts that a chain inherits have arrived."),
   GENESIS_INHERITANCE_DISPUTED(WARN, FEW, "Retired keys prove two sets of inherited accounts."),
-  GENESIS_IMPORTED(INFO, ALL, "The node uses the genesis that the operator imported."),
+  GENESIS_IMPORTED(INFO, ALL, "The node uses the genesis in its home, as after an import."),
   GENESIS_ACCEPTED(INFO, ALL, "Enough pinned governors have attested the genesis."),
   GENESIS_ATTESTED(INFO, ALL, "This governor has attested a genesis."),
   GENESIS_SNAPSHOT_FETCHED(

@@ -11,6 +11,7 @@ import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.store.signing.SigningFolder;
 
@@ -24,17 +25,19 @@ import org.alphadelta.store.signing.SigningFolder;
  */
 record NodeHistory(
     Optional<NodeEvent> last,
+    HomeHistory home,
     SortedMap<String, Known> signStates,
     SortedMap<String, NodeEvent.ConditionStarted> conditions,
     Map<ChainId, Hash> inherited) {
   static final NodeHistory EMPTY =
-      new NodeHistory(Optional.empty(), new TreeMap<>(), new TreeMap<>(), Map.of());
+      new NodeHistory(
+          Optional.empty(), HomeHistory.EMPTY, new TreeMap<>(), new TreeMap<>(), Map.of());
 
   /**
    * What the journal has recorded about one signing state (the file that prevents double signing on
    * a chain).
    *
-   * @param raised the height up to which an operator has forbidden signing
+   * @param raised the height up to which the watermark was raised
    * @param lastHeight the last height at which the validator may sign, if it has left the chain
    */
   record Known(long raised, Optional<Long> lastHeight) {
@@ -45,15 +48,22 @@ record NodeHistory(
    * Describes how the node's previous run ended: with an exit code and a reason, or without a
    * journaled stop. The journal of a validator that has left its cluster ends with its last
    * holder's term.
+   *
+   * @param since what has been done to the home since then
    */
-  String lastEnd(boolean isClustered) {
+  String lastEnd(boolean isClustered, List<HomeEvent> since) {
+    if (since.stream().anyMatch(HomeEvent.Restored.class::isInstance)) {
+      return "unknown, because the home was restored from a backup";
+    } else if (since.stream().anyMatch(HomeEvent::mayHaveLostEvents)) {
+      return "unknown, because the journal may have lost events";
+    }
     return switch (last.orElse(null)) {
       case null -> "nothing is recorded";
       case NodeEvent.NodeStopped stopped ->
           "exit code " + stopped.exitCode() + ", " + stopped.reason();
       case NodeEvent.SeatLost lost when !isClustered ->
           "machine " + lost.machine() + " left the seat (" + lost.reason() + ")";
-      default -> "no end is recorded, so it was killed or the machine stopped";
+      default -> NodeEvent.NodeStarted.NO_END;
     };
   }
 
@@ -85,7 +95,11 @@ record NodeHistory(
       case NodeEvent.Informational e -> {}
     }
     return new NodeHistory(
-        event instanceof NodeEvent.Informational ? last : Optional.of(event), next, open, roots);
+        event instanceof NodeEvent.Informational ? last : Optional.of(event),
+        home.after(event),
+        next,
+        open,
+        roots);
   }
 
   boolean records(NodeEvent.AccountsInherited event) {

@@ -10,14 +10,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.chain.ChainPair;
+import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.runtime.Journaled;
 import org.alphadelta.runtime.JournaledBehavior;
 import org.alphadelta.runtime.LocalMessage;
+import org.alphadelta.runtime.PendingEvents;
 import org.alphadelta.runtime.Term;
 import org.alphadelta.runtime.WithTimers;
+import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.signing.SigningFolder;
 
 /**
@@ -58,6 +61,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
   private final Term term;
   private final NodeSetup setup;
   private final SigningFolder signing;
+  private boolean cleared;
   private boolean started;
   private boolean ended;
 
@@ -93,7 +97,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
     // changes.
     List<NodeEvent> events = ended ? new ArrayList<>() : newEvents(journal.state());
     return switch (command) {
-      case Poll poll -> persist(journal, events, after -> {});
+      case Poll poll -> persist(journal, events, after -> clearPending());
       case Happened happened -> {
         if (!ended) {
           events.addAll(happened.events());
@@ -137,26 +141,44 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
       if (history.last().isEmpty()) {
         events.add(new NodeEvent.JournalBegan(term.journaling().states().before()));
       }
+      List<HomeEvent> news = history.home().news(term);
+      events.addAll(news);
       if (term.tenure().isEmpty()) {
-        events.add(
-            start(history, setup.start().recovered(), setup.start().changedSettings().get()));
+        events.addAll(
+            start(history, news, setup.start().recovered(), setup.start().changedSettings().get()));
       } else if (history.last().map(NodeEvent.NodeStopped.class::isInstance).orElse(true)) {
-        events.add(start(history, List.of(), List.of())); // nothing else may follow a stop
+        events.addAll(start(history, news, List.of(), List.of())); // nothing else may follow a stop
       }
       term.tenure().ifPresent(tenure -> events.add(tenure.taken()));
       events.addAll(history.interruptions());
     }
+    events.addAll(history.home().newsOfSigner(term));
     events.addAll(history.changes(signing.entries()));
     return events;
   }
 
-  private NodeEvent start(NodeHistory history, List<String> recovered, List<String> changed) {
-    return new NodeEvent.NodeStarted(
-        setup.build(),
-        setup.version(),
-        setup.start().configuration(),
-        history.lastEnd(setup.follow().cluster().isPresent()),
-        recovered,
-        changed);
+  private void clearPending() {
+    if (!cleared && !ended) {
+      try {
+        new PendingEvents(term.environment().disk(), term.environment().home())
+            .clear(term.tenure().isPresent());
+        cleared = true;
+      } catch (DiskFailure failure) {
+        // The next poll tries again. The journal has the events, so they are not repeated.
+      }
+    }
+  }
+
+  private List<NodeEvent> start(
+      NodeHistory history, List<HomeEvent> news, List<String> recovered, List<String> changed) {
+    var start =
+        new NodeEvent.NodeStarted(
+            setup.build(),
+            setup.version(),
+            setup.start().configuration(),
+            history.lastEnd(setup.follow().cluster().isPresent(), news),
+            recovered,
+            changed);
+    return history.home().announce(start);
   }
 }

@@ -167,11 +167,13 @@ public sealed interface SignerMessage extends Canonical
    *
    * @param awaiting one sentence for each request that awaits approval
    * @param unusable lets a standby machine, which asks for no vote, know that it would get none
+   * @param recoveredMillis the date of the signer's last recovery, or 0, for the node's journal
    */
   @Encoded(name = "signer pong", maxBytes = SignerFrame.MAX_BYTES)
   record Pong(
       @Field(value = 1, max = MAX_AWAITING) List<String> awaiting,
-      @Field(value = 2, max = MAX_KEYS) List<UnusableKey> unusable)
+      @Field(value = 2, max = MAX_KEYS) List<UnusableKey> unusable,
+      @Field(3) long recoveredMillis)
       implements SignerMessage {
 
     public Pong {

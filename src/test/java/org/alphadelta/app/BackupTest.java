@@ -33,8 +33,10 @@ import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.harness.Directories;
+import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.runtime.PendingEvents;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.chain.StoreFiles;
@@ -179,6 +181,9 @@ class BackupTest extends BackupScene {
       assertThat(states(home)).isEqualTo(signed);
       assertThat(isHeld(home)).isTrue();
       assertThat(home.resolve("restoring")).doesNotExist();
+      assertThat(new PendingEvents(new FileDisk(), new HomeLayout(home)).all())
+          .hasSize(finished ? 2 : 1)
+          .hasOnlyElementsOfType(HomeEvent.Restored.class);
       assertThat(home.resolve("quarantine/genesis.cache.1")).exists();
     }
   }

@@ -449,7 +449,7 @@ class ClusteredValidatorIT extends OnPostgres {
     }
     assertThat(Adn.run("journal", "show", "--home", home).out())
         .contains("took the seat")
-        .doesNotContain("changed:", "killed", "the seat is lost");
+        .doesNotContain("changed:", "no end is recorded", "the seat is lost");
   }
 
   private static void retakes(SoleValidator sole, Adn.RunningNode node, Runnable loss) {

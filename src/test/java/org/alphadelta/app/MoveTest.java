@@ -21,7 +21,9 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.inspect.verify.JournalVerifier;
+import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.NodeEvents;
+import org.alphadelta.runtime.PendingEvents;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.SigningHold;
@@ -52,6 +54,8 @@ class MoveTest extends BackupScene {
     assertThat(isHeld(other)).isTrue();
     restore(backup, fresh).exitsWith(0);
     assertThat(isHeld(fresh)).isFalse();
+    assertThat(new PendingEvents(new FileDisk(), new HomeLayout(fresh)).all())
+        .hasExactlyElementsOfTypes(HomeEvent.Moved.class);
     assertThat(states(fresh)).isEqualTo(states(old));
 
     Path back = directory.resolve("back");

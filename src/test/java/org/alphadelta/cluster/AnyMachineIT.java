@@ -59,8 +59,9 @@ class AnyMachineIT extends OnSimulatedCluster {
 
     assertThat(client.streams()).contains("node", "node@m1", "node@m2");
     assertThat(OperatorCommands.run(Terminal.words("journal show --home %s", m2.home())))
+        .containsOnlyOnce("into a cluster")
         .contains("took the seat", "its connection to the database ended")
-        .doesNotContain("changed:", "killed", "the seat is lost");
+        .doesNotContain("changed:", "no end is recorded", "the seat is lost");
   }
 
   /** The console counts these marks. A distant database makes v1 the last of four to vote. */

@@ -2,6 +2,9 @@ package org.alphadelta.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.NodeEvent;
 import org.junit.jupiter.api.Test;
 
@@ -9,7 +12,20 @@ class NodeHistoryTest {
   @Test
   void theLossOfTheSeatEndsARunOnlyInTheJournalOfAFormerCluster() {
     NodeHistory history = NodeHistory.EMPTY.after(new NodeEvent.SeatLost("m1", 2, "told to stop"));
-    assertThat(history.lastEnd(false)).isEqualTo("machine m1 left the seat (told to stop)");
-    assertThat(history.lastEnd(true)).contains("killed");
+    assertThat(history.lastEnd(false, List.of()))
+        .isEqualTo("machine m1 left the seat (told to stop)");
+    assertThat(history.lastEnd(true, List.of())).startsWith("unknown");
+  }
+
+  @Test
+  void onlyAStartOfAnotherReleaseAnnouncesIt() {
+    HomeHistory history = HomeHistory.EMPTY.after(start("1"));
+    assertThat(history.announce(start("1"))).containsExactly(start("1"));
+    assertThat(history.announce(start("2")))
+        .containsExactly(new HomeEvent.ReleaseChanged("1 (b)", "2 (b)"), start("2"));
+  }
+
+  private static NodeEvent.NodeStarted start(String version) {
+    return new NodeEvent.NodeStarted("b", version, Sha256.plain(), "", List.of(), List.of());
   }
 }

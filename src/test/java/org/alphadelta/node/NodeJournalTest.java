@@ -17,12 +17,14 @@ import org.alphadelta.inspect.read.Forgery;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.VerificationReport;
 import org.alphadelta.inspect.verify.JournalVerifier;
+import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.SkippedEvent;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.runtime.ActorSystemRun;
 import org.alphadelta.runtime.Pairs;
+import org.alphadelta.runtime.PendingEvents;
 import org.alphadelta.store.disk.FileDisk;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,6 +90,17 @@ class NodeJournalTest {
                 .verify(RecordSource.of(records))
                 .verdict())
         .isEqualTo(VerificationReport.Verdict.OK);
+  }
+
+  @Test
+  void aRestoreIsJournaledOnceEvenIfItsFileSurvives() {
+    var restored = new HomeEvent.Restored(9, "monday", 5, List.of(), List.of());
+    var pending = new PendingEvents(new FileDisk(), setup().environment().home());
+    pending.add(restored, last -> true);
+    assertThat(((NodeEvent.NodeStarted) run(List.of()).get(2)).lastEnd())
+        .contains("unknown", "restored");
+    pending.add(restored, last -> true);
+    assertThat(run(List.of()).stream().filter(restored::equals).count()).isEqualTo(1);
   }
 
   private static NodeEvent started(String code) {

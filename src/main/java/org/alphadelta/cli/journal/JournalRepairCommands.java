@@ -1,5 +1,6 @@
 package org.alphadelta.cli.journal;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +79,7 @@ final class JournalRepairCommands {
         confirmation.require(
             shell(),
             "The journal will be accepted as it is now. Records that were lost or changed before can no longer be detected.");
-        return new JournalRepair(new FileDisk(), layout).accept();
+        return new JournalRepair(new FileDisk(), layout).accept(Instant.now());
       } catch (StoreDamage damage) {
         throw OperatorError.no(
             "Cannot accept a damaged journal ("

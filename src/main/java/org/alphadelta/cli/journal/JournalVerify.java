@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
@@ -19,10 +20,16 @@ import org.alphadelta.genesis.Pins;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.StoppedJournal;
 import org.alphadelta.inspect.read.VerificationReport;
+import org.alphadelta.inspect.verify.CompletenessCheck;
 import org.alphadelta.inspect.verify.FileCheck;
 import org.alphadelta.inspect.verify.JournalVerifier;
+import org.alphadelta.inspect.verify.SemanticCheck;
 import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.HomeCodecs;
+import org.alphadelta.journal.HomeEvent;
+import org.alphadelta.runtime.PendingEvents;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.ReadOnlyDisk;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -92,10 +99,17 @@ final class JournalVerify extends AdnCommand {
         String verdict,
         @Json.Numeric long events,
         @Json.Numeric long streams,
-        List<Location> findings) {}
+        List<Location> findings,
+        List<String> notChecked) {}
+    List<String> limits =
+        reader.home().isPresent() ? List.of() : CompletenessCheck.limits(checkpoint.isPresent());
     Report json =
         new Report(
-            verdict, report.events(), report.streams(), Json.list(report.findings(), Location::of));
+            verdict,
+            report.events(),
+            report.streams(),
+            Json.list(report.findings(), Location::of),
+            limits);
     List<String> lines = new ArrayList<>(Json.list(report.findings(), Finding::sentence));
 
     if (format() == OutputFormat.JSON) {
@@ -111,6 +125,7 @@ final class JournalVerify extends AdnCommand {
             + report.streams()
             + " streams"
             + (isPartial ? "; this home cannot confirm those marked 'unchecked'" : ""));
+    limits.forEach(limit -> lines.add("not checked: " + limit));
     print(lines, json);
     return report.verdict().exitCode();
   }
@@ -154,9 +169,16 @@ final class JournalVerify extends AdnCommand {
    */
   static VerificationReport verify(
       Journal journal, List<Finding> more, Optional<HomeLayout> named, CliContext context) {
-    var verifier = new JournalVerifier(context.codecs(), Ed25519.verifier(), context.checks());
+    List<Supplier<SemanticCheck>> checks = new ArrayList<>(context.checks());
+    if (named.isEmpty() && journal.home().isEmpty()) {
+      checks.add(() -> new CompletenessCheck(journal.source()));
+    }
+    var verifier = new JournalVerifier(context.codecs(), Ed25519.verifier(), checks);
     List<Finding> known = new ArrayList<>(journal.findings());
     known.addAll(more);
+    named
+        .map(own -> journal.home().orElse(own.follower()))
+        .ifPresent(own -> known.addAll(unjournaledRestores(own)));
     if (journal.home().isEmpty()) {
       named.ifPresent(machine -> known.addAll(ofMachine(machine)));
       return verifier.verify(journal.source(), known);
@@ -181,5 +203,19 @@ final class JournalVerify extends AdnCommand {
               "the pin file is missing, so the genesis cannot be verified"));
     }
     return verifier.verify(journal.source(), findings, home, pins);
+  }
+
+  private static List<Finding> unjournaledRestores(HomeLayout home) {
+    return new PendingEvents(new ReadOnlyDisk(), home)
+        .all().stream()
+            .filter(HomeEvent.Restored.class::isInstance)
+            .map(
+                event ->
+                    Finding.of(
+                        Finding.Kind.UNCHECKED,
+                        home.pendingEvents(),
+                        0,
+                        HomeCodecs.sentence(event)))
+            .toList();
   }
 }

@@ -14,6 +14,7 @@ import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.NodeEvent.ConditionChanged;
@@ -102,6 +103,8 @@ public final class ConditionStory {
                   one -> one.say("At " + time(record) + ": " + codecs.sentence(record), record));
       case ConditionEnded ended ->
           Optional.ofNullable(open.remove(ended.key())).ifPresent(one -> ended(one, record, ended));
+      case HomeEvent home when home.mayHaveLostEvents() ->
+          open.values().forEach(one -> one.say(codecs.sentence(record), record));
       case NodeEvent.NodeStopped stopped -> stop(record, "the node stopped");
       // A machine's own stream has this event too, but no holder: its conditions go on.
       case NodeEvent.SeatLost lost when holder.isPresent() ->
@@ -113,7 +116,7 @@ public final class ConditionStory {
       case NodeEvent.SeatTaken taken -> {
         // A start precedes the first takeover, and in version 0.2.0 every takeover.
         if (holder.isPresent()) {
-          resume("Machine " + taken.machine() + " took it at " + time(record));
+          resume("Machine " + taken.machine() + " took the seat at " + time(record));
         }
         holder = Optional.of(taken.machine());
       }
@@ -127,9 +130,12 @@ public final class ConditionStory {
 
   private void resume(String how) {
     restart =
-        stop.map(End::text)
-                .or(() -> holder.map(machine -> "machine " + machine + " lost the seat"))
-                .orElse("the node was killed or its machine stopped")
+        stop.map(end -> "It had not ended when " + end.text())
+                .orElse(
+                    "Its end is unknown, like that of "
+                        + holder
+                            .map(machine -> "the term of machine " + machine)
+                            .orElse("the node's run"))
             + ". "
             + how;
     stop = Optional.empty();
@@ -159,7 +165,7 @@ public final class ConditionStory {
   private void ended(Episode episode, JournalRecord record, ConditionEnded ended) {
     if (ended.lastedMillis().isEmpty()) {
       interrupted.put(ended.key(), episode);
-      episode.say("It had not ended when " + restart + ".", record);
+      episode.say(restart + ".", record);
       return;
     }
     long end = episode.start.sinceMillis() + ended.lastedMillis().get();
@@ -177,7 +183,7 @@ public final class ConditionStory {
                     lenientFormat(
                         "It had lasted %s when %s.",
                         Durations.text(at.record().timeMillis() - episode.sinceMillis), at.text()))
-            .orElse("The journal records no end: it still lasts, or the node was killed."),
+            .orElse("The journal records no end, so whether it still lasts is unknown."),
         stop.map(End::record).orElse(episode.first));
   }
 

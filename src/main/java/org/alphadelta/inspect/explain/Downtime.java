@@ -57,10 +57,11 @@ final class Downtime {
       if (draft.last().isPresent()) {
         pendingStarts++;
         String text =
-            "The node was down before it started at "
+            "The node started again at "
                 + Timeline.time(record.timeMillis())
-                + (pendingStarts > 1 ? " (started " + pendingStarts + " times): " : ": ")
-                + started.lastEnd()
+                + (pendingStarts > 1 ? " (started " + pendingStarts + " times)" : "")
+                + ". Previous run: "
+                + started.previousRun()
                 + ".";
         pendingStart =
             Optional.of(

@@ -19,6 +19,7 @@ import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
@@ -45,6 +46,8 @@ public final class NodeStories {
                 if (genesis instanceof GenesisEvent.GenesisAccepted accepted) {
                   draft.say(attested(accepted, codecs), record.id());
                 }
+              } else if (event instanceof HomeEvent.Restored && alpha.isEmpty()) {
+                draft.say(record);
               } else if (event instanceof NodeEvent.AccountsInherited inherited
                   && alpha.filter(hash -> !hash.equals(inherited.pair().alpha())).isEmpty()) {
                 draft.say(record);
@@ -68,7 +71,7 @@ public final class NodeStories {
    * Explains why the node stopped. {@code event} is the id of the journal record of the stop; if it
    * is empty, the latest stop is explained. A killed process writes no such record, so its stop is
    * identified by the record of the next start. In the journal of a clustered validator, the end of
-   * a holder's term counts as a stop.
+   * a holder's term counts as a stop. So it does in the stream of a machine that has never stopped.
    */
   public static Story stop(Optional<EventId> event, RecordSource source, EventCodecs codecs) {
     Ends ends = new Ends(event, codecs);
@@ -80,6 +83,8 @@ public final class NodeStories {
     private final Optional<EventId> wanted;
     private final EventCodecs codecs;
     private Optional<JournalRecord> before = Optional.empty();
+    private final List<JournalRecord> losses = new ArrayList<>();
+    private boolean hasEnded;
     private boolean running;
     private Optional<String> holder = Optional.empty();
     private Story story = Story.NONE;
@@ -94,59 +99,78 @@ public final class NodeStories {
         case NodeEvent.NodeStopped stopped -> ended(record, Optional.empty());
         // A machine's own stream has this event too, but no holder: its node runs on.
         case NodeEvent.SeatLost lost when holder.isPresent() -> ended(record, Optional.empty());
-        case NodeEvent.NodeStarted started -> {
-          if (running) {
-            ended(
-                record,
-                Optional.of(
-                    holder
-                        .map(Ends::fenced)
-                        .orElse("The node was killed, or its machine stopped.")));
-          }
-          running = true;
-        }
+        case NodeEvent.SeatLost lost when wanted.isPresent() || !hasEnded ->
+            tell(record, Optional.empty());
+        case NodeEvent.NodeStarted started -> began(record, running);
         case NodeEvent.SeatTaken taken -> {
-          if (holder.isPresent()) {
-            ended(record, holder.map(Ends::fenced));
-          }
+          began(record, holder.isPresent());
           holder = Optional.of(taken.machine());
-          running = true;
+        }
+        case HomeEvent home -> {
+          if (home.mayHaveLostEvents()) {
+            losses.add(record);
+          }
+          return; // it belongs to the next run
         }
         default -> {}
       }
       before = Optional.of(record);
     }
 
+    private void began(JournalRecord record, boolean lacksEnd) {
+      if (holder.isPresent()) {
+        ended(record, holder.map(Ends::fenced));
+      } else if (!losses.isEmpty()) {
+        ended(
+            record,
+            Optional.of(
+                "When and why the node stopped is unknown, because the journal may have lost events."));
+      } else if (lacksEnd) {
+        ended(
+            record,
+            Optional.of(
+                "When and why the node stopped is unknown, because no end is recorded."
+                    + " A kill, a power loss or a failed disk leaves none."));
+      }
+      losses.clear();
+      running = true;
+    }
+
     private static String fenced(String machine) {
       return lenientFormat(
-          "Machine %s lost the seat before it could record why. Its own stream, %s, may say more.",
+          "Machine %s lost the seat, and this stream does not record why. Its own stream, %s, may say more.",
           machine, Streams.ofMachine(Streams.NODE, machine));
+    }
+
+    private void ended(JournalRecord record, Optional<String> inferred) {
+      tell(record, inferred);
+      hasEnded = true;
+      running = false;
+      holder = Optional.empty();
     }
 
     /**
      * {@code inferred} describes an end that has no record, so that only the next beginning shows
      * it.
      */
-    private void ended(JournalRecord record, Optional<String> inferred) {
-      if (wanted.filter(id -> !id.equals(record.id())).isEmpty()) {
-        Story.Draft draft = new Story.Draft(codecs);
-        draft.say(inferred.orElseGet(() -> codecs.sentence(record)), record.id());
-        before.ifPresent(
-            last ->
-                draft.say(
-                    lenientFormat(
-                        "The last event before %s was at %s: %s",
-                        holder.isPresent() ? "that" : "the node stopped",
-                        Timeline.time(last.timeMillis()),
-                        codecs.sentence(last)),
-                    last.id()));
-        if (inferred.isPresent()) {
-          draft.say(record);
-        }
-        story = draft.story();
+    private void tell(JournalRecord record, Optional<String> inferred) {
+      if (wanted.filter(id -> !id.equals(record.id())).isPresent()) {
+        return;
       }
-      running = false;
-      holder = Optional.empty();
+      Story.Draft draft = new Story.Draft(codecs);
+      draft.say(inferred.orElseGet(() -> codecs.sentence(record)), record.id());
+      losses.forEach(draft::say);
+      before.ifPresent(
+          last ->
+              draft.say(
+                  lenientFormat(
+                      "The last event before that was at %s: %s",
+                      Timeline.time(last.timeMillis()), codecs.sentence(last)),
+                  last.id()));
+      if (inferred.isPresent()) {
+        draft.say(record);
+      }
+      story = draft.story();
     }
   }
 

@@ -91,7 +91,7 @@ public record Finding(
         Kind.TORN,
         torn.file(),
         torn.offset(),
-        "a crash interrupted the last write; no acknowledged data is lost");
+        "the last write was interrupted; no acknowledged data is lost");
   }
 
   /** Describes this journal problem in one line for users. */

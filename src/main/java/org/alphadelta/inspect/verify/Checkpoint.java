@@ -1,5 +1,7 @@
 package org.alphadelta.inspect.verify;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -13,8 +15,14 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoredEntry;
+import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.HomeCodecs;
+import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.LinkChain;
+import org.alphadelta.journal.Streams;
 
 /**
  * A Merkle root over the first {@code size} records of one journal stream, in the format of a
@@ -135,6 +143,52 @@ public record Checkpoint(String origin, long size, Hash root) {
    * Returns the problem if it does not.
    */
   public Optional<Finding> missingIn(RecordSource source) {
+    return difference(source)
+        .map(
+            found ->
+                Finding.of(
+                    found.kind(),
+                    new EventId(stream(), size),
+                    found.what() + "; " + excuse(source)));
+  }
+
+  /**
+   * Names a recorded restore that fits the loss. Whoever can rewrite a journal can forge that
+   * event, so it never changes the verdict.
+   */
+  private String excuse(RecordSource source) {
+    List<String> excuses = new ArrayList<>(List.of("no recorded restore explains this"));
+    Timeline.of(source, List.of(Streams.NODE))
+        .forEachEvent(
+            EventCodecs.of(HomeCodecs.ALL),
+            (record, event) -> {
+              if (event instanceof HomeEvent.Restored restore && fits(restore, source)) {
+                excuses.add(
+                    lenientFormat(
+                        "the restore that %s claims would explain this if the checkpoint is from between %s and %s;"
+                            + " confirm it with the backup and the operator",
+                        record.id(),
+                        Timeline.time(restore.backupMillis()),
+                        Timeline.time(restore.occurredMillis())));
+              }
+            });
+    return excuses.getLast();
+  }
+
+  /** A restore keeps the backup's records, and loses only those that the replaced journal had. */
+  private boolean fits(HomeEvent.Restored restore, RecordSource source) {
+    LinkChain kept = LinkChain.among(restore.kept(), stream());
+    return kept.sequence() < size
+        && (restore.replaced().isEmpty()
+            || size <= LinkChain.among(restore.replaced(), stream()).sequence())
+        && (kept.sequence() == 0
+            || (source.link(new EventId(stream(), kept.sequence())).equals(Optional.of(kept.link()))
+                && of(source, stream(), 1)
+                    .filter(first -> first.origin().equals(origin))
+                    .isPresent()));
+  }
+
+  private Optional<Finding> difference(RecordSource source) {
     Optional<Checkpoint> now = of(source, stream(), size);
     EventId last = new EventId(stream(), size);
     if (now.filter(found -> found.origin().equals(origin)).isEmpty()) {

@@ -21,6 +21,7 @@ import org.alphadelta.inspect.read.VerificationReport;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.EventReading;
+import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.store.chain.ChainPointer;
@@ -209,10 +210,16 @@ public final class JournalVerifier {
           wrong(sequence, "found link " + record.link() + ", expected " + record.expectedLink());
         }
         link = record.link();
+        EventReading reading = codecs.read(record);
+        if (reading instanceof EventReading.Known known
+            && known.event() instanceof HomeEvent home
+            && home.mayHaveLostEvents()) {
+          findings.unchecked(new EventId(stream, sequence), known.sentence());
+        }
         if (Streams.isOfMachine(stream)) {
           return; // the checks below relate the events of one writer to each other
         }
-        switch (codecs.read(record)) {
+        switch (reading) {
           case EventReading.Unknown unknown ->
               findings.add(
                   Finding.of(

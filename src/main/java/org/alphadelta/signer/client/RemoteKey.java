@@ -46,6 +46,11 @@ record RemoteKey(PublicKey publicKey, SignerLink link)
   }
 
   @Override
+  public long recoveredMillis() {
+    return link.recoveredMillis();
+  }
+
+  @Override
   public boolean isConnected() {
     return link.session().isPresent();
   }

@@ -62,7 +62,7 @@ public final class SignerLink implements AutoCloseable {
   private final AtomicReference<@Nullable SignerSession> current = new AtomicReference<>();
   private final SignerChannels channels =
       new SignerChannels(this::session, MonotonicClock.system());
-  private volatile SignerMessage.Pong lastPong = new SignerMessage.Pong(List.of(), List.of());
+  private volatile SignerMessage.Pong lastPong = new SignerMessage.Pong(List.of(), List.of(), 0);
 
   /**
    * Prepares the link without opening its port.
@@ -99,6 +99,10 @@ public final class SignerLink implements AutoCloseable {
 
   Optional<SignerSession> session() {
     return Optional.ofNullable(current.get());
+  }
+
+  long recoveredMillis() {
+    return lastPong.recoveredMillis();
   }
 
   List<String> awaitingApproval() {

@@ -44,6 +44,7 @@ public final class SigningService implements AutoCloseable {
   private final Attester attester;
   private final GenesisCopies copies;
   private final SigningPolicy policy;
+  private final long recoveredMillis;
   private final Map<PublicKey, Signer> signers = new ConcurrentHashMap<>();
   private volatile List<PublicKey> keys;
 
@@ -53,6 +54,7 @@ public final class SigningService implements AutoCloseable {
 
     this.lock = HomeLock.require(home.layout());
     try {
+      this.recoveredMillis = home.origin().recoveredMillis();
       this.chains = new ServedChains(home, key -> keys.contains(key));
     } catch (IOException | RuntimeException damage) {
       lock.close();
@@ -179,7 +181,8 @@ public final class SigningService implements AutoCloseable {
                     obstacle(key)
                         .map(why -> new SignerMessage.UnusableKey(key, why.code(), why.message()))
                         .stream())
-            .toList());
+            .toList(),
+        recoveredMillis);
   }
 
   private Optional<Rejection> obstacle(PublicKey key) {

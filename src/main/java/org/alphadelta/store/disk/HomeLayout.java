@@ -271,6 +271,11 @@ public record HomeLayout(Path root, Path records) {
     return signing().resolve("journal.anchor");
   }
 
+  /** Returns the file with the events that commands have left for the journal. */
+  public Path pendingEvents() {
+    return signing().resolve("journal.pending");
+  }
+
   public Path genesisCache() {
     return root.resolve("genesis.cache");
   }

@@ -4,6 +4,7 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.Splitter;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -46,8 +47,9 @@ import org.alphadelta.store.genesis.CertificateStore;
  *
  * <ul>
  *   <li>{@code validator ID} comes first. The file counts for no other validator.
- *   <li>{@code recovered CHAIN TIME}: only chains of later generations can be unsigned, and only if
- *       their upgrade activated at or after {@link Recovery#sinceMillis}. The others are barred.
+ *   <li>{@code recovered CHAIN TIME DATE}: only chains of later generations can be unsigned, and
+ *       only if their upgrade activated at or after {@link Recovery#sinceMillis}. The others are
+ *       barred.
  *   <li>{@code started HASH}: the chain with this genesis has had a signing state.
  *   <li>{@code suspended}: no node may start until the line is removed.
  * </ul>
@@ -77,7 +79,13 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
         .filter(chain -> !chain.isLaterThan(newest))
         .forEach(chain -> all.putIfAbsent(chain, Position.BARRED));
     all.forEach((chain, to) -> raise(states.getOrDefault(chain, fresh(chain)), to));
-    String recovered = RECOVERED + newest.canonical().hex() + " " + recovery.sinceMillis();
+    String recovered =
+        RECOVERED
+            + newest.canonical().hex()
+            + " "
+            + recovery.sinceMillis()
+            + " "
+            + Instant.now().toEpochMilli();
     write(
         Stream.concat(
                 Stream.of(firstLine(), recovered),
@@ -179,6 +187,11 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
     return recovered().map(Recovered::sinceMillis).orElse(0L);
   }
 
+  /** Returns the date of the last recovery, or 0 if there was none or version 0.2.0 has made it. */
+  public long recoveredMillis() {
+    return recovered().map(Recovered::atMillis).orElse(0L);
+  }
+
   private Optional<Recovered> recovered() {
     return lines().stream()
         .filter(line -> line.startsWith(RECOVERED))
@@ -187,11 +200,13 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
   }
 
   /** The line {@code recovered}. */
-  private record Recovered(ChainId chain, long sinceMillis) {
+  private record Recovered(ChainId chain, long sinceMillis, long atMillis) {
     static Recovered parse(String line) {
       List<String> words = Splitter.on(' ').splitToList(line);
       return new Recovered(
-          ChainId.CODEC.decode(Bytes.ofHex(words.get(1))).orThrow(), Digits.toLong(words.get(2)));
+          ChainId.CODEC.decode(Bytes.ofHex(words.get(1))).orThrow(),
+          Digits.toLong(words.get(2)),
+          words.size() > 3 ? Digits.toLong(words.get(3)) : 0);
     }
 
     /**

@@ -111,7 +111,7 @@ class ConditionStoryTest {
     stalls(10, 7);
     at(20, new NodeEvent.SeatLost("m1", 1, "moved"));
 
-    assertThat(lastStop()).isEmpty();
+    assertThat(lastStop()).first().asString().contains("left the seat");
     assertThat(told().getLast()).doesNotContain("m1");
   }
 

@@ -185,7 +185,7 @@ class SignerLinkTest {
     try (SignerConnection signer = hello(validator.publicKey())) {
       long ping = next(signer, SignerMessage.Ping.class).id();
       assertThat(link.keys().obstacle(own)).isEmpty();
-      signer.write(new SignerFrame(ping, new SignerMessage.Pong(List.of(), List.of(gone))));
+      signer.write(new SignerFrame(ping, new SignerMessage.Pong(List.of(), List.of(gone), 0)));
 
       assertThat(Waiting.until(PATIENCE, () -> link.keys().obstacle(own).isPresent())).isTrue();
       assertThat(link.keys().obstacle(own).map(Rejection::code)).contains(SignerRefused.TOKEN_AWAY);

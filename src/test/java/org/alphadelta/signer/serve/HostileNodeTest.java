@@ -158,12 +158,12 @@ class HostileNodeTest {
   void dialsAgainAfterAProtocolError() throws IOException {
     try (Machine machine = new Machine()) {
       SignerConnection first = machine.accept(NODE);
-      first.write(new SignerFrame(1, new SignerMessage.Pong(List.of(), List.of())));
+      first.write(new SignerFrame(1, new SignerMessage.Pong(List.of(), List.of(), 0)));
       assertThatThrownBy(first::read).isInstanceOf(IOException.class);
       SignerConnection second = machine.accept(NODE);
       second.write(new SignerFrame(2, new SignerMessage.Ping()));
       assertThat(second.read())
-          .isEqualTo(new SignerFrame(2, new SignerMessage.Pong(List.of(), List.of())));
+          .isEqualTo(new SignerFrame(2, new SignerMessage.Pong(List.of(), List.of(), 0)));
     }
   }
 
