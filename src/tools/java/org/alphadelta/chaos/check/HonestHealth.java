@@ -66,7 +66,7 @@ final class HonestHealth extends NamedProperty {
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.NodeStopped stopped) {
       series.remove(stopped.node());
-    } else if (event instanceof Event.HealthReported(String node, List<String> conditions)
+    } else if (event instanceof Event.HealthReported(String node, List<String> conditions, var blamed)
         && run.isHonest(node)) {
       findings.checked();
       if (conditions.stream().allMatch(HonestHealth::isNoFault)) {

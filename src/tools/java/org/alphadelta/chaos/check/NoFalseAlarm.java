@@ -34,7 +34,7 @@ public final class NoFalseAlarm extends NamedProperty {
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    if (event instanceof Event.HealthReported(String node, List<String> conditions)
+    if (event instanceof Event.HealthReported(String node, List<String> conditions, var blamed)
         && run.scenario().isLife()
         && run.calmSinceMillis().isPresent()
         && run.life().mustWork(node)) {

@@ -58,7 +58,7 @@ final class TrueConditions extends NamedProperty {
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    if (!(event instanceof Event.HealthReported(String node, List<String> conditions))
+    if (!(event instanceof Event.HealthReported(String node, List<String> conditions, var blamed))
         || !run.isSimulated()
         || run.life().isFaulty(node)) {
       return;

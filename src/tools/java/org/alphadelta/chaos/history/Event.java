@@ -172,8 +172,15 @@ public sealed interface Event {
    * A running node has answered a request for its status. This is recorded about once a second.
    *
    * @param conditions the codes of its conditions. A node without any reports good health.
+   * @param blamed the validators that these conditions name
    */
-  record HealthReported(String node, List<String> conditions) implements Event {}
+  record HealthReported(String node, List<String> conditions, List<Blame> blamed) implements Event {
+    public record Blame(String code, String validator) {}
+
+    public HealthReported(String node, List<String> conditions) {
+      this(node, conditions, List.of());
+    }
+  }
 
   /**
    * The runner has read the database of a simulated cluster. It does so twice a second.

@@ -123,8 +123,10 @@ public final class HistoryJson {
       return new Event.OperationEnded(
           line.path("number").asInt(), Optional.ofNullable(line.path("failure").textValue()));
     }
-    try {
-      return (Event) MAPPER.treeToValue(line, type);
+    if (type == Event.HealthReported.class && !line.has("blamed")) { // written by 0.2.0
+      return event(line.deepCopy().set("blamed", line.arrayNode()));
+    }
+    try { return (Event) MAPPER.treeToValue(line, type);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException("a field is missing or malformed", e);
     }

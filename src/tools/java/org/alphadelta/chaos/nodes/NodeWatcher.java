@@ -121,13 +121,8 @@ final class NodeWatcher implements AutoCloseable {
       post(responds);
     }
     if (reportsHealth) {
-      post(
-          () ->
-              run.record(
-                  new Event.HealthReported(
-                      node.name(),
-                      status.conditions().stream().map(ConditionJson::code).distinct().toList())));
-    }
+      post(() -> run.record(health(status.conditions())));
+}
     for (ChainName chain : List.copyOf(listed)) {
       if (status.chains().stream()
           .noneMatch(json -> json.genesisHash().equals(run.homes().id(chain).genesis()))) {
@@ -149,6 +144,17 @@ final class NodeWatcher implements AutoCloseable {
     if (reportsHealth && Simulation.isActive()) {
       post(() -> audit.accept(status));
     }
+  }
+
+  private Event health(List<ConditionJson> conditions) {
+    Roster roster = run.facts().roster();
+    return new Event.HealthReported(
+        node.name(),
+        conditions.stream().map(ConditionJson::code).distinct().toList(),
+        conditions.stream()
+            .flatMap(one -> one.validators().stream().map(named -> new Event.HealthReported.Blame(one.code(), roster.nameOf(named.key()))))
+            .distinct()
+            .toList());
   }
 
   /** Fetches blocks up to a height. {@code certain} says that the node has reached that height. */
