@@ -57,6 +57,9 @@ final class ChainMonitor {
   /** The time at which each member was first heard, or was heard again after an absence. */
   private final Map<PublicKey, Long> arrived = new LinkedHashMap<>();
 
+  /** The last time at which the round was not waiting for each member's vote. */
+  private final Map<PublicKey, Long> excused = new LinkedHashMap<>();
+
   private Timeouts timeouts;
   private boolean watching;
   private long began;
@@ -80,7 +83,7 @@ final class ChainMonitor {
 
   Liveness take(Sample sample) {
     Set<PublicKey> members = Set.copyOf(sample.committee().keys());
-    Stream.of(joined, heard, arrived).forEach(times -> times.keySet().retainAll(members));
+    Stream.of(joined, heard, arrived, excused).forEach(times -> times.keySet().retainAll(members));
     if (members.isEmpty()) {
       watching = false;
       return Liveness.IDLE;
@@ -102,6 +105,9 @@ final class ChainMonitor {
       if (sample.heard().contains(member)) {
         heard.put(member, sample.millis());
         arrived.putIfAbsent(member, sample.millis());
+      }
+      if (!sample.unvoted().contains(member)) {
+        excused.put(member, sample.millis());
       }
       long since = joined.computeIfAbsent(member, first -> sample.millis());
       Optional<Long> last = Optional.ofNullable(heard.get(member));
@@ -127,6 +133,7 @@ final class ChainMonitor {
     long due = sample.millis() - ABSENT_AFTER * longest(round);
     return sample.unvoted().stream()
         .filter(member -> Math.max(roundBegan, arrived.getOrDefault(member, due)) < due)
+.filter(member -> excused.getOrDefault(member, roundBegan) < due)
         .toList();
   }
 

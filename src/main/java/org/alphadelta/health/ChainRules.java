@@ -114,7 +114,6 @@ final class ChainRules {
                     cause(facts, chain)
                         + slowLinks(facts, chain)
                         + (chain.gap().pruned() > 0 ? "; " + gap(chain) : "")));
-    Stream<PublicKey> missing = now.missing().stream().map(Liveness.Missing::validator);
     return Optional.of(
         Condition.of(CHAIN_STALLED, chain.name(), facts.nowMillis() - now.idleMillis(), sentence)
             .with("height", chain.height())
@@ -126,7 +125,7 @@ final class ChainRules {
             .naming(
                 own.isPresent()
                     ? List.of()
-                    : Stream.concat(missing, now.notVoting().stream()).toList()));
+                    : absent(now)));
   }
 
   private static Condition pruned(HealthSnapshot facts, Chain chain) {
@@ -155,9 +154,10 @@ final class ChainRules {
     if (now.online() == 0 && now.missing().stream().allMatch(m -> m.silentMillis().isEmpty())) {
       return "this node has not heard from any validator directly, so it may be cut off";
     }
-    StringBuilder text =
-        new StringBuilder(
-            lenientFormat(
+    if (lacksAllOthers(facts, chain) && now.notVoting().isEmpty()) {
+      return "this node receives nothing from any other validator: it is cut off, or they are all down";
+    }
+    StringBuilder text = new StringBuilder( lenientFormat(
                 "%s of %s validators online, %s needed",
                 now.online(), now.committee(), Quorum.agreementNeeded(now.committee())));
     if (!now.missing().isEmpty()) {
@@ -165,13 +165,48 @@ final class ChainRules {
           .append(ConditionRules.few(now.missing(), ", ", one -> lastSeen(facts, one)));
     }
     if (!now.notVoting().isEmpty()) {
-      text.append("; online but not voting: ")
+      text.append("; online, but no vote has arrived from: ")
           .append(ConditionRules.addresses(facts, now.notVoting()));
     } else if (chain.round() > 0 && Quorum.agreement(now.online(), now.committee())) {
       text.append("; they have not agreed on a block in ").append(chain.round() + 1);
       text.append(" rounds");
     }
+    if (!blamed(facts, chain).equals(absent(now))) {
+      text.append("; this node's own links may be the reason");
+    }
     return text.toString();
+  }
+
+  static List<PublicKey> absent(Liveness now) {
+    return Stream.concat(now.missing().stream().map(Liveness.Missing::validator), now.notVoting().stream()).toList();
+  }
+
+  /** One fault of this node is more likely than a fault of each of several others. */
+  private static boolean lacksAllOthers(HealthSnapshot facts, Chain chain) {
+    List<PublicKey> others =
+        chain.committee().keys().stream().filter(key -> !facts.self().equals(Optional.of(key))).toList();
+    return others.size() > 1 && absent(chain.liveness()).containsAll(others);
+  }
+
+  /** A node that does not vote may never have had a connection to a working validator. */
+  private static List<PublicKey> blamed(HealthSnapshot facts, Chain chain) {
+    if (lacksAllOthers(facts, chain)) {
+      return List.of();
+    }
+    Liveness now = chain.liveness();
+    return absent(now).stream()
+        .filter(key -> chain.signing().isPresent() || !now.missing().contains(new Liveness.Missing(key, Optional.empty())))
+        .toList();
+  }
+
+  /** Removes the validators from a stall that this node cannot blame. {@link InhibitionRules} needs them all, and comes first. */
+  static Condition withoutGuesses(HealthSnapshot facts, Condition found) {
+    return facts.chains().stream()
+        .filter(any -> found.code() == CHAIN_STALLED && !found.validators().isEmpty())
+        .filter(chain -> chain.name().equals(found.subject()))
+        .findFirst()
+        .map(chain -> found.naming(blamed(facts, chain)))
+        .orElse(found);
   }
 
   private static String slowLinks(HealthSnapshot facts, Chain chain) {

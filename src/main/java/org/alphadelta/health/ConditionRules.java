@@ -47,7 +47,7 @@ public final class ConditionRules {
     return InhibitionRules.fold(
         facts,
         found,
-        one -> one.code().startsAfter().isZero() || active.test(one.code(), one.subject()));
+        one -> one.code().startsAfter().isZero() || active.test(one.code(), one.subject())).stream().map(one -> ChainRules.withoutGuesses(facts, one)).toList();
   }
 
   static String addresses(HealthSnapshot facts, Collection<PublicKey> validators) {

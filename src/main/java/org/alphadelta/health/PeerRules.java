@@ -81,7 +81,7 @@ final class PeerRules {
     List<PublicKey> governors = facts.joining().unattested();
     return governors.isEmpty()
         ? ""
-        : "; not attested by " + ConditionRules.addresses(facts, governors);
+        : "; no attestation has arrived from " + ConditionRules.addresses(facts, governors);
   }
 
   /**

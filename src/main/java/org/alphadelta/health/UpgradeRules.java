@@ -114,11 +114,10 @@ final class UpgradeRules {
   }
 
   private static String absent(HealthSnapshot facts, Liveness liveness) {
-    List<PublicKey> keys = new ArrayList<>(liveness.notVoting());
-    liveness.missing().forEach(one -> keys.add(one.validator()));
-    return keys.isEmpty()
+    List<PublicKey> keys = ChainRules.absent(liveness);
+return keys.isEmpty()
         ? ""
-        : ", which lacks the votes of " + ConditionRules.addresses(facts, keys);
+        : ", on which this node lacks the votes of " + ConditionRules.addresses(facts, keys);
   }
 
   private static String attestations(HealthSnapshot facts, HealthSnapshot.Unattested few) {
