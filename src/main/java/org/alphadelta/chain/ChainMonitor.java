@@ -133,7 +133,7 @@ final class ChainMonitor {
     long due = sample.millis() - ABSENT_AFTER * longest(round);
     return sample.unvoted().stream()
         .filter(member -> Math.max(roundBegan, arrived.getOrDefault(member, due)) < due)
-.filter(member -> excused.getOrDefault(member, roundBegan) < due)
+        .filter(member -> excused.getOrDefault(member, roundBegan) < due)
         .toList();
   }
 

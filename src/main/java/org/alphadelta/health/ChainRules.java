@@ -122,10 +122,7 @@ final class ChainRules {
             .with("not_voting", now.notVoting().size())
             .with("needed", Quorum.agreementNeeded(now.committee()))
             .with("committee", now.committee())
-            .naming(
-                own.isPresent()
-                    ? List.of()
-                    : absent(now)));
+            .naming(own.isPresent() ? List.of() : absent(now)));
   }
 
   private static Condition pruned(HealthSnapshot facts, Chain chain) {
@@ -157,7 +154,9 @@ final class ChainRules {
     if (lacksAllOthers(facts, chain) && now.notVoting().isEmpty()) {
       return "this node receives nothing from any other validator: it is cut off, or they are all down";
     }
-    StringBuilder text = new StringBuilder( lenientFormat(
+    StringBuilder text =
+        new StringBuilder(
+            lenientFormat(
                 "%s of %s validators online, %s needed",
                 now.online(), now.committee(), Quorum.agreementNeeded(now.committee())));
     if (!now.missing().isEmpty()) {
@@ -178,13 +177,17 @@ final class ChainRules {
   }
 
   static List<PublicKey> absent(Liveness now) {
-    return Stream.concat(now.missing().stream().map(Liveness.Missing::validator), now.notVoting().stream()).toList();
+    return Stream.concat(
+            now.missing().stream().map(Liveness.Missing::validator), now.notVoting().stream())
+        .toList();
   }
 
   /** One fault of this node is more likely than a fault of each of several others. */
   private static boolean lacksAllOthers(HealthSnapshot facts, Chain chain) {
     List<PublicKey> others =
-        chain.committee().keys().stream().filter(key -> !facts.self().equals(Optional.of(key))).toList();
+        chain.committee().keys().stream()
+            .filter(key -> !facts.self().equals(Optional.of(key)))
+            .toList();
     return others.size() > 1 && absent(chain.liveness()).containsAll(others);
   }
 
@@ -195,11 +198,17 @@ final class ChainRules {
     }
     Liveness now = chain.liveness();
     return absent(now).stream()
-        .filter(key -> chain.signing().isPresent() || !now.missing().contains(new Liveness.Missing(key, Optional.empty())))
+        .filter(
+            key ->
+                chain.signing().isPresent()
+                    || !now.missing().contains(new Liveness.Missing(key, Optional.empty())))
         .toList();
   }
 
-  /** Removes the validators from a stall that this node cannot blame. {@link InhibitionRules} needs them all, and comes first. */
+  /**
+   * Removes the validators from a stall that this node cannot blame. {@link InhibitionRules} needs
+   * them all, and comes first.
+   */
   static Condition withoutGuesses(HealthSnapshot facts, Condition found) {
     return facts.chains().stream()
         .filter(any -> found.code() == CHAIN_STALLED && !found.validators().isEmpty())

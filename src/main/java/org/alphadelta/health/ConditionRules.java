@@ -45,9 +45,12 @@ public final class ConditionRules {
             .sorted(ORDER)
             .toList();
     return InhibitionRules.fold(
-        facts,
-        found,
-        one -> one.code().startsAfter().isZero() || active.test(one.code(), one.subject())).stream().map(one -> ChainRules.withoutGuesses(facts, one)).toList();
+            facts,
+            found,
+            one -> one.code().startsAfter().isZero() || active.test(one.code(), one.subject()))
+        .stream()
+        .map(one -> ChainRules.withoutGuesses(facts, one))
+        .toList();
   }
 
   static String addresses(HealthSnapshot facts, Collection<PublicKey> validators) {

@@ -115,7 +115,7 @@ final class UpgradeRules {
 
   private static String absent(HealthSnapshot facts, Liveness liveness) {
     List<PublicKey> keys = ChainRules.absent(liveness);
-return keys.isEmpty()
+    return keys.isEmpty()
         ? ""
         : ", on which this node lacks the votes of " + ConditionRules.addresses(facts, keys);
   }

@@ -113,7 +113,8 @@ class ChainMonitorTest {
     assertThat(sample(44_001, 7, FOUR, 0, 4).notVoting()).isEqualTo(unvoted);
   }
 
-  @Test void aNewMemberHasAsMuchTimeAsAFounderToBeHeard() {
+  @Test
+  void aNewMemberHasAsMuchTimeAsAFounderToBeHeard() {
     sample(0, 7, TWO, 0, 2);
     assertThat(sample(60_000, 50, FOUR, 0, 2).missing()).noneMatch(m -> m.silentMillis().isEmpty());
     assertThat(sample(66_001, 60, FOUR, 0, 0).missing()).hasSize(4);

@@ -90,6 +90,19 @@ class SeededNodeBugsTest {
         "",
         life(BUSY)),
 
+    ABSENT_SIGNER_NOT_NAMED(
+        "health.MachineRules",
+        "if (!signer.connected()) {",
+        "if (now < 0) {",
+        diagnosis(
+            ALONE
+                + "network.remote-signers = [v1]\nlife = [{ does = wait }]\nfaults = [{ does = signer-kill, node = v1, during = 1, for = 40s }]")),
+    WORKING_VALIDATORS_BLAMED(
+        "health.ChainRules",
+        "found.naming(blamed(facts, chain))",
+        "found.naming(chain.committee().keys())",
+        diagnosis(
+            "network { governors = 2, block-interval = 2s }\nlife = [{ does = wait, blocks = 45 }, { does = wait, blocks = 2 }]\nfaults = [{ does = kill, node = v2, during = 2, for = 20s }]")),
     VOTE_NOT_RESENT(
         "voting.GovernorDuties",
         "vote -> send(chain, new Payload.CastVote(vote.proposal(), vote.ballot()))",
@@ -231,6 +244,17 @@ class SeededNodeBugsTest {
               .result();
       assertThat(result.verdict()).as(result.summary()).isIn(Verdict.VALID, Verdict.INVALID);
       return result.verdict() == Verdict.VALID ? List.of() : List.of(result.summary());
+    };
+  }
+
+  /** Only {@code true-diagnosis} begins its findings with their time. */
+  private static Trial diagnosis(String text) {
+    return (classes, directory) -> {
+      List<String> problems =
+          life(text + "\nnetwork.relays = false\nload.transfers-per-second = 0\nend.at-most = 300s")
+              .problems(classes, directory);
+      assertThat(problems).allMatch(one -> one.matches("At [0-9.]+ s, .*"));
+      return problems;
     };
   }
 

@@ -1,6 +1,5 @@
 package org.alphadelta.health;
 
-import org.alphadelta.chain.Liveness;
 import static org.alphadelta.Records.with;
 import static org.alphadelta.core.condition.ConditionCode.CHAIN_STALLED;
 import static org.alphadelta.core.condition.ConditionCode.CLOCK_WRONG;
@@ -23,6 +22,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.chain.Freshness;
+import org.alphadelta.chain.Liveness;
 import org.alphadelta.chain.RaisedWatermarks;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.signing.Bar;
@@ -120,20 +120,29 @@ class ConditionRulesTest {
     Condition alone = found(SampleFacts.stalled(List.of(v(2), v(3), v(4)), List.of())).getFirst();
     assertThat(alone.validators()).isEmpty();
     assertThat(alone.sentence()).contains("cut off").doesNotContain(address(2));
-    assertThat(found(SampleFacts.stalled(List.of(v(2)), List.of(v(3), v(4)))).getFirst().validators()).isEmpty();
+    assertThat(
+            found(SampleFacts.stalled(List.of(v(2)), List.of(v(3), v(4)))).getFirst().validators())
+        .isEmpty();
   }
 
   @Test
   void anObserverBlamesOnlyValidatorsThatItHasSeen() {
     HealthSnapshot.Chain stalled = SampleFacts.causing(CHAIN_STALLED).chains().getFirst();
     List<Liveness.Missing> missing =
-        List.of(new Liveness.Missing(v(3), Optional.empty()), new Liveness.Missing(v(4), Optional.of(7_000L)));
+        List.of(
+            new Liveness.Missing(v(3), Optional.empty()),
+            new Liveness.Missing(v(4), Optional.of(7_000L)));
     HealthSnapshot.Chain observed =
-        with(with(stalled, "signing", Optional.empty()), "liveness", with(stalled.liveness(), "missing", missing));
-    assertThat(found(with(HEALTHY, "chains", List.of(observed))).getFirst().validators()).containsExactly(v(4));
+        with(
+            with(stalled, "signing", Optional.empty()),
+            "liveness",
+            with(stalled.liveness(), "missing", missing));
+    assertThat(found(with(HEALTHY, "chains", List.of(observed))).getFirst().validators())
+        .containsExactly(v(4));
   }
 
-  @Test void aSentenceNamesFewOfManyValidators() {
+  @Test
+  void aSentenceNamesFewOfManyValidators() {
     Condition stall =
         found(SampleFacts.stalled(Collections.nCopies(99, v(4)), List.of())).getFirst();
     assertThat(stall.sentence()).hasSizeLessThan(1_000);

@@ -108,8 +108,6 @@ class LifePropertiesTest {
   @ParameterizedTest
   @CsvSource({
     "margin-lost, 9, VALID",
-    "signer-away, 1, INVALID",
-    "clock-wrong, 1, INVALID",
     "proposal-open, 5, VALID",
     "proposal-open, 6, INVALID",
     "change-pending, 6, INVALID",

@@ -117,7 +117,10 @@ class HistoryFileTest {
             new Event.OperationEnded(1, Optional.of("refused")),
             new Event.KeyAdded("v1", Roster.keysOf("v1 again").publicKey()),
             new Event.HealthReported("v1", List.of()),
-            new Event.HealthReported("v1", List.of("disk-low", "heap-low")),
+            new Event.HealthReported(
+                "v1",
+                List.of("disk-low", "margin-lost"),
+                List.of(new Event.HealthReported.Blame("margin-lost", "v2"))),
             new Event.Inspected("v1", "journals.verified", true, "verified"),
             new Event.BalanceServed("v1", ALPHA, 1, HandMadeRun.key("v1"), 7),
             new Event.SignerSigned("v1", ALPHA, new OwnMessage.OfVote(vote)),

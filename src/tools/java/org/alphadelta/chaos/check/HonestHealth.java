@@ -66,16 +66,30 @@ final class HonestHealth extends NamedProperty {
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.NodeStopped stopped) {
       series.remove(stopped.node());
-    } else if (event instanceof Event.HealthReported(String node, List<String> conditions, var blamed)
+    } else if (event
+            instanceof Event.HealthReported(String node, List<String> conditions, var blamed)
         && run.isHonest(node)) {
       findings.checked();
-      if (conditions.stream().allMatch(HonestHealth::isNoFault)) {
-        judge(node, run, findings);
-      } else {
-        series.remove(node);
-        troubledMillis.put(run.node(node).key(), run.millis());
-      }
+      boolean isTroubled = !conditions.stream().allMatch(HonestHealth::isNoFault);
+      unexplained(node, isTroubled, isTroubled, run)
+          .ifPresent(how -> findings.violation(node + " reported good health " + how + ".", node));
     }
+  }
+
+  /**
+   * Takes one report, whose conditions may explain missing blocks or missing signatures. Returns
+   * how long and how the node has been stuck without an explanation.
+   */
+  Optional<String> unexplained(
+      String node, boolean explainsBlocks, boolean explainsSilence, RunFacts run) {
+    if (explainsBlocks || explainsSilence) {
+      troubledMillis.put(run.node(node).key(), run.millis());
+    }
+    if (explainsBlocks) {
+      series.remove(node);
+      return Optional.empty();
+    }
+    return judge(node, run);
   }
 
   private static boolean isNoFault(String code) {
@@ -84,7 +98,7 @@ final class HonestHealth extends NamedProperty {
         .isPresent();
   }
 
-  private void judge(String node, RunFacts run, PropertyFindings findings) {
+  private Optional<String> judge(String node, RunFacts run) {
     Deque<Report> reports = series.computeIfAbsent(node, first -> new ArrayDeque<>());
     reports.add(
         new Report(
@@ -106,16 +120,15 @@ final class HonestHealth extends NamedProperty {
     if (reports.size() >= MIN_REPORTS && millis >= PATIENCE_MILLIS + 3 * interval) {
       Optional<String> stuck = whyStuck(node, reports.removeFirst(), run);
       if (stuck.isPresent()) {
-        findings.violation(
-            "%s reported good health for %s, but it %s."
-                .formatted(node, FindingPhrases.seconds(millis), stuck.get()),
-            node);
         reports.clear();
+        return Optional.of("for " + FindingPhrases.seconds(millis) + ", but it " + stuck.get());
       }
     }
+    return Optional.empty();
   }
 
-  private static Optional<PairName> newest(String node, RunFacts run) {
+  /** Returns the newest chains that a node has opened. */
+  static Optional<PairName> newest(String node, RunFacts run) {
     return run.chains().stream()
         .filter(chain -> chain.isFollowedBy(node))
         .map(chain -> chain.name().pair())

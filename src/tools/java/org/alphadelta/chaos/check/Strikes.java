@@ -146,7 +146,9 @@ final class Strikes {
       end(key -> key.source().equals(LAG));
     }
     List<String> nodes =
-        operation.kind() == Operation.Kind.CUSTOM || operation.kind() == Operation.Kind.RESTART
+        operation.kind() == Operation.Kind.CUSTOM
+                || operation.kind() == Operation.Kind.DRILL
+                || operation.kind() == Operation.Kind.RESTART
             ? scenario.validators()
             : List.of(operation.arguments().text("fails-over").orElse(operation.node()));
     nodes.stream()
@@ -186,7 +188,7 @@ final class Strikes {
       case RESTORE, LOSE_DISK, HIJACK, MOVE, ACTIVATE, FOLLOW ->
           present(node, Part.STATE, Part.SIGNER, Part.SEAT);
       case LOSE_SIGNER, RESTART -> present(node, Part.STATE, Part.SIGNER);
-      case ROTATE -> present(node, Part.SIGNER);
+      case ROTATE, DRILL -> present(node, Part.SIGNER);
       case LAG -> List.of(Part.NETWORK);
       case CUSTOM -> present(node, EnumSet.range(Part.PAUSE, Part.STATE).toArray(Part[]::new));
       default -> List.of();

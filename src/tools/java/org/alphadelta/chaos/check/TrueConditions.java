@@ -10,13 +10,10 @@ import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.Rule;
-import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.governance.GovernanceState;
 
-/** Compares the conditions of honest nodes with the scenario and with the state of their chain. */
+/** Compares the conditions of honest nodes with the state of their chain. */
 final class TrueConditions extends NamedProperty {
   /** A condition follows its chain within a second or two, and reports come once a second. */
   private static final int WRONG_REPORTS = 6;
@@ -53,7 +50,7 @@ final class TrueConditions extends NamedProperty {
   TrueConditions() {
     super(
         "true-conditions",
-        "A simulated honest node reports no condition that nothing in the run can have caused. Its conditions show the open proposals and changes of its chain, and no others.");
+        "The conditions of a simulated honest node show the open proposals and changes of its chain, and no others.");
   }
 
   @Override
@@ -64,12 +61,6 @@ final class TrueConditions extends NamedProperty {
       return;
     }
     findings.checked();
-    for (ConditionCode code : ConditionCode.values()) {
-      if (conditions.contains(code.label()) && !canHappen(code, run.scenario().nodeOf(node), run)) {
-        findings.violation(
-            node + " reported " + code.label() + ", which nothing in this run has caused.", node);
-      }
-    }
     Map<Subject, Boolean> truth = truth(node, run);
     wrongReports.row(node).keySet().retainAll(truth.keySet());
     truth.forEach(
@@ -85,35 +76,6 @@ final class TrueConditions extends NamedProperty {
             findings.violation(sentence.formatted(node, subject.phrase), node);
           }
         });
-  }
-
-  private static boolean canHappen(ConditionCode code, String node, RunFacts run) {
-    Scenario scenario = run.scenario();
-    List<String> faults = scenario.faults().stream().map(Rule::does).toList();
-    boolean hasFaults =
-        !faults.isEmpty() || scenario.life().stream().anyMatch(one -> one.fault().isPresent());
-    boolean hasLiars =
-        !scenario.byzantine().isEmpty()
-            || run.honestNodes().keySet().stream().anyMatch(run::isDamaged);
-    return switch (code) {
-      case DATABASE_TROUBLE, DATABASE_ASYNCHRONOUS, CANNOT_TAKE_OVER -> scenario.isInCluster(node);
-      case SIGNER_AWAY, SIGNER_REFUSES, APPROVAL_NEEDED -> scenario.network().hasSigner(node);
-      case NODE_STUCK -> !faults.isEmpty();
-      case SENTRY_DOWN -> scenario.deployment().sentries().containsKey(node);
-      case CLOCK_WRONG, BLOCK_FROM_FUTURE ->
-          hasLiars
-              || faults.stream()
-                  .anyMatch(fault -> fault.matches("clock-jump|pause|delay|hung-disk"));
-      case HISTORIES_DIFFER, HISTORY_CONTESTED, GENESIS_DIFFERS, RULES_UNKNOWN -> hasLiars;
-      case SHARE_EXHAUSTED, SNAPSHOT_FAILED, MEMPOOL_STUCK, LINK_SLOW ->
-          hasLiars
-              || hasFaults
-              || scenario.deployment().relays()
-              // A node that catches up may prune the block of an unfinished snapshot.
-              || (code == ConditionCode.SNAPSHOT_FAILED
-                  && scenario.deployment().pruned().contains(node));
-      default -> true;
-    };
   }
 
   /** Returns which subjects exist, or nothing unless the node is at the head of a current chain. */

@@ -126,7 +126,8 @@ public final class HistoryJson {
     if (type == Event.HealthReported.class && !line.has("blamed")) { // written by 0.2.0
       return event(line.deepCopy().set("blamed", line.arrayNode()));
     }
-    try { return (Event) MAPPER.treeToValue(line, type);
+    try {
+      return (Event) MAPPER.treeToValue(line, type);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException("a field is missing or malformed", e);
     }

@@ -122,7 +122,7 @@ final class NodeWatcher implements AutoCloseable {
     }
     if (reportsHealth) {
       post(() -> run.record(health(status.conditions())));
-}
+    }
     for (ChainName chain : List.copyOf(listed)) {
       if (status.chains().stream()
           .noneMatch(json -> json.genesisHash().equals(run.homes().id(chain).genesis()))) {
@@ -152,7 +152,13 @@ final class NodeWatcher implements AutoCloseable {
         node.name(),
         conditions.stream().map(ConditionJson::code).distinct().toList(),
         conditions.stream()
-            .flatMap(one -> one.validators().stream().map(named -> new Event.HealthReported.Blame(one.code(), roster.nameOf(named.key()))))
+            .flatMap(
+                one ->
+                    one.validators().stream()
+                        .map(
+                            named ->
+                                new Event.HealthReported.Blame(
+                                    one.code(), roster.nameOf(named.key()))))
             .distinct()
             .toList());
   }
