@@ -14,10 +14,9 @@ import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.RouteTable;
 import org.alphadelta.api.http.Status;
-import org.alphadelta.api.journal.BrowsingRoutes;
-import org.alphadelta.api.journal.ServedJournal;
+import org.alphadelta.api.journal.MergedRoutes;
 
-/** The port of {@code adn journal serve}: the console and one journal, on loopback only. */
+/** The port of {@code adn journal serve}: the console and its journals, on loopback only. */
 public final class JournalServer {
   private static final String LOOPBACK = "127.0.0.1";
   private static final ConnectionEviction SLOTS = new ConnectionEviction(64, 64);
@@ -32,8 +31,8 @@ public final class JournalServer {
    *
    * @throws org.alphadelta.api.http.BindFailure if the port is in use
    */
-  public static HttpServer bind(ServedJournal journal, int port) {
-    List<HttpOperation> routes = new ArrayList<>(new BrowsingRoutes(journal).endpoints());
+  public static HttpServer bind(MergedRoutes journals, int port) {
+    List<HttpOperation> routes = new ArrayList<>(journals.endpoints());
     routes.addAll(new ConsoleFiles(ConsoleFiles.Mode.JOURNAL).endpoints());
     for (int segments = 1; segments <= MAX_SEGMENTS; segments++) {
       routes.add(

@@ -30,7 +30,7 @@ public record HomeDefault(Map<String, String> environment) implements IDefaultVa
 
   /** A command that requires a home may take {@code --node} as well, to compare the two. */
   private static boolean isReplaced(OptionSpec home) {
-    return home.type().equals(Optional.class)
+    return (home.type().equals(Optional.class) || home.isMultiValue())
         && ALTERNATIVES.stream()
             .map(name -> home.command().findOption(name))
             .filter(Objects::nonNull)

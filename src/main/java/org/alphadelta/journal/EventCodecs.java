@@ -13,6 +13,7 @@ import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.condition.Severity;
 
 /**
  * All codecs for journal events that this build of adn knows. Reading finds a codec by the type
@@ -131,6 +132,15 @@ public final class EventCodecs {
   /** Returns the time that an event carries, which is that of its block. */
   public Optional<Long> ownMillis(JournalRecord record) {
     return read(record) instanceof EventReading.Known known ? known.ownMillis() : Optional.empty();
+  }
+
+  /** Rates a record's event. One of an unknown type may be important, so it is a warning. */
+  public Severity severity(JournalRecord record) {
+    return switch (read(record)) {
+      case EventReading.Known known -> EventSeverity.of(kind(record.manifest()), known.event());
+      case EventReading.Unknown unknown -> Severity.WARNING;
+      case EventReading.Malformed malformed -> Severity.CRITICAL;
+    };
   }
 
   public EventReading read(JournalRecord record) {

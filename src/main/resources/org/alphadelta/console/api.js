@@ -40,10 +40,12 @@ export function route(parts, ...values) {
 
 /** Returns the JSON of a route, or throws an ApiError. */
 export async function get(path, query) {
+  const origin = path.startsWith('/v1/journal') ? node.origin : null;
+  const address = url(path, { origin, ...query });
   let response;
   let body;
   try {
-    response = await fetch(url(path, query), { signal: AbortSignal.timeout(TIMEOUT_MILLIS) });
+    response = await fetch(address, { signal: AbortSignal.timeout(TIMEOUT_MILLIS) });
     body = await response.json();
   } catch {
     // A proxy's error page is not JSON, and also means that the node is out of reach.
@@ -64,9 +66,12 @@ export function find(path, query) {
  * What the console knows about its server. `mode` is 'node', or 'journal' under `adn journal
  * serve`. `status` is the latest /v1/node/status or null, read at `statusMillis`. `error` says why
  * the last attempt to read it failed. `connection` is 'connecting', 'live' or 'lost'.
+ * If several journals are served, `origins` has their names, `origin` is the one that the pages
+ * read, and `sources` sums them up.
  */
 export const node = {
   mode: 'node', status: null, statusMillis: 0, error: null, connection: 'connecting',
+  origins: [], origin: null, sources: null,
 };
 
 const events = new EventTarget();
@@ -195,7 +200,15 @@ async function readStatus() {
 /** Learns the mode, starts to follow the node, and resolves after the first status. */
 export async function start() {
   node.mode = (await get('/console/mode.json').catch(() => node)).mode;
-  if (node.mode !== 'node') return;
+  if (node.mode !== 'node') {
+    const sources = await get('/console/sources');
+    const { origins } = sources;
+    const chosen = new URLSearchParams(location.search).get('origin');
+    const origin = origins.includes(chosen) ? chosen : origins[0];
+    Object.assign(node, { origins, origin, sources });
+    setNames(sources.names);
+    return;
+  }
   followWhileVisible();
   const first = new Promise((resolve) => on(['status'], resolve));
   keepFresh(['head', 'proposal', 'upgrade', 'peer', 'condition', 'interrupted'], readStatus);

@@ -31,7 +31,7 @@ function update() {
         ${status ? html`${foreign(status.network)} · generation ${status.generation}` : nothing}
       </span>
       <span id="connection" role="status">${connection()}</span>
-      ${node.mode === 'node' ? search() : nothing}
+      ${node.mode === 'node' ? search() : originChoice()}
       <button class="theme" aria-label="Dark theme" title="Dark theme"
         aria-pressed=${isDark()} @click=${switchTheme}></button>
     </div>
@@ -50,6 +50,15 @@ function staleWarning() {
   return html`<p class="stale">
     ${foreign(node.error.message)} ${shown} The console reconnects by itself.
   </p>`;
+}
+
+function originChoice() {
+  if (node.origins.length === 0) return nothing;
+  const choose = (event) => (location.search = new URLSearchParams({ origin: event.target.value }));
+  const option = (name) =>
+    html`<option value=${name} ?selected=${name === node.origin}>${format.visible(name)}</option>`;
+  return html`<label class="row small">Details from
+    <select @change=${choose}>${node.origins.map(option)}</select></label>`;
 }
 
 function search() {

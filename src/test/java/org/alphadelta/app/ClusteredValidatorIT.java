@@ -201,7 +201,9 @@ class ClusteredValidatorIT extends OnPostgres {
                   .asBoolean())
           .isTrue();
       for (String source : List.of("--home=" + home, "--node=" + second.rest())) {
-        assertThat(SoleValidator.command("journal", "show", source).findValuesAsText("stream"))
+        assertThat(
+                SoleValidator.command("journal", "show", "--nested", source)
+                    .findValuesAsText("stream"))
             .contains("node", "node@m0", "node@m1");
         assertThat(
                 SoleValidator.command("journal", "explain", "join", "--machine=m0", source)

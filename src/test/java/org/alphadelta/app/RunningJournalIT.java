@@ -204,7 +204,7 @@ class RunningJournalIT {
     private void catchUpAndLeave() throws Exception {
       JsonMapper json = new JsonMapper();
       List<String> expected = new ArrayList<>();
-      json.readTree(run(sole, "show", "-o", "json"))
+      json.readTree(run(sole, "show", "-o", "json", "--nested"))
           .path("records")
           .forEach(record -> expected.add(told(record)));
       while (!seen.containsAll(expected)) {

@@ -98,6 +98,7 @@ class SmallHeapJournalIT {
               "explain proposal --home home",
               "replay --home home",
               "export --home home",
+              "show --home home --file export",
               "show -n 10 --file export",
               "verify --file export")) {
         String[] arguments = ("journal " + words).split(" ");

@@ -10,6 +10,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.alphadelta.api.json.ValidatorApi;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.DisplayName;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.governance.Actors;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
@@ -85,6 +90,8 @@ class JournalCommandsTest {
     "2, --since 1970-01-01T00:00:01.012Z --until 1970-01-01T01:00:01.013+01:00",
     "0, --since 1970-01-02T00:00Z",
     "3, --limit 3",
+    "3, --severity warning",
+    "2, --severity critical",
     "2, --type vote-recorded -n 2",
   })
   void eventsAreFiltered(int count, String options) {
@@ -116,12 +123,57 @@ class JournalCommandsTest {
   void grepFindsTextsOfSentences() {
     assertThat(journal(OK, "show", "--grep", "Became Approved", "--home", home).out())
         .contains("governor 14");
-    assertThat(journal(NO, "show", "--grep", "nowhere", "--home", home).out()).isEmpty();
+    Cli.Outcome none = journal(NO, "show", "--grep", "nowhere", "--home", home);
+    assertThat(none.out()).isEmpty();
+    assertThat(none.errLines()).hasSize(1);
+    assertThat(journal(OK, "show", "--type", "started", "--home", home).errLines()).hasSize(1);
   }
 
   @Test
-  void showPrintsOneJsonDocumentAndFollowPrintsJsonLines() throws IOException {
-    JsonNode shown = JSON.readTree(journal(OK, "show", "--home", home, "-o", "json").out());
+  void mergesTheReadableSourcesAndNamesTheOthers() throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("other.jsonl"), journal(OK, "export", "--home", home).out());
+    String both = "show governor -o json --home " + home + " --file " + file;
+    List<String> lines = typed(OK, both).out().lines().toList();
+    assertThat(lines).hasSize(17).filteredOn(line -> line.contains("\"node1,other\"")).hasSize(11);
+    assertThat(typed(OK, both + " -n 3").out().lines()).isEqualTo(lines.subList(14, 17));
+    assertThat(typed(OK, both + " -f --limit 10").out().lines()).isEqualTo(lines.subList(7, 17));
+    try (StubServer node = new StubServer().otherwise(503, "")) {
+      node.on("GET /v1/journal/streams", 200, "{\"streams\":[\"governor\"]}");
+      Cli.Outcome partial = typed(5, both + " --node " + node.url());
+      assertThat(partial.out().lines()).isEqualTo(lines);
+      assertThat(partial.errLines()).singleElement().asString().contains(":" + node.port());
+    }
+    assertThat(
+            new Cli()
+                .with("ADN_HOME", home.toString())
+                .run("journal", "show", "--file", file)
+                .out()
+                .lines())
+        .hasSameSizeAs(Histories.records());
+  }
+
+  @Test
+  void takesNamesFromANode() throws IOException {
+    Address voter = new Address(NetworkId.TESTNET, Actors.v(3));
+    try (StubServer node = new StubServer()) {
+      node.on("GET /v1/journal/streams", 200, "{\"streams\":[]}");
+      node.on(
+          "GET /v1/validators/names",
+          new ValidatorApi.NamesJson(
+              List.of(new ValidatorApi.NameJson(voter, new DisplayName("carol"), false))));
+      String words = "show --grep carol --home " + home + " --node " + node.url();
+      assertThat(typed(OK, words).out()).contains("carol (");
+      assertThat(typed(OK, words + " -o json").json().path("event_voter_name").asText())
+          .isEqualTo("carol");
+    }
+  }
+
+  @Test
+  void showPrintsFlatLinesUnlessAskedForTheOldDocument() throws IOException {
+    JsonNode shown =
+        JSON.readTree(journal(OK, "show", "--home", home, "-o", "json", "--nested").out());
     assertThat(shown.path("records")).hasSize(Histories.records().size());
     List<String> lines =
         journal(OK, "show", "-f", "--from", 1, "--limit", 20, "--home", home, "-o", "json")
@@ -132,7 +184,7 @@ class JournalCommandsTest {
     for (String line : lines) {
       JsonNode event = JSON.readTree(line);
       assertThat(event.path("time").asText()).endsWith("Z");
-      assertThat(event.path("event").isObject()).isTrue();
+      assertThat(event).noneMatch(JsonNode::isContainerNode);
     }
   }
 

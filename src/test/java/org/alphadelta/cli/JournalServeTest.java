@@ -13,6 +13,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
@@ -33,10 +34,12 @@ class JournalServeTest {
 
   @TempDir private Path home;
   private URI url;
+  private final List<String> arguments = new ArrayList<>(List.of("journal", "serve", "-o", "json"));
 
   @BeforeEach
   void writeAJournal() throws IOException {
     JournalHome.of(home, Histories.records());
+    arguments.add("--home=" + home);
   }
 
   @AfterEach
@@ -80,10 +83,28 @@ class JournalServeTest {
     }
   }
 
+  @Test
+  void servesSeveralJournalsMergedAndEachByItself(@TempDir Path others) throws IOException {
+    arguments.add(
+        "--home="
+            + JournalHome.of(
+                others.resolve("two"), Histories.stream("governor", Histories.governor())));
+    arguments.add("--file=" + others.resolve("lost"));
+    serve();
+
+    assertThat(json("/v1/journal?origin=two").path("events").asInt()).isEqualTo(14);
+    assertThat(json("/v1/journal?origin=lost").path("status").asInt()).isEqualTo(400);
+    assertThat(json("/console/sources").at("/problems/0").asText()).startsWith("lost: ");
+    String votes = "/console/merged?type=vote-recorded&limit=4";
+    JsonNode page = json(votes);
+    assertThat(page.findValues("origins")).hasSize(4).allMatch(origins -> origins.size() == 2);
+    assertThat(json(votes + "&cursor=" + page.path("next").asText()).path("events")).hasSize(2);
+  }
+
   private void run() {
     new Cli()
         .root(new PrintWriter(out, true), new PrintWriter(err, true))
-        .execute("journal", "serve", "--home", home.toString(), "-o", "json");
+        .execute(arguments.toArray(String[]::new));
   }
 
   private void serve() {

@@ -24,7 +24,9 @@ import org.alphadelta.api.json.JournalViewApi.JournalSummaryJson;
 import org.alphadelta.api.json.JournalViewApi.JournalVerificationJson;
 import org.alphadelta.api.json.JournalViewApi.StreamEndJson;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.core.Labeled;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.condition.Severity;
 import org.alphadelta.inspect.read.EventFilter;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.Timeline;
@@ -32,8 +34,8 @@ import org.alphadelta.journal.EventId;
 
 /** The routes that search, explain and verify a journal. */
 public final class BrowsingRoutes {
-  private static final int DEFAULT_EVENTS = 50;
-  private static final int MAX_EVENTS = 200;
+  static final int DEFAULT_EVENTS = 50;
+  static final int MAX_EVENTS = 200;
   private static final int MAX_TEXT = 200;
 
   /** A search ends after this many events, and the client continues from there. */
@@ -62,6 +64,7 @@ public final class BrowsingRoutes {
             .with("since_millis", "The earliest time, in Unix milliseconds.")
             .with("until_millis", "The latest time, in Unix milliseconds.")
             .with("text", "A part of the event's sentence. Case is ignored.")
+            .with("severity", "The least urgent severity: critical, warning or info (default).")
             .with("order", "Which events come first: newest (default) or oldest.")
             .with("cursor", "The `start` or `next` of an earlier page with the same filters.")
             .with("limit", "The maximum number of events, up to 200. Default: 50.")
@@ -157,7 +160,7 @@ public final class BrowsingRoutes {
   }
 
   /** Unknown streams and types are allowed, and match nothing. */
-  private static EventFilter filter(Call call) {
+  static EventFilter filter(Call call) {
     String text = call.text("text").orElse("");
     if (text.length() > MAX_TEXT) {
       throw Problem.malformed("text", Call.brief(text), "at most " + MAX_TEXT + " characters")
@@ -168,13 +171,19 @@ public final class BrowsingRoutes {
       throw Problem.malformed("subject", Call.brief(subject.get()), "4 to 64 hexadecimal digits")
           .exception();
     }
+    String severity = call.text("severity").orElse(Severity.INFO.label());
     return new EventFilter(
         names(call, "stream"),
         names(call, "type"),
         subject.orElse(""),
         call.number("since_millis", 0, 0, Long.MAX_VALUE),
         call.number("until_millis", Long.MAX_VALUE, 0, Long.MAX_VALUE),
-        text);
+        text,
+        Labeled.of(Severity.class, severity)
+            .orElseThrow(
+                () ->
+                    Problem.malformed("severity", Call.brief(severity), "critical, warning or info")
+                        .exception()));
   }
 
   private static Set<String> names(Call call, String parameter) {
@@ -182,7 +191,7 @@ public final class BrowsingRoutes {
         Splitter.on(',').omitEmptyStrings().splitToList(call.text(parameter).orElse("")));
   }
 
-  private static boolean isOldestFirst(Call call) {
+  static boolean isOldestFirst(Call call) {
     return switch (call.text("order").orElse("newest")) {
       case "oldest" -> true;
       case "newest" -> false;

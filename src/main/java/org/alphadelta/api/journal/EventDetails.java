@@ -144,6 +144,7 @@ record EventDetails(RecordSource records, Map<String, Long> ends, EventCodecs co
         record.map(JournalRecord::timeMillis).orElse(0L),
         record.map(codecs::occurredMillis).orElse(0L),
         record.map(found -> EventCodecs.kind(found.manifest())).orElse(""),
+        item.severity(codecs),
         reading.map(EventReading::label).orElse("unreadable"),
         cut(item.sentence(codecs), maxSentence),
         record.flatMap(JournalRecord::correlation).map(Object::toString),

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.Json.Numeric;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.condition.Severity;
 
 /** The JSON records that show a journal to people. An event's id reads {@code governor 7}. */
 public interface JournalViewApi {
@@ -27,6 +28,7 @@ public interface JournalViewApi {
       @JsonPropertyDescription("Its block's time if that is known, or else `time_millis`.") @Numeric
           long occurredMillis,
       String type,
+      Severity severity,
       @JsonPropertyDescription("`known`, `unknown`, `malformed` or `unreadable`.") String reading,
       @JsonPropertyDescription("The event in words, which may change.") String sentence,
       Optional<String> correlation,

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.alphadelta.cli.HashPrefix;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.condition.Severity;
 import org.alphadelta.inspect.explain.Question;
 import org.alphadelta.inspect.read.EventFilter;
 import org.alphadelta.journal.EventCodecs;
@@ -69,11 +69,17 @@ final class EventFilterOptions {
       description = "Show only events of this type, such as vote-cast. Can be repeated.")
   private List<String> types = new ArrayList<>();
 
+  @Option(
+      names = "--severity",
+      paramLabel = "critical|warning|info",
+      description = "Show only events of this severity or a more urgent one (default: info).")
+  private Severity severity = Severity.INFO;
+
   /**
    * Returns the filter. Fails with exit code 2 for an invalid time or type, or 3 for an unknown
    * stream.
    */
-  EventFilter filter(Journal journal, EventCodecs codecs, Consumer<String> notes) {
+  EventFilter filter(List<FollowedJournal> journals, EventCodecs codecs, Consumer<String> notes) {
     List<String> kinds = codecs.kinds();
     List<String> wanted = types.stream().map(EventFilterOptions::kind).toList();
     for (String type : wanted) {
@@ -86,18 +92,32 @@ final class EventFilterOptions {
     }
     Set<String> selected = new TreeSet<>(streams);
     stream.ifPresent(selected::add);
-    selected.forEach(name -> require(journal, name));
+    List<Journal> opened = journals.stream().flatMap(one -> one.journal().stream()).toList();
+    if (opened.size() == journals.size()) {
+      selected.forEach(name -> require(opened, name));
+    }
     return new EventFilter(
         selected,
         Set.copyOf(wanted),
-        proposal.map(id -> subject(id, journal).hex()).orElse(""),
+        proposal.map(id -> subject(id, journals)).orElse(""),
         since.map(typed -> millis("--since", typed, notes)).orElse(0L),
         until.map(typed -> millis("--until", typed, notes)).orElse(Long.MAX_VALUE),
-        text);
+        text,
+        severity);
   }
 
-  private static Hash subject(HashPrefix id, Journal journal) {
-    return Question.expand(id.digits(), journal.source())
+  /** Keeps the prefix, because several journals may complete it differently. */
+  private static String subject(HashPrefix id, List<FollowedJournal> journals) {
+    return journals.stream()
+        .filter(
+            one ->
+                one.attempt(
+                        () ->
+                            Question.expand(id.digits(), one.journal().orElseThrow().source())
+                                .isPresent())
+                    .orElse(true))
+        .findFirst()
+        .map(one -> id.digits())
         .orElseThrow(
             () ->
                 OperatorError.no(
@@ -119,8 +139,13 @@ final class EventFilterOptions {
    * the stream may have been lost.
    */
   static void require(Journal journal, String stream) {
-    List<String> known = journal.source().allStreams();
-    if (!known.contains(stream) && !journal.isDamaged()) {
+    require(List.of(journal), stream);
+  }
+
+  private static void require(List<Journal> journals, String stream) {
+    Set<String> known = new TreeSet<>();
+    journals.forEach(journal -> known.addAll(journal.source().allStreams()));
+    if (!known.contains(stream) && journals.stream().noneMatch(Journal::isDamaged)) {
       throw OperatorError.no(
           lenientFormat(
               "The journal has no stream '%s'. Its streams are: %s",

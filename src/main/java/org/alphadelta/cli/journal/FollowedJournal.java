@@ -1,47 +1,128 @@
 package org.alphadelta.cli.journal;
 
+import com.google.common.base.Throwables;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.alphadelta.cli.Failures;
+import org.alphadelta.cli.ProgressLine;
 import org.alphadelta.client.AdminFile;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.inspect.explain.Story;
+import org.alphadelta.inspect.read.MergedTimeline.Copy;
+import org.alphadelta.inspect.read.MergedTimeline.Origin;
 import org.alphadelta.inspect.read.RecordSource;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.journal.Bookmark;
+import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.JournalRecord;
 
 /**
- * Reads a journal again for each poll of {@code adn journal show -f}. It reuses the connection to a
- * node or database.
+ * One journal of a timeline, and how far it has been read. If it is one of several, or is polled
+ * for news, its failures are reported and do not end the command.
  */
 final class FollowedJournal {
-  interface Opener {
-    Journal open() throws IOException;
+  /** A page of each stream is in memory, and a source may make up streams. */
+  private static final int MAX_STREAMS = 1_000;
+
+  /**
+   * A failed poll is repeated after this multiple of its duration, so that a hung node delays the
+   * others less.
+   */
+  private static final int BACKOFF = 10;
+
+  private record Opened(Journal journal, ContinuityCheck records, Origin origin) {}
+
+  private final JournalSources.Source source;
+  private final EventCodecs codecs;
+  private final boolean isAlone;
+  private final Consumer<String> notes;
+
+  /** The last sequence number that has been read in each stream. */
+  private final Map<String, Long> position = new TreeMap<>();
+
+  /** The hash of the record at each position, unless that record is unreadable. */
+  private final Map<String, Optional<Hash>> links = new TreeMap<>();
+
+  private Optional<Opened> opened = Optional.empty();
+
+  /** The start of the first reading, until that has succeeded. */
+  private Optional<Start> unusedStart = Optional.empty();
+
+  private boolean isPolled;
+  private boolean hasFailed;
+  private String lastError = "";
+  private long retryNanos = System.nanoTime();
+  private int exitCode = ExitCode.DONE;
+
+  FollowedJournal(
+      JournalSources.Source source, EventCodecs codecs, boolean isAlone, Consumer<String> notes) {
+    this.source = source;
+    this.codecs = codecs;
+    this.isAlone = isAlone;
+    this.notes = line -> notes.accept(isAlone ? line : source.name() + ": " + line);
   }
 
-  private final Opener opener;
-
-  /** The journal of the previous poll, unless that has failed. */
-  private Optional<Journal> previous = Optional.empty();
-
-  FollowedJournal(Opener opener) {
-    this.opener = opener;
+  String name() {
+    return source.name();
   }
 
-  /** Returns the result of {@code reader}, or true if the node has stayed stopped. */
-  boolean read(Predicate<RecordSource> reader) throws IOException {
-    Optional<Journal> known = previous;
-    previous = Optional.empty();
-    Optional<HomeLayout> home = known.flatMap(Journal::home);
-    boolean isStopped = home.isPresent() && AdminFile.ofRunning(home.get()).isEmpty();
-    if (isStopped && !known.orElseThrow().running()) {
-      previous = known;
-      return true;
-    }
+  /** Returns the journal as it was last opened. */
+  Optional<Journal> journal() {
+    return opened.map(Opened::journal);
+  }
+
+  /** Returns the names of the first opening, so that no poll looks them up again. */
+  ValidatorNames names() {
+    return opened.map(open -> open.origin().names().get()).orElse(ValidatorNames.NONE);
+  }
+
+  /** Opens the journal, or refreshes it over the same connection. */
+  void open() {
+    opened = attempt(this::reopened).or(() -> opened);
+  }
+
+  private Opened reopened() throws IOException {
     Optional<Journal> connected =
-        known.filter(journal -> journal.running() && !isStopped).flatMap(FollowedJournal::renewed);
-    Journal journal = connected.isPresent() ? connected.get() : opener.open();
-    boolean result = reader.test(journal.source());
-    previous = Optional.of(journal);
-    return result;
+        journal()
+            .filter(known -> known.running() && lastError.isEmpty() && !isStopped(known))
+            .flatMap(FollowedJournal::renewed);
+    Journal journal = connected.isPresent() ? connected.get() : source.opener().open();
+    RecordSource records = journal.source();
+    if (records.allStreams().size() > MAX_STREAMS) {
+      throw OperatorError.no("The journal has more than " + MAX_STREAMS + " streams.");
+    }
+    Origin origin =
+        opened
+            .map(Opened::origin)
+            .orElseGet(
+                () -> Origin.of(name(), records, Story.named(codecs, records), journal.names()));
+    return new Opened(journal, new ContinuityCheck(records), origin);
+  }
+
+  private static boolean isStopped(Journal journal) {
+    try {
+      return journal.home().isPresent()
+          ? AdminFile.ofRunning(journal.home().get()).isEmpty()
+          : !journal.running();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Returns empty if the node may have restarted with a new port and token. */
@@ -54,5 +135,121 @@ final class FollowedJournal {
     } catch (OperatorError gone) {
       return Optional.empty();
     }
+  }
+
+  /** Chooses where to begin in some streams. */
+  interface Start {
+    /** Returns a position, as {@link Timeline} defines it. */
+    Map<String, Long> position(RecordSource records, Origin origin, List<String> streams);
+  }
+
+  /**
+   * Returns the events of the wanted streams, which are read on demand. A journal by itself keeps
+   * its order of recording, in one iterator. Otherwise each stream has its own.
+   */
+  List<Iterator<Copy>> read(Predicate<String> isWanted, Start start, ProgressLine progress) {
+    unusedStart = isPolled ? unusedStart : Optional.of(start);
+    return attempt(
+            () -> {
+              Opened open = opened.orElseThrow();
+              RecordSource records =
+                  isPolled ? open.records() : ReadingProgress.of(open.records(), progress);
+              List<String> streams = records.allStreams().stream().filter(isWanted).toList();
+              List<Iterator<Copy>> feeds = new ArrayList<>();
+              for (List<String> some : isAlone ? List.of(streams) : Lists.partition(streams, 1)) {
+                Map<String, Long> from =
+                    unusedStart.orElse(start).position(records, open.origin(), some);
+                from.forEach(
+                    (stream, last) -> {
+                      position.put(stream, last);
+                      if (last > 0 && unusedStart.isPresent()) {
+                        links.put(stream, records.link(new EventId(stream, last)));
+                      }
+                    });
+                Timeline timeline = Timeline.after(records, from, Map.of());
+                feeds.add(
+                    open.origin()
+                        .copies(
+                            Stream.generate(() -> next(timeline))
+                                .takeWhile(Optional::isPresent)
+                                .map(Optional::orElseThrow)
+                                .iterator()));
+              }
+              unusedStart = Optional.empty();
+              return feeds;
+            })
+        .orElse(List.of());
+  }
+
+  private Optional<Timeline.Item> next(Timeline timeline) {
+    if (!timeline.hasPage() && !attempt(timeline::hasNext).orElse(false)) {
+      return Optional.empty();
+    }
+    Timeline.Item item = timeline.next();
+    position.put(item.at().stream(), item.last());
+    links.put(item.at().stream(), item.readable().map(JournalRecord::link));
+    return Optional.of(item);
+  }
+
+  /** Returns the events that were written since the last reading. */
+  List<Iterator<Copy>> poll(Predicate<String> isWanted, ProgressLine progress) {
+    isPolled = true;
+    if (System.nanoTime() - retryNanos < 0) {
+      return List.of();
+    }
+    lastError = hasFailed ? lastError : "";
+    hasFailed = false;
+    if (attempt(() -> journal().filter(known -> !known.running() && isStopped(known)).isPresent())
+        .orElse(true)) {
+      return List.of();
+    }
+    open();
+    return read(
+        isWanted,
+        (records, origin, streams) -> Maps.toMap(streams, stream -> resumed(records, stream)),
+        progress);
+  }
+
+  /** Goes back to the start of a stream that no longer has the last record that was read. */
+  private long resumed(RecordSource records, String stream) {
+    long last = position.getOrDefault(stream, 0L);
+    Optional<Hash> link = links.getOrDefault(stream, Optional.empty());
+    if (link.isPresent() && !link.equals(records.link(new EventId(stream, last)))) {
+      notes.accept("gap: " + Bookmark.gap(List.of(stream)));
+      links.remove(stream);
+      position.remove(stream);
+      return 0;
+    }
+    return last;
+  }
+
+  /** Runs a step that reads this journal, unless an earlier step has failed. */
+  <T> Optional<T> attempt(Callable<T> step) {
+    long began = System.nanoTime();
+    try {
+      return hasFailed ? Optional.empty() : Optional.of(step.call());
+    } catch (Exception e) {
+      OperatorError failure = Failures.told(e);
+      if (isAlone && !isPolled) {
+        Throwables.throwIfUnchecked(e);
+        throw failure;
+      }
+      String error = String.join("; ", failure.lines());
+      if (!error.equals(lastError)) {
+        notes.accept(error);
+      }
+      lastError = error;
+      hasFailed = true;
+      exitCode = isPolled ? exitCode : failure.exitCode();
+      retryNanos = began + (isAlone ? 0 : BACKOFF * (System.nanoTime() - began));
+      return Optional.empty();
+    }
+  }
+
+  /** Reports the damage that the reading has revealed, and returns this journal's exit code. */
+  int report() {
+    boolean isDamaged =
+        opened.isPresent() && opened.get().journal().report(opened.get().records(), notes);
+    return isDamaged ? ExitCode.NO : exitCode;
   }
 }

@@ -53,7 +53,7 @@ final class JournalEvent extends JournalVerb {
     boolean linked = record.link().equals(record.expectedLink());
     ObjectNode json = RecordJson.write(recorded, codecs());
     List<String> lines = new ArrayList<>();
-    lines.add(recorded.at() + ", " + record.manifest());
+    lines.add(recorded.at() + ", " + record.manifest() + ", " + recorded.severity(codecs()));
     String written = Timeline.time(record.timeMillis());
     lines.add(
         codecs()

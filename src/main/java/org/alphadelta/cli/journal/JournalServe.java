@@ -1,19 +1,31 @@
 package org.alphadelta.cli.journal;
 
+import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.api.JournalServer;
 import org.alphadelta.api.http.BindFailure;
 import org.alphadelta.api.http.HttpServer;
+import org.alphadelta.api.journal.MergedRoutes;
+import org.alphadelta.api.journal.ServedJournal;
 import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.KnownNames;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.inspect.read.Finding;
+import org.alphadelta.inspect.read.MergedTimeline;
+import org.alphadelta.inspect.read.MergedTimeline.Copy;
+import org.alphadelta.inspect.read.MergedTimeline.Line;
 import org.alphadelta.inspect.read.StoppedJournal;
 import org.alphadelta.store.disk.HomeLayout;
 import picocli.CommandLine.Command;
@@ -25,15 +37,18 @@ import picocli.CommandLine.Option;
     name = "serve",
     description =
         "Show a journal in the web console, also that of a stopped or broken node. Listens on "
-            + "127.0.0.1 until you press Ctrl-C, and changes no file.",
+            + "127.0.0.1 until you press Ctrl-C, and changes no file. Several journals are also shown as one timeline.",
     footer = {
       "  adn journal serve --home node1",
-      "  adn journal serve --file node1.jsonl --port 4190"
+      "  adn journal serve --file node1.jsonl --file node2.jsonl --port 4190"
     })
 final class JournalServe extends AdnCommand {
   private static final int MAX_PORT = 65_535;
 
-  @Mixin private final JournalReader reader = new JournalReader();
+  /** The memory for the merged list. Each journal has an equal share, so none displaces another. */
+  private static final long MERGED_BYTES = 64 << 20;
+
+  @Mixin private final JournalSources sources = new JournalSources();
 
   @Option(
       names = "--port",
@@ -46,9 +61,7 @@ final class JournalServe extends AdnCommand {
     if (port > MAX_PORT) {
       throw OperatorError.usage("--port must be at most " + MAX_PORT + ".");
     }
-    OpenedJournal journal = open();
-    journal.problems().forEach(this::say);
-    try (HttpServer server = JournalServer.bind(journal, port)) {
+    try (HttpServer server = JournalServer.bind(routes(), port)) {
       String url = "http://" + server + "/#/journal";
       print("Open " + url + " in a browser. Press Ctrl-C to stop.", Map.of("url", url));
       Thread.currentThread().join();
@@ -61,19 +74,86 @@ final class JournalServe extends AdnCommand {
     return ExitCode.DONE;
   }
 
-  private OpenedJournal open() throws IOException {
-    Optional<HomeLayout> home = reader.home();
-    try {
-      Journal journal = reader.read(context());
-      if (journal.running()) {
-        say("The node is running. Later events appear only in its own console.");
+  private MergedRoutes routes() {
+    List<JournalSources.Source> given = sources.list(context());
+    List<String> problems = new ArrayList<>();
+    List<FollowedJournal> journals = new ArrayList<>();
+    Map<String, ServedJournal> served = new LinkedHashMap<>();
+    for (JournalSources.Source source : given) {
+      FollowedJournal journal =
+          new FollowedJournal(
+              new JournalSources.Source(source.name(), source.home(), () -> open(source)),
+              context().codecs(),
+              given.size() == 1,
+              problems::add);
+      journals.add(journal);
+      journal.open();
+      journal
+          .attempt(
+              () ->
+                  new OpenedJournal(
+                      journal.journal().orElseThrow(),
+                      source.home().map(HomeFiles::existing),
+                      context()))
+          .ifPresent(opened -> served.put(source.name(), opened));
+    }
+    List<Line> lines = given.size() == 1 ? List.of() : merge(journals, problems);
+    int exitCode = journals.stream().mapToInt(FollowedJournal::report).max().orElseThrow();
+    if (served.isEmpty()) {
+      throw new OperatorError(exitCode, problems);
+    }
+    problems.forEach(this::say);
+    return new MergedRoutes(
+        served, lines, journals.stream().map(FollowedJournal::names).toList(), problems);
+  }
+
+  /** Merges the newest events of each journal. */
+  private List<Line> merge(List<FollowedJournal> journals, List<String> problems) {
+    List<Iterator<Copy>> feeds = new ArrayList<>();
+    for (FollowedJournal journal : journals) {
+      Deque<Copy> newest = new ArrayDeque<>();
+      long free = MERGED_BYTES / journals.size();
+      long dropped = 0;
+      Iterator<Copy> copies =
+          MergedTimeline.inOrder(
+              journal.read(
+                  stream -> true,
+                  (records, origin, streams) -> Maps.toMap(streams, stream -> 0L),
+                  progress()));
+      while (copies.hasNext()) {
+        newest.add(copies.next());
+        free -= newest.getLast().bytes();
+        while (free < 0) {
+          free += newest.remove().bytes();
+          dropped++;
+        }
       }
-      return new OpenedJournal(journal, home, context());
+      if (dropped > 0) {
+        problems.add(
+            journal.name()
+                + ": its oldest "
+                + dropped
+                + " events are not merged. Select it as the origin to see them.");
+      }
+      feeds.add(newest.iterator());
+    }
+    progress().erase();
+    return MergedTimeline.all(feeds);
+  }
+
+  private Journal open(JournalSources.Source source) throws IOException {
+    Optional<HomeLayout> home = source.home().map(HomeFiles::existing);
+    try {
+      Journal journal = source.opener().open();
+      if (journal.running()) {
+        say(source.name() + " is running. Later events appear only in its own console.");
+      }
+      return journal;
     } catch (OperatorError failure) {
       if (failure.exitCode() == ExitCode.USAGE || home.isEmpty()) {
         throw failure;
       }
-      return new OpenedJournal(ofFiles(home.get(), failure), home, context());
+      return ofFiles(home.get(), failure).named(() -> KnownNames.stored(home.get()));
     }
   }
 

@@ -1,28 +1,36 @@
 package org.alphadelta.cli.journal;
 
-import java.io.IOException;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Strings;
+import com.google.common.collect.Iterators;
+import com.google.common.collect.Maps;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Stream;
-import org.alphadelta.api.json.Json;
+import java.util.function.Function;
+import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.OutputFormat;
+import org.alphadelta.core.Durations;
 import org.alphadelta.core.ExitCode;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.core.condition.Severity;
 import org.alphadelta.inspect.read.EventFilter;
+import org.alphadelta.inspect.read.MergedTimeline;
+import org.alphadelta.inspect.read.MergedTimeline.Copy;
+import org.alphadelta.inspect.read.MergedTimeline.Line;
+import org.alphadelta.inspect.read.MergedTimeline.Origin;
 import org.alphadelta.inspect.read.RecordJson;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.Timeline;
-import org.alphadelta.inspect.read.Timeline.Item;
-import org.alphadelta.journal.Bookmark;
-import org.alphadelta.journal.EventId;
-import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.store.disk.DiskFailure;
-import org.alphadelta.store.disk.StoreDamage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,17 +39,28 @@ import picocli.CommandLine.Option;
 @Command(
     name = "show",
     description =
-        "List the journal's events, oldest first. Options filter them, select the newest, or follow new ones.",
+        "List the journal's events, oldest first. Options filter them, select the newest, or follow new ones. "
+            + "Several journals are merged into one timeline.",
     footer = {
       "  adn journal show governor --home node1",
       "  adn journal show --home node1 --since 2026-01-31T03:00Z --until 2026-01-31T03:30Z",
       "  adn journal show --home node1 --grep started -n 3",
+      "  adn journal show --home node1 --file node1.jsonl --severity warning",
       "  adn journal show -f --home node1 --type vote-recorded -o json"
     })
-final class JournalShow extends JournalVerb {
+final class JournalShow extends AdnCommand {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final int NEWEST_BEFORE_FOLLOWING = 10;
 
+  /** A new line waits for this many polls, so that the other journals can confirm it. */
+  private static final int POLLS_HELD = 3;
+
+  /** A line says so if its event was recorded later than this. */
+  private static final long LATE_MILLIS = 10_000;
+
+  private static final int MAX_ORIGINS_WIDTH = 24;
+
+  @Mixin private final JournalSources sources = new JournalSources();
   @Mixin private final EventFilterOptions options = new EventFilterOptions();
 
   @Option(
@@ -64,149 +83,206 @@ final class JournalShow extends JournalVerb {
 
   @Option(
       names = {"-f", "--follow"},
-      description =
-          "Keep printing new events until interrupted, even across restarts of the node. JSON then has one object per line.")
+      description = "Keep printing new events until interrupted, even across restarts of the node.")
   private boolean follow;
 
-  /** A range of unreadable records in JSON output. */
-  private record Gap(String stream, long sequence, long last, String unreadable) {}
+  @Option(
+      names = "--nested",
+      description = "With -o json, print the shape of 0.2.0 instead of one flat object per line.")
+  private boolean nested;
 
-  private final FollowedJournal followed = new FollowedJournal(this::journal);
+  private final List<FollowedJournal> journals = new ArrayList<>();
 
-  /** The last sequence number that has been read in each stream. */
-  private final Map<String, Long> position = new TreeMap<>();
+  /** The newest matches, which wait until the existing events have been read. */
+  private final Deque<Line> newest = new ArrayDeque<>();
 
-  /** The hash of the record at each position, unless that record is unreadable. */
-  private final Map<String, Optional<Hash>> links = new TreeMap<>();
-
+  private final Map<String, String> namesByKey = new HashMap<>();
+  private List<ValidatorNames> claimedNames = List.of();
+  private ValidatorNames agreedNames = ValidatorNames.NONE;
+  private Optional<Integer> tail = Optional.empty();
   private long shown;
-  private String lastError = "";
 
   @Override
-  protected int show(Journal journal) {
-    if (follow && !journal.running() && journal.home().isEmpty()) {
+  protected int run() {
+    List<JournalSources.Source> given = sources.list(context());
+    if (follow && sources.hasOnlyFiles()) {
       throw OperatorError.usage("-f cannot follow an export file. Use --home or --node.");
     }
     if (from.isPresent() && last.isPresent()) {
       throw OperatorError.usage("Give either --from or --last.");
     }
-    EventFilter filter = options.filter(journal, codecs(), this::say);
-    if (isDocument()) {
-      printLine("{\"records\":[");
+    journals.clear();
+    given.forEach(
+        source ->
+            journals.add(
+                new FollowedJournal(source, context().codecs(), given.size() == 1, this::say)));
+    journals.forEach(FollowedJournal::open);
+    EventFilter filter;
+    MergedTimeline merged;
+    boolean goesOn;
+    int exitCode = ExitCode.DONE;
+    try {
+      filter = options.filter(journals, context().codecs(), this::say);
+      merged = new MergedTimeline(line -> take(line, filter));
+      goesOn = printExisting(merged, filter);
+    } finally {
+      // Report damage even if the command failed, because it may explain a missing event.
+      progress().erase();
+      for (FollowedJournal journal : journals) {
+        exitCode = Math.max(exitCode, journal.report());
+      }
     }
-    boolean goesOn = printExisting(journal.source(), filter);
-    if (isDocument()) {
-      printLine("]}");
+    if (goesOn && follow) {
+      printNews(merged, filter);
+    } else if (shown == 0 && limit > 0 && last.orElse(1) > 0) {
+      say(exitCode == ExitCode.DONE ? "No event matches." : "No event that could be read matches.");
+      return exitCode == ExitCode.DONE && !filter.text().isEmpty() ? ExitCode.NO : exitCode;
     }
-    while (goesOn && follow && pause()) {
-      goesOn = poll(filter);
-    }
-    return shown == 0 && !follow && !filter.text().isEmpty() ? ExitCode.NO : ExitCode.DONE;
+    return exitCode;
   }
 
   private boolean isDocument() {
-    return format() == OutputFormat.JSON && !follow;
+    return format() == OutputFormat.JSON && nested && !follow;
   }
 
-  private boolean printExisting(RecordSource source, EventFilter filter) {
-    List<String> streams = source.allStreams().stream().filter(filter::includes).toList();
-    if (from.isPresent() || (last.isEmpty() && !follow)) {
-      streams.forEach(stream -> position.put(stream, Math.max(0, from.orElse(1L) - 1)));
-      return printLater(source, filter);
+  private boolean isMerged() {
+    return journals.size() > 1;
+  }
+
+  private boolean printExisting(MergedTimeline merged, EventFilter filter) {
+    if (isDocument()) {
+      printLine("{\"records\":[");
     }
-    streams.forEach(stream -> position.put(stream, source.last(stream)));
-    if (follow) {
-      position.forEach(
-          (stream, end) ->
-              links.put(
-                  stream, end == 0 ? Optional.empty() : source.link(new EventId(stream, end))));
+    tail = follow && from.isEmpty() ? Optional.of(last.orElse(NEWEST_BEFORE_FOLLOWING)) : last;
+    Optional<Integer> count = tail;
+    FollowedJournal.Start start =
+        (records, origin, streams) ->
+            count.isPresent()
+                ? beforeNewest(count.get(), records, origin, streams, filter)
+                : Maps.toMap(streams, stream -> Math.max(0, from.orElse(1L) - 1));
+    boolean goesOn =
+        read(journal -> journal.read(filter::includes, start, progress()), merged, filter)
+            && merged.release(merged.lines())
+            && newest.stream().allMatch(this::printEvent);
+    tail = Optional.empty();
+    newest.clear();
+    if (isDocument()) {
+      printLine("]}");
     }
-    List<Item> newest =
-        matching(Timeline.before(source, position).items(), filter)
-            .limit(last.orElse(NEWEST_BEFORE_FOLLOWING))
-            .toList();
-    return printAll(newest.reversed().stream());
+    return goesOn;
   }
 
-  /** Goes back to the start of each stream that no longer has the last record that was read. */
-  private void rewindOtherHistories(RecordSource source) {
-    for (Map.Entry<String, Optional<Hash>> link : links.entrySet()) {
-      EventId id = new EventId(link.getKey(), position.getOrDefault(link.getKey(), 0L));
-      if (link.getValue().isPresent() && !link.getValue().equals(source.link(id))) {
-        say("gap: " + Bookmark.gap(List.of(id.stream())));
-        position.put(id.stream(), 0L);
-        link.setValue(Optional.empty());
-      }
+  /** A merge begins a page earlier, to find the copies of what another journal recorded late. */
+  private Map<String, Long> beforeNewest(
+      int count, RecordSource records, Origin origin, List<String> streams, EventFilter filter) {
+    Timeline back = Timeline.before(records, Maps.toMap(streams, records::last));
+    Iterator<Copy> copies = origin.copies(back);
+    int found = 0;
+    while (found < count && copies.hasNext()) {
+      found += new Line(copies.next()).matches(filter, this::claimedNames) ? 1 : 0;
     }
+    Map<String, Long> position = back.position();
+    position.replaceAll((stream, at) -> isMerged() ? Math.max(0, at - Timeline.PAGE) : at);
+    return position;
   }
 
-  private Item remember(Item item) {
-    links.put(item.at().stream(), item.readable().map(JournalRecord::link));
-    return item;
-  }
-
-  private boolean printLater(RecordSource source, EventFilter filter) {
-    rewindOtherHistories(source);
-    source.allStreams().stream()
-        .filter(filter::includes)
-        .forEach(stream -> position.putIfAbsent(stream, 0L));
-    Timeline timeline = Timeline.after(source, position, Map.of());
-    try {
-      return printAll(matching(timeline.items().map(this::remember), filter));
-    } finally {
-      position.putAll(timeline.position());
+  private void printNews(MergedTimeline merged, EventFilter filter) {
+    Deque<Long> counts = new ArrayDeque<>(Collections.nCopies(POLLS_HELD, 0L));
+    while (pause()
+        && read(journal -> journal.poll(filter::includes, progress()), merged, filter)
+        && merged.release(counts.remove())) {
+      counts.add(merged.lines());
     }
-  }
-
-  private Stream<Item> matching(Stream<Item> items, EventFilter filter) {
-    return items.filter(item -> filter.matches(item, codecs()));
   }
 
   /** Returns false if the limit is reached or stdout is closed. */
-  private boolean printAll(Stream<Item> items) {
-    return items.limit(limit - shown).allMatch(this::printItem) && shown < limit;
+  private boolean read(
+      Function<FollowedJournal, List<Iterator<Copy>>> reading,
+      MergedTimeline merged,
+      EventFilter filter) {
+    List<Iterator<Copy>> feeds = journals.stream().map(reading).flatMap(List::stream).toList();
+    return isMerged()
+        ? merged.read(feeds)
+        : feeds.stream()
+            .allMatch(feed -> Iterators.all(feed, copy -> take(new Line(copy), filter)));
   }
 
-  private boolean printItem(Item item) {
+  private boolean take(Line line, EventFilter filter) {
+    if (!line.matches(filter, this::claimedNames)) {
+      return true;
+    }
+    if (tail.isEmpty()) {
+      return printEvent(line);
+    }
+    newest.add(line);
+    if (newest.size() > tail.get()) {
+      newest.remove();
+    }
+    return true;
+  }
+
+  private boolean printEvent(Line line) {
     String comma = isDocument() && shown > 0 ? "," : "";
-    shown++;
-    return printLine(comma + (format() == OutputFormat.JSON ? json(item) : text(item)));
+    return shown++ < limit
+        && printLine(comma + (format() == OutputFormat.JSON ? json(line) : text(line)))
+        && shown < limit;
   }
 
   /** The columns have fixed widths, because a line is printed before the later ones are known. */
-  private String text(Item item) {
-    String time = item.readable().map(record -> Timeline.time(record.timeMillis())).orElse("");
-    return String.format(Locale.ROOT, "%-24s  %-20s  %s", time, item.at(), item.sentence(codecs()));
+  private String text(Line line) {
+    Copy copy = line.shown();
+    Severity severity = line.severity();
+    String mark = line.isDisputed() ? "disputed: " : severity + ": ";
+    long lateMillis = copy.recordedMillis() - copy.occurredMillis();
+    return String.format(
+        Locale.ROOT,
+        "%-24s  %s%-20s  %s%s%s",
+        copy.item().readable().isPresent() ? Timeline.time(copy.occurredMillis()) : "",
+        isMerged() ? origins(line) + "  " : "",
+        copy.item().at(),
+        severity == Severity.INFO ? "" : mark,
+        copy.item().sentence(copy.origin().codecs()),
+        !isMerged() && lateMillis > LATE_MILLIS
+            ? " (Recorded " + Durations.text(lateMillis) + " later.)"
+            : "");
   }
 
-  private String json(Item item) {
-    return switch (item) {
-      case Timeline.Recorded recorded -> RecordJson.write(recorded, codecs()).toString();
-      case Timeline.Skipped(EventId at, long end, String why) ->
-          Json.write(new Gap(at.stream(), at.sequence(), end, why)).utf8();
-    };
+  /** The first name is that of the journal whose event id the line has. */
+  private String origins(Line line) {
+    List<String> origins = line.origins();
+    String all = "," + JournalSources.ALL;
+    int width =
+        journals.stream().mapToInt(journal -> journal.name().length()).max().orElse(0)
+            + all.length();
+    return Strings.padEnd(
+        origins.size() == journals.size() ? origins.getFirst() + all : String.join(",", origins),
+        Math.min(width, MAX_ORIGINS_WIDTH),
+        ' ');
   }
 
-  /**
-   * Prints the events written since the last poll. An error is printed once and does not end the
-   * command, because such errors are usually temporary while a node starts or stops.
-   */
-  private boolean poll(EventFilter filter) {
-    String error;
-    try {
-      boolean goesOn = followed.read(source -> printLater(source, filter));
-      lastError = "";
-      return goesOn;
-    } catch (OperatorError failure) {
-      error = String.join("; ", failure.lines());
-    } catch (IOException | DiskFailure | StoreDamage changing) {
-      error = String.valueOf(changing.getMessage());
+  private String json(Line line) {
+    lookUpNames();
+    ObjectNode json = RecordJson.write(line);
+    return (nested ? json : RecordJson.flat(json, namesByKey)).toString();
+  }
+
+  @Override
+  protected ValidatorNames names() {
+    lookUpNames();
+    return agreedNames;
+  }
+
+  private List<ValidatorNames> claimedNames() {
+    return journals.stream().map(FollowedJournal::names).toList();
+  }
+
+  private void lookUpNames() {
+    if (!claimedNames.equals(claimedNames())) {
+      claimedNames = claimedNames();
+      agreedNames = ValidatorNames.agreed(claimedNames);
+      namesByKey.clear();
+      agreedNames.names().forEach((key, name) -> namesByKey.put(key.hex(), name.text()));
     }
-    if (!error.equals(lastError)) {
-      say(error);
-    }
-    lastError = error;
-    return true;
   }
 
   private static boolean pause() {

@@ -1,6 +1,5 @@
 package org.alphadelta.cli.journal;
 
-import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.alphadelta.cli.AdnCommand;
@@ -38,11 +37,6 @@ abstract class JournalVerb extends AdnCommand {
     return reader.home();
   }
 
-  /** Opens the journal again, to see its current content. */
-  protected final Journal journal() throws IOException {
-    return reader.read(context());
-  }
-
   @Override
   protected final ValidatorNames names() {
     return names.get();
@@ -50,7 +44,7 @@ abstract class JournalVerb extends AdnCommand {
 
   @Override
   protected final int run() throws Exception {
-    Journal journal = journal();
+    Journal journal = reader.read(context());
     names = journal.names();
     codecs = Optional.of(Story.named(context().codecs(), journal.source()));
 

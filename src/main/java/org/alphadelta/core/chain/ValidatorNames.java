@@ -53,6 +53,22 @@ public record ValidatorNames(
     this(names, List.of(), new TreeMap<>(), new TreeSet<>());
   }
 
+  /** Returns the names about which no two sources disagree. Of several, none is "this node". */
+  public static ValidatorNames agreed(List<ValidatorNames> sources) {
+    if (sources.size() == 1) {
+      return sources.getFirst();
+    }
+    SortedMap<PublicKey, DisplayName> all = new TreeMap<>();
+    sources.forEach(source -> all.putAll(source.names));
+    for (ValidatorNames source : sources) {
+      all.entrySet()
+          .removeIf(
+              one ->
+                  !source.names.getOrDefault(one.getKey(), one.getValue()).equals(one.getValue()));
+    }
+    return new ValidatorNames(all);
+  }
+
   public ValidatorNames withOwn(List<PublicKey> keys) {
     return new ValidatorNames(names, keys, ids, replaced);
   }

@@ -1,7 +1,11 @@
 package org.alphadelta.inspect.read;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Supplier;
+import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.core.condition.Severity;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.JournalRecord;
 
@@ -12,6 +16,7 @@ import org.alphadelta.journal.JournalRecord;
  * @param types event kinds, see {@link EventCodecs#kind}
  * @param subject a proposal id, a change id or an Alpha genesis hash, or its first digits
  * @param text a part of the event's sentence, in any case
+ * @param severity the least urgent severity that matches
  */
 public record EventFilter(
     Set<String> streams,
@@ -19,7 +24,8 @@ public record EventFilter(
     String subject,
     long sinceMillis,
     long untilMillis,
-    String text) {
+    String text,
+    Severity severity) {
 
   public EventFilter {
     subject = subject.toLowerCase(Locale.ROOT);
@@ -33,7 +39,21 @@ public record EventFilter(
 
   /** Unreadable records match every filter, because they may have been wanted events. */
   public boolean matches(Timeline.Item item, EventCodecs codecs) {
-    return item.readable().map(record -> matches(record, codecs)).orElse(true);
+    return matches(item, codecs, List::of)
+        && (severity == Severity.INFO || admits(item.severity(codecs)));
+  }
+
+  boolean admits(Severity found) {
+    return found.compareTo(severity) <= 0;
+  }
+
+  /** Ignores the severity. The text may also be in the sentence as any of the names shows it. */
+  boolean matches(Timeline.Item item, EventCodecs codecs, Supplier<List<ValidatorNames>> names) {
+    return item.readable()
+        .map(
+            record ->
+                matches(record, codecs) && (text.isEmpty() || isIn(codecs.sentence(record), names)))
+        .orElse(true);
   }
 
   private boolean isInPeriod(JournalRecord record, EventCodecs codecs) {
@@ -48,7 +68,12 @@ public record EventFilter(
     return isInPeriod(record, codecs)
         && (types.isEmpty() || types.contains(EventCodecs.kind(record.manifest())))
         && (subject.isEmpty()
-            || record.correlation().filter(of -> of.id().hex().startsWith(subject)).isPresent())
-        && (text.isEmpty() || codecs.sentence(record).toLowerCase(Locale.ROOT).contains(text));
+            || record.correlation().filter(of -> of.id().hex().startsWith(subject)).isPresent());
+  }
+
+  private boolean isIn(String sentence, Supplier<List<ValidatorNames>> names) {
+    return sentence.toLowerCase(Locale.ROOT).contains(text)
+        || names.get().stream()
+            .anyMatch(known -> known.in(sentence).toLowerCase(Locale.ROOT).contains(text));
   }
 }

@@ -4,7 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.Hash;
@@ -47,7 +50,66 @@ public final class RecordJson {
   public static ObjectNode write(Timeline.Recorded recorded, EventCodecs codecs) {
     ObjectNode json = write(recorded.record(), codecs).put("stream", recorded.at().stream());
     recorded.cause().ifPresent(cause -> json.put("cause", cause.toString()));
-    return json;
+    return json.put("type", EventCodecs.kind(recorded.record().manifest()))
+        .put("severity", recorded.severity(codecs).label());
+  }
+
+  /** Converts a line of {@code adn journal show}. */
+  public static ObjectNode write(MergedTimeline.Line line) {
+    MergedTimeline.Copy copy = line.shown();
+    ObjectNode json =
+        switch (copy.item()) {
+          case Timeline.Recorded recorded ->
+              write(recorded, copy.origin().codecs())
+                  .put("occurred", Timeline.time(copy.occurredMillis()))
+                  .put("occurred_millis", Long.toString(copy.occurredMillis()));
+          case Timeline.Skipped(EventId at, long last, String why) ->
+              JsonNodeFactory.instance
+                  .objectNode()
+                  .put("stream", at.stream())
+                  .put("sequence", Long.toString(at.sequence()))
+                  .put("last", Long.toString(last))
+                  .put("unreadable", why);
+        };
+    return json.put("severity", line.severity().label())
+        .put("origin", copy.origin().name())
+        .put("origins", String.join(",", new TreeSet<>(line.origins())))
+        .put("disputed", line.isDisputed());
+  }
+
+  /**
+   * Removes all nesting: {@code event.cast.ballot} becomes {@code event_cast_ballot}. A list of
+   * plain values is joined with commas, and one of objects is numbered from 0.
+   *
+   * @param names validators' names by their keys in hexadecimal; a field with such a key gets a
+   *     sibling {@code _name}
+   */
+  public static ObjectNode flat(ObjectNode json, Map<String, String> names) {
+    ObjectNode flat = json.objectNode();
+    json.forEachEntry((key, value) -> flatten(key, value, names, flat));
+    return flat;
+  }
+
+  private static void flatten(
+      String path, JsonNode value, Map<String, String> names, ObjectNode flat) {
+    if (value.isObject()) {
+      value.forEachEntry((key, inner) -> flatten(path + "_" + key, inner, names, flat));
+    } else if (value.path(0).isContainerNode()) {
+      for (int i = 0; i < value.size(); i++) {
+        flatten(path + "_" + i, value.path(i), names, flat);
+      }
+    } else {
+      List<String> texts =
+          value.isArray()
+              ? value.valueStream().map(JsonNode::asText).toList()
+              : List.of(value.asText());
+      flat.set(path, value.isArray() ? flat.textNode(String.join(",", texts)) : value);
+      if (texts.stream().anyMatch(names::containsKey)) {
+        flat.put(
+            path + "_name",
+            String.join(",", texts.stream().map(key -> names.getOrDefault(key, key)).toList()));
+      }
+    }
   }
 
   /**

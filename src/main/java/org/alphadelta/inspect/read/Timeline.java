@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.condition.Severity;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.EventReading;
@@ -69,6 +70,10 @@ public final class Timeline implements Iterator<Timeline.Item> {
         case Recorded journaled -> codecs.sentence(journaled.record());
         case Skipped skipped -> skipped.sentence();
       };
+    }
+
+    default Severity severity(EventCodecs codecs) {
+      return readable().map(codecs::severity).orElse(Severity.CRITICAL);
     }
 
     static Item of(String stream, StoredEntry entry) {
@@ -161,6 +166,11 @@ public final class Timeline implements Iterator<Timeline.Item> {
   /** Returns the position that the returned items have led to. */
   public SortedMap<String, Long> position() {
     return new TreeMap<>(position);
+  }
+
+  /** Returns whether {@link #next} has an item without reading the source. */
+  public boolean hasPage() {
+    return !open.isEmpty() && open.stream().noneMatch(cursor -> cursor.items.isEmpty());
   }
 
   @Override

@@ -1,5 +1,6 @@
 // The journal's views:
 //   #/journal?stream=&type=&subject=&text=&since=&until=   the events, newest first
+//            &severity=&origin=
 //   #/journal/STREAM/SEQUENCE                              one event
 //   #/journal/explain/TOPIC?id=                            `adn journal explain`
 //   #/journal/verify                                       `adn journal verify`

@@ -89,6 +89,8 @@ class BrowsingRoutesTest {
     "subject=PREFIX&stream=governor, 13",
     "since_millis=1012&until_millis=1013, 2",
     "text=VOTE NO BY, 2",
+    "severity=warning, 3",
+    "severity=critical, 2",
     "stream=nothing, 0"
   })
   void filters(String query, int count) {

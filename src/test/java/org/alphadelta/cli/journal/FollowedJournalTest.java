@@ -49,6 +49,29 @@ class FollowedJournalTest {
   }
 
   @Test
+  void followsASourceThatAnswersOnlyLater() throws Exception {
+    List<JournalRecord> ratifier = Histories.decisions(3);
+    Path stopped = JournalHome.of(directory.resolve("one"), ratifier.subList(0, 1));
+    HomeLayout late = new HomeLayout(JournalHome.of(directory.resolve("two"), List.of()));
+    Files.createDirectories(late.admin().getParent());
+    Typed cli = new Typed();
+    String[] follow = {
+      "journal", "show", "-fn1", "--limit=4", "--home=" + stopped, "--home=" + late.root()
+    };
+    try (HomeLock lock = HomeLock.require(late)) {
+      Thread tail =
+          Thread.startVirtualThread(
+              () -> new Cli().root(cli.shell().out(), cli.shell().err()).execute(follow));
+      await().atMost(PATIENCE).until(() -> cli.out().lines().count() == 1);
+      try (StubServer node = node(late, ratifier)) {
+        assertThat(tail.join(PATIENCE)).isTrue();
+      }
+    }
+    assertThat(cli.err()).contains("two: ");
+    assertThat(cli.out()).containsPattern("two +ratifier 3");
+  }
+
+  @Test
   void keepsFollowingAcrossANodeRestart() throws Exception {
     List<JournalRecord> ratifier = Histories.decisions(3);
     HomeLayout home =

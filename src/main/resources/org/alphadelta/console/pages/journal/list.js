@@ -8,10 +8,29 @@ import { entryList, frame, problems, resetForm, submitTo } from './parts.js';
 
 /** Shows the events that match `query`. Its `order` and `cursor` select the page. */
 export function openList(view, query) {
-  const { stream, type, subject, text, since, until } = query;
-  const list = new EventList(view, { stream, type, subject, text, since, until });
+  const { stream, type, subject, text, since, until, severity, origin } = query;
+  const list = new EventList(view, { stream, type, subject, text, since, until, severity, origin });
   const order = query.order === 'oldest' ? 'oldest' : 'newest';
   view.live(['journal'], () => list.update(order, query.cursor));
+}
+
+const isMerged = (origin) => node.origins.length > 0 && !origin;
+
+async function readSummary(origin) {
+  const journal = await get('/v1/journal', { origin });
+  if (!isMerged(origin)) return journal;
+  const streams = node.sources.streams.map((stream) => ({ stream }));
+  return { ...journal, ...node.sources, streams };
+}
+
+async function readEvents(query) {
+  if (isMerged(query.origin)) {
+    const page = await get('/console/merged', query);
+    return { ...page, events: page.events.map(({ event, ...line }) => ({ ...event, ...line })) };
+  }
+  const page = await get('/v1/journal/events', query);
+  if (query.origin) page.events.forEach((event) => (event.origins = [query.origin]));
+  return page;
 }
 
 class EventList {
@@ -27,14 +46,13 @@ class EventList {
     this.#filter = filter;
     const { since, until, ...others } = filter;
     const times = { since_millis: millis(since, 0), until_millis: millis(until, 999) };
-    const request = (query) => get('/v1/journal/events', query);
-    this.#feed = new Feed(request, { ...others, ...times }, view.signal);
+    this.#feed = new Feed(readEvents, { ...others, ...times }, view.signal);
   }
 
   /** Reads the page, or the events that are new since the last call. Returns the template. */
   async update(order, cursor) {
     const isFirst = this.#journal === null;
-    this.#journal = await get('/v1/journal');
+    this.#journal = await readSummary(this.#filter.origin);
     if (isFirst && !this.#view.signal.aborted) {
       this.#draw();
       resetForm();
@@ -172,6 +190,8 @@ function filterForm(filter, journal, isFiltered) {
           value=${filter.text ?? ''}></label>
       ${choice('Stream', 'stream', streams, filter.stream)}
       ${choice('Type', 'type', journal.types, filter.type)}
+      ${choice('Least severity', 'severity', ['warning', 'critical'], filter.severity)}
+      ${node.origins.length > 0 ? choice('Origin', 'origin', node.origins, filter.origin) : nothing}
       <span class="row">
         <button class="primary">Filter</button>
         ${isFiltered ? html`<a class="button" href=${href(['journal'])}>Clear</a>` : nothing}

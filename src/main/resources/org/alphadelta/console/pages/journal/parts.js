@@ -29,27 +29,34 @@ export function frame(section, content, title = 'Journal') {
 /** A warning about what was wrong when `adn journal serve` opened the journal, if anything. */
 export function problems(journal) {
   if (journal.problems.length === 0) return nothing;
-  const shown = journal.problems.slice(0, MAX_PROBLEMS);
+  const shown = journal.problems.slice(0, journal.origins ? Infinity : MAX_PROBLEMS);
+  const opened = journal.origins ? 'these journals' : 'this journal';
   return notice('bad', html`<strong>
-      Opening this journal revealed ${format.count(journal.problems.length, 'problem')}.</strong>
+      Opening ${opened} revealed ${format.count(journal.problems.length, 'problem')}.</strong>
     <a href=${href(['journal', 'verify'])}>See all findings</a>
     <ul class="journal-problems">${shown.map((text) => html`<li>${foreign(text)}</li>`)}</ul>`);
 }
 
 /** Returns the address of the event with an id such as 'governor 7'. */
-export function eventAddress(id) {
-  return href(['journal', ...id.split(' ')]);
+export function eventAddress(id, origin) {
+  const page = origin && origin !== node.origin ? `?${new URLSearchParams({ origin })}` : '';
+  return page + href(['journal', ...id.split(' ')]);
 }
 
 /** An event's id as a link, in the colour of its stream. */
-export function eventLink(id) {
+export function eventLink(id, origin) {
   const tone = STREAM_TONES.get(id.split(/[ @]/)[0]) ?? 'neutral';
-  return html`<a class="badge journal-id ${tone}" href=${eventAddress(id)}>${foreign(id)}</a>`;
+  return html`<a class="badge journal-id ${tone}"
+    href=${eventAddress(id, origin)}>${foreign(id)}</a>`;
 }
 
-/** A warning label for an entry that could not be decoded. */
-export function readingBadge({ reading }) {
-  if (reading === 'known') return nothing;
+/** A label for an entry that is disputed, could not be decoded, or is more than information. */
+export function readingBadge({ reading, severity, disputed }) {
+  if (disputed) return badge('Disputed', 'bad');
+  if (severity === 'info') return nothing;
+  if (reading === 'known') {
+    return badge(format.label(severity), severity === 'critical' ? 'bad' : 'warning');
+  }
   return reading === 'unknown' ? badge('Unknown type', 'warning') : badge('Damaged', 'bad');
 }
 
@@ -57,10 +64,16 @@ export function readingBadge({ reading }) {
 export function entryList(entries, currentId) {
   const row = (entry) => html`<li aria-current=${entry.id === currentId ? 'true' : nothing}>
     <span class="muted small">${entry.occurred_millis ? format.time(entry.occurred_millis) : ''}</span>
-    <span>${eventLink(entry.id)}</span>
+    <span>${eventLink(entry.id, entry.origins?.[0])} ${originsOf(entry)}</span>
     <span class="journal-sentence">${readingBadge(entry)} ${named(entry.sentence)}</span>
   </li>`;
-  return html`<ol class="journal-entries">${repeat(entries, (entry) => entry.id, row)}</ol>`;
+  const key = (entry) => `${entry.origins} ${entry.id}`;
+  return html`<ol class="journal-entries">${repeat(entries, key, row)}</ol>`;
+}
+
+function originsOf({ origins }) {
+  if (!origins) return nothing;
+  return html`<span class="journal-origins small muted">${foreign(origins.join(', '))}</span>`;
 }
 
 /** Returns a submit listener that opens the view `segments` with the form's fields as its query. */

@@ -1,0 +1,114 @@
+package org.alphadelta.api.journal;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.api.http.Answer;
+import org.alphadelta.api.http.Call;
+import org.alphadelta.api.http.HttpOperation;
+import org.alphadelta.api.http.Problem;
+import org.alphadelta.api.json.JournalViewApi.JournalEntryJson;
+import org.alphadelta.api.json.ValidatorApi.NameJson;
+import org.alphadelta.api.json.ValidatorApi.NamesJson;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.inspect.read.EventFilter;
+import org.alphadelta.inspect.read.MergedTimeline.Line;
+import org.alphadelta.inspect.read.RecordSource;
+
+/**
+ * The routes of {@code adn journal serve}. Each journal has its own {@link BrowsingRoutes}, which
+ * the query parameter {@code origin} selects. Two more routes are only for the console.
+ *
+ * @param journals the journals by name, beginning with the default
+ * @param lines their merged events, oldest first; empty for a single journal
+ * @param names the names from each source that was given, even if it could not be read
+ * @param problems why the merged events are incomplete
+ */
+public record MergedRoutes(
+    Map<String, ServedJournal> journals,
+    List<Line> lines,
+    List<ValidatorNames> names,
+    List<String> problems) {
+  record SourcesJson(
+      List<String> origins,
+      long events,
+      List<String> streams,
+      List<NameJson> names,
+      List<String> problems) {}
+
+  record LineJson(JournalEntryJson event, List<String> origins, boolean disputed) {}
+
+  /** A cursor is the number of older lines. */
+  record LinesJson(List<LineJson> events, long start, long next, boolean more, long searched) {}
+
+  public List<HttpOperation> endpoints() {
+    Map<String, List<HttpOperation>> routes = new LinkedHashMap<>();
+    journals.forEach((name, journal) -> routes.put(name, new BrowsingRoutes(journal).endpoints()));
+    List<HttpOperation> first = routes.values().iterator().next();
+    List<HttpOperation> all = new ArrayList<>();
+    for (HttpOperation route : first) {
+      int index = all.size();
+      all.add(
+          route
+              .with("origin", "A journal's name. Default: the first.")
+              .handledBy(
+                  call -> {
+                    Optional<String> origin = call.text("origin");
+                    List<HttpOperation> chosen =
+                        origin.isPresent() ? routes.get(origin.get()) : first;
+                    return chosen == null
+                        ? Problem.malformed(
+                                "origin",
+                                Call.brief(origin.orElse("")),
+                                "one of " + routes.keySet())
+                            .answer()
+                        : chosen.get(index).handler().handle(call);
+                  }));
+    }
+    all.add(HttpOperation.get("/console/sources", "The journals", call -> Answer.ok(sources())));
+    all.add(
+        HttpOperation.get("/console/merged", "Their events", call -> Answer.ok(search(call)))
+            .withAnyQuery());
+    return all;
+  }
+
+  /** The console looks up names without an address's prefix, so any network serves. */
+  private SourcesJson sources() {
+    return new SourcesJson(
+        names.size() > 1 ? List.copyOf(journals.keySet()) : List.of(),
+        lines.size(),
+        journals.values().stream()
+            .flatMap(one -> one.ends().keySet().stream())
+            .distinct()
+            .sorted()
+            .toList(),
+        NamesJson.of(NetworkId.DEVNET, ValidatorNames.agreed(names)).names(),
+        problems);
+  }
+
+  private LinesJson search(Call call) {
+    boolean isForward = BrowsingRoutes.isOldestFirst(call);
+    EventFilter filter = BrowsingRoutes.filter(call);
+    long limit = call.number("limit", BrowsingRoutes.DEFAULT_EVENTS, 1, BrowsingRoutes.MAX_EVENTS);
+    int start = (int) call.number("cursor", isForward ? 0 : lines.size(), 0, lines.size());
+    List<Line> rest =
+        isForward ? lines.subList(start, lines.size()) : lines.subList(0, start).reversed();
+    List<LineJson> found = new ArrayList<>();
+    int searched = 0;
+    while (searched < Math.min(rest.size(), BrowsingRoutes.MAX_SEARCHED) && found.size() < limit) {
+      Line line = rest.get(searched++);
+      if (line.matches(filter, () -> names)) {
+        EventDetails details =
+            new EventDetails(RecordSource.of(List.of()), Map.of(), line.shown().origin().codecs());
+        found.add(
+            new LineJson(
+                details.brief(line.shown().item(), false), line.origins(), line.isDisputed()));
+      }
+    }
+    int next = isForward ? start + searched : start - searched;
+    return new LinesJson(found, start, next, searched < rest.size(), searched);
+  }
+}

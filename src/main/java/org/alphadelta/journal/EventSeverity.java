@@ -1,0 +1,61 @@
+package org.alphadelta.journal;
+
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.core.condition.Severity;
+import org.alphadelta.governance.GovernorEvent;
+
+/** Rates events on the scale of the conditions. A severity is not stored, so it may change. */
+final class EventSeverity {
+  private EventSeverity() {}
+
+  static Severity of(String kind, Canonical event) {
+    return switch (event) {
+      // An end is rated like its start, so that no filter shows a trouble without its end.
+      case NodeEvent.OfCondition e ->
+          Labeled.of(ConditionCode.class, e.code())
+              .map(ConditionCode::severity)
+              .orElse(Severity.WARNING);
+      case NodeEvent.NodeStopped e ->
+          e.exitCode() == ExitCode.DONE || e.exitCode() == ExitCode.OTHER_BUILD
+              ? Severity.INFO
+              : Severity.CRITICAL;
+      case NodeEvent.NodeStarted e ->
+          warningIf(
+              !e.recovered().isEmpty()
+                  || e.lastEnd().startsWith("unknown")
+                  || e.lastEnd().startsWith("no end"));
+      case NodeEvent.JournalBegan e -> warningIf(!e.before().isEmpty());
+      case GovernorEvent.GenesisRebuilt e -> warningIf(!e.matches());
+      case AdminEvent.AdminOutcome e -> warningIf(!e.isAccepted());
+      default -> of(kind);
+    };
+  }
+
+  /** Goes by name, because the events of an upgrade are not in every build. */
+  private static Severity of(String kind) {
+    return switch (kind) {
+      case "found", "attested-twice", "blocked", "resumed" -> Severity.CRITICAL;
+      case "heights-missed",
+          "validator-absent",
+          "restored",
+          "anchor-accepted",
+          "recovered",
+          "seat-lost",
+          "seat-taken",
+          "sign-state-raised",
+          "cache-quarantined",
+          "request-abandoned",
+          "ballot-abandoned",
+          "yes-dismissed" ->
+          Severity.WARNING;
+      default -> Severity.INFO;
+    };
+  }
+
+  private static Severity warningIf(boolean isUnusual) {
+    return isUnusual ? Severity.WARNING : Severity.INFO;
+  }
+}
