@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import org.alphadelta.consensus.signing.Bar;
+import org.alphadelta.consensus.signing.VoteGaps;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.ChainKind;
@@ -184,6 +185,10 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   /** A chain is about to run on inherited accounts. It waits for {@link Run}. */
   public record Inherited(GenesisPairId pair, Inheritance proof, ActorRef<Command> replyTo)
+      implements Notification {}
+
+  /** The term has found heights without a vote. It follows the {@link Advanced} of their blocks. */
+  public record Unvoted(GenesisPairId pair, ChainKind kind, VoteGaps.Gap gap)
       implements Notification {}
 
   public record Unsafe(GenesisPairId pair, String reason) implements Notification {}
@@ -471,6 +476,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
         }
         keepEvidence();
       }
+      case Consensus.Unvoted(var kind, var gap) ->
+          links.node().tell(new Unvoted(pair.id(), kind, gap));
       case Consensus.Marked mark -> marked(mark.kind());
       case Consensus.Failed(Stop why) -> term.ifPresent(now -> now.fail(why));
       case Consensus.SafetyStop stop -> term.ifPresent(now -> now.stopped(stop, rules()));

@@ -18,6 +18,7 @@ import org.alphadelta.consensus.engine.EngineInput;
 import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.round.Timeout;
+import org.alphadelta.consensus.signing.VoteGaps;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -126,6 +127,8 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
    * now stored on disk.
    */
   record Marked(ChainKind kind) implements Notification {}
+
+  record Unvoted(ChainKind kind, VoteGaps.Gap gap) implements Notification {}
 
   record Failed(Stop why) implements Notification {}
 

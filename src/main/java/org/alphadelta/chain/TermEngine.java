@@ -35,6 +35,7 @@ import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.round.Timeout;
 import org.alphadelta.consensus.round.TimeoutKind;
+import org.alphadelta.consensus.signing.VoteGaps;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -181,6 +182,7 @@ final class TermEngine {
   }
 
   private void settled(long height) {
+    engine.gaps().ifPresent(gaps -> gaps.settled(height));
     if (working > 0 && height >= working) {
       signatures.settled(working);
       run(new EngineInput.HeightSynced(height));
@@ -272,10 +274,18 @@ final class TermEngine {
   }
 
   private void run(EngineInput input) {
-    engine.handle(input).forEach(this::perform);
+    List<Effect> effects = engine.handle(input);
+    engine.gaps().ifPresent(this::report); // before a safety stop, which withdraws a gap
+    effects.forEach(this::perform);
     engine.view().ifPresent(this::follow);
     if (engine.awaitsSigner() && !timers.isTimerActive(new SignerDue())) {
       timers.startSingleTimer(new SignerDue(), Consensus.SIGNER_POLL);
+    }
+  }
+
+  private void report(VoteGaps gaps) {
+    for (var gap = gaps.poll(); gap.isPresent(); gap = gaps.poll()) {
+      pair.tell(new Consensus.Unvoted(kind, gap.get()));
     }
   }
 
@@ -319,6 +329,7 @@ final class TermEngine {
         signer.ifPresent(channel -> channel.decided(decided.certificate()));
         blocks.ledger().tell(new ChainLedger.Decided(decided.body(), decided.certificate()));
         signatures.decided(decided.certificate());
+        engine.gaps().ifPresent(gaps -> gaps.decided(working));
       }
       case Effect.Marked marked -> pair.tell(new Marked(kind));
       case Effect.EvidenceFound found -> pair.tell(new EvidenceFound(kind, found.evidence()));

@@ -4,9 +4,9 @@ import org.alphadelta.core.Labeled;
 
 /** Why this validator missed heights. An event stores the label. */
 public enum MissCause implements Labeled {
-  DOWN("the node was not running"),
+  DOWN("the node was not running or was still starting"),
   PAUSED("the process was frozen or got no processor time"),
-  NO_SEAT("the seat was changing hands"),
+  NO_SEAT("no machine that could vote held the seat"),
   DATABASE("the database did not allow signing"),
   SIGNER("the signer or the key was not available"),
   DISK("the disk was full, failed or hung"),

@@ -34,7 +34,7 @@ import org.alphadelta.core.chain.Member;
  */
 public final class SignatureTally {
   /** How long after a block a vote for it still counts, in calls of {@link #tick}. */
-  static final int GRACE_TICKS = 5;
+  public static final int GRACE_TICKS = 5;
 
   /** How long a member may take to connect after this chain has started, in the same unit. */
   static final int CONNECT_TICKS = 10;

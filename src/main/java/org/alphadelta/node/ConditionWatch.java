@@ -35,6 +35,7 @@ final class ConditionWatch {
   private final ConditionTracker tracker = new ConditionTracker();
   private final Outbox machine;
   private final NodeFeed feed;
+  private final DutyWatch duties;
   private final MonotonicClock clock;
   private final Map<String, NodeEvent> lasting = new LinkedHashMap<>();
   private Optional<Outbox> validator = Optional.empty();
@@ -56,8 +57,14 @@ final class ConditionWatch {
 
   ConditionWatch(NodeSetup setup, ActorRef<NodeJournal.Command> journal, NodeFeed feed) {
     this.feed = feed;
+    this.duties = new DutyWatch(setup);
     this.machine = new Outbox(journal, new ArrayList<>());
     this.clock = setup.peers().ticks();
+  }
+
+  /** Returns the watch for missed heights, which gets the same facts. */
+  DutyWatch duties() {
+    return duties;
   }
 
   /** While this machine holds the seat, its conditions are the validator's too. */
@@ -80,11 +87,11 @@ final class ConditionWatch {
     boolean hasRoom =
         facts.machine().volumes().stream()
             .allMatch(volume -> volume.freeMib() >= FreeSpaceCheck.FLOOR_MIB);
-    machine.add(events, hasRoom && facts.machine().hang().isEmpty());
-    validator.ifPresent(
-        shared ->
-            shared.add(
-                events, hasRoom && facts.seat().flatMap(HealthSnapshot.Seat::trouble).isEmpty()));
+    boolean hasDisk = hasRoom && facts.machine().hang().isEmpty();
+    boolean hasDatabase = hasRoom && facts.seat().flatMap(HealthSnapshot.Seat::trouble).isEmpty();
+    machine.add(events, hasDisk);
+    validator.ifPresent(shared -> shared.add(events, hasDatabase));
+    duties.observe(facts, validator.isPresent() ? hasDatabase : hasDisk);
     List<Condition> active = tracker.active();
     feed.evaluated(active, facts.nowMillis());
     return active;

@@ -118,6 +118,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   private final NodeQueries queries;
   private final PairLauncher launcher;
   private final TermSwitch terms;
+  private final DutyWatch duties;
   private final Runnable unsubscribe;
   private String loggedProgress = "";
   private List<UpgradeCertificate> ofCluster = List.of();
@@ -152,6 +153,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
         .peers()
         .tell(new Peers.Report(context.messageAdapter(PeerChange.class, FromPeers::new)));
     ConditionWatch conditions = new ConditionWatch(setup, children.journal(), feed);
+    this.duties = conditions.duties();
     this.launcher = new PairLauncher(context, setup, children, pairs);
     this.terms =
         new TermSwitch(
@@ -217,6 +219,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
     switch (command) {
       case Asked(NodeQueries.Evaluate due) -> {
         setup.follow().cluster().ifPresent(this::followHolder);
+        duties.tick();
         queries.answer(due);
       }
       case Asked asked -> queries.answer(asked.query());
@@ -232,8 +235,10 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
                       setup.watchdog(),
                       setup.environment().keys(),
                       setup.names()::get));
-      case Ending(Stop why, ActorRef<Done> replyTo) ->
-          children.journal().tell(new NodeJournal.Ending(why.exitCode(), why.reason(), replyTo));
+      case Ending(Stop why, ActorRef<Done> replyTo) -> {
+        duties.end(false);
+        children.journal().tell(new NodeJournal.Ending(why.exitCode(), why.reason(), replyTo));
+      }
       case JournalStopped stopped -> failed(new Stop(ExitCode.SAFETY_STOP, JOURNAL_STOPPED));
       case FromPeers(PeerChange change) -> {
         new PeerLog(board.network(), board.names()).log(change);
@@ -325,6 +330,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
     switch (notification) {
       case ChainPair.Advanced advanced -> {
         board.advanced(advanced);
+        duties.advanced(advanced);
         launcher.migrators().advanced(advanced);
         boolean isCurrent = pairs.current().filter(advanced.pair()::equals).isPresent();
         terms
@@ -341,6 +347,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
         pairs.inherited(pair, event);
         terms.running().ifPresent(term -> term.inherited(pair, event));
       }
+      case ChainPair.Unvoted unvoted -> duties.unvoted(unvoted);
       case ChainPair.Closed closed -> pairs.close(closed.pair());
       case ChainPair.RulesUnknown unknown ->
           setup.stop().accept(new Stop(ExitCode.WRONG_BUILD, unknown.reason()));

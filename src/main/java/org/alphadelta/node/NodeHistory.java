@@ -8,10 +8,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.health.DutyLog;
+import org.alphadelta.journal.DutyEvent;
 import org.alphadelta.journal.HomeEvent;
+import org.alphadelta.journal.MissCause;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.store.signing.SigningFolder;
 
@@ -22,16 +26,23 @@ import org.alphadelta.store.signing.SigningFolder;
  *
  * @param conditions the start of each condition whose end is not journaled, by its key
  * @param inherited the root of the accounts that each chain has inherited
+ * @param missed the last height of each chain that is recorded as missed
  */
 record NodeHistory(
     Optional<NodeEvent> last,
     HomeHistory home,
     SortedMap<String, Known> signStates,
     SortedMap<String, NodeEvent.ConditionStarted> conditions,
-    Map<ChainId, Hash> inherited) {
+    Map<ChainId, Hash> inherited,
+    Map<ChainId, Long> missed) {
   static final NodeHistory EMPTY =
       new NodeHistory(
-          Optional.empty(), HomeHistory.EMPTY, new TreeMap<>(), new TreeMap<>(), Map.of());
+          Optional.empty(),
+          HomeHistory.EMPTY,
+          new TreeMap<>(),
+          new TreeMap<>(),
+          Map.of(),
+          Map.of());
 
   /**
    * What the journal has recorded about one signing state (the file that prevents double signing on
@@ -71,7 +82,9 @@ record NodeHistory(
     SortedMap<String, Known> next = new TreeMap<>(signStates);
     SortedMap<String, NodeEvent.ConditionStarted> open = new TreeMap<>(conditions);
     Map<ChainId, Hash> roots = new HashMap<>(inherited);
+    Map<ChainId, Long> heights = new HashMap<>(missed);
     switch (event) {
+      case DutyEvent.HeightsMissed e -> heights.merge(e.chain(), e.lastHeight(), Math::max);
       case NodeEvent.SignStateCreated e -> next.put(name(e.chain(), e.key()), Known.NEW);
       case NodeEvent.SignStateRaised e ->
           next.merge(
@@ -99,7 +112,32 @@ record NodeHistory(
         home.after(event),
         next,
         open,
-        roots);
+        roots,
+        heights);
+  }
+
+  /** Returns what this history and the first events of a term say about the time before it. */
+  DutyLog.Before before(List<NodeEvent> opening) {
+    boolean isComplete =
+        opening.stream()
+            .noneMatch(event -> event instanceof HomeEvent done && done.mayHaveLostEvents());
+    boolean wasFull =
+        isComplete
+            && last.orElse(null) instanceof NodeEvent.NodeStopped stop
+            && stop.exitCode() == ExitCode.NO_ROOM;
+    MissCause cause = wasFull ? MissCause.DISK : MissCause.DOWN;
+    String detail = "";
+    for (NodeEvent event : opening) {
+      if (event instanceof NodeEvent.NodeStarted start) {
+        detail = "previous run: " + start.lastEnd();
+      } else if (event instanceof NodeEvent.SeatTaken taken) {
+        cause = MissCause.NO_SEAT;
+        detail = "machine " + taken.machine() + " took it: " + taken.reason();
+      }
+    }
+    List<String> codes =
+        conditions.values().stream().map(NodeEvent.ConditionStarted::code).distinct().toList();
+    return new DutyLog.Before(cause, detail, isComplete ? codes : List.of(), missed);
   }
 
   boolean records(NodeEvent.AccountsInherited event) {

@@ -9,7 +9,12 @@ import akka.persistence.typed.javadsl.Effect;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.alphadelta.chain.ChainPair;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.health.DutyLog;
+import org.alphadelta.health.DutyTracker;
 import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvent;
@@ -55,6 +60,9 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
   /** The holder gives up the seat. The actor stops once that is journaled. */
   record Leaving(NodeEvent.SeatLost event) implements Command {}
 
+  /** Heights that this validator or another has missed. */
+  record Stretches(List<DutyTracker.Stretch> due, DutyLog.Start start) implements Command {}
+
   private record Left() implements Command {}
 
   private final ActorContext<Command> context;
@@ -64,6 +72,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
   private boolean cleared;
   private boolean started;
   private boolean ended;
+  private Optional<DutyLog> duties = Optional.empty();
 
   /** Returns this actor's initial state, to which the events of its journal stream are applied. */
   static Journaled<NodeEvent, NodeHistory> start() {
@@ -113,7 +122,14 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
         }
         yield persist(journal, events, after -> replyTo.tell(new ChainPair.Run(event.kind())));
       }
+      case Stretches(var due, var start) -> {
+        if (!ended) {
+          events.addAll(duties.orElseThrow().add(due, start, setup.peers().ticks().millis()));
+        }
+        yield persist(journal, events, after -> {});
+      }
       case Leaving leaving -> {
+        events.addAll(duties.orElseThrow().close());
         ended = true;
         events.add(leaving.event());
         yield persist(journal, events, after -> context.getSelf().tell(new Left()));
@@ -122,11 +138,21 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
       case Ending ending -> {
         if (!ended) {
           ended = true;
+          events.addAll(duties.orElseThrow().close());
           events.add(new NodeEvent.NodeStopped(ending.exitCode(), ending.reason()));
         }
         yield persist(journal, events, after -> ending.replyTo().tell(Done.getInstance()));
       }
     };
+  }
+
+  private long blockMillis(ChainId chain, long height) {
+    return setup
+        .environment()
+        .stores()
+        .read(chain, store -> store.header(height))
+        .map(Header::timeMillis)
+        .orElse(0L);
   }
 
   /**
@@ -151,6 +177,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
       }
       term.tenure().ifPresent(tenure -> events.add(tenure.taken()));
       events.addAll(history.interruptions());
+      duties = Optional.of(new DutyLog(history.before(events), this::blockMillis));
     }
     events.addAll(history.home().newsOfSigner(term));
     events.addAll(history.changes(signing.entries()));

@@ -57,6 +57,7 @@ final class TermSwitch {
     running = Optional.of(next);
     actors.addAll(next.actors().all());
     conditions.shareWith(next.actors().journal());
+    conditions.duties().begin(term, next.actors().journal().orElse(machine.children().journal()));
   }
 
   void end(Node.EndTerm end) {
@@ -71,6 +72,7 @@ final class TermSwitch {
 
     machine.board().newTerm(Optional.empty());
     conditions.shareWith(Optional.empty());
+    conditions.duties().end(end.isFenced());
     ActorRef<Done> detached =
         machine.node().messageAdapter(Done.class, done -> new Node.Detached());
     for (ActorRef<ChainPair.Command> pair : machine.pairs().all()) {

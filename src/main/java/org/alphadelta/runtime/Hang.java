@@ -23,6 +23,10 @@ public record Hang(String part, int seconds, Level level) {
     return level == Level.DEAD;
   }
 
+  public boolean isOfDisk() {
+    return part.startsWith("the disk");
+  }
+
   public String sentence() {
     return part + " does not respond";
   }

@@ -18,6 +18,7 @@ import org.alphadelta.consensus.signing.SafetyViolation;
 import org.alphadelta.consensus.signing.SignState;
 import org.alphadelta.consensus.signing.SignerChannel;
 import org.alphadelta.consensus.signing.SigningOwner;
+import org.alphadelta.consensus.signing.VoteGaps;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
@@ -121,6 +122,11 @@ public final class Engine {
     return config.chain();
   }
 
+  /** Returns the record of the heights without a vote; empty for an observer. */
+  public Optional<VoteGaps> gaps() {
+    return signer.map(SigningOwner::gaps);
+  }
+
   public Optional<View> view() {
     return current.map(
         height ->
@@ -209,6 +215,7 @@ public final class Engine {
 
   private List<Effect> stop(String reason) {
     stopped = true;
+    gaps().ifPresent(VoteGaps::abandon);
     return List.of(new Effect.SafetyStop(reason));
   }
 

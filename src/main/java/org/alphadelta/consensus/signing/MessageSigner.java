@@ -26,6 +26,7 @@ public final class MessageSigner implements SigningOwner {
   private final ChainId chain;
   private final ValidatorKeys keys;
   private final SignState state;
+  private final VoteGaps gaps = new VoteGaps();
   private Optional<SignRecord> record = Optional.empty();
   private boolean signed;
 
@@ -44,6 +45,11 @@ public final class MessageSigner implements SigningOwner {
   }
 
   @Override
+  public VoteGaps gaps() {
+    return gaps;
+  }
+
+  @Override
   public boolean hasSigned() {
     return signed;
   }
@@ -56,6 +62,7 @@ public final class MessageSigner implements SigningOwner {
   SignRecord open() throws IOException, SafetyViolation {
     if (record.isEmpty()) {
       record = state.load();
+      record.ifPresent(gaps::loaded);
       resumes = record.filter(SignRecord::isAtStartOfHeight).isPresent();
     }
     SignRecord found =
@@ -78,6 +85,7 @@ public final class MessageSigner implements SigningOwner {
   @Override
   public void stopAfter(long height) throws IOException, SafetyViolation {
     change(before -> before.stoppedAfter(height));
+    gaps.endAfter(height);
   }
 
   void change(UnaryOperator<SignRecord> change) throws IOException, SafetyViolation {
@@ -117,6 +125,7 @@ public final class MessageSigner implements SigningOwner {
         OwnMessage message = request.signed(signer.sign(unsigned.signingBytes(chain)));
         change(stored -> stored.signed(message));
         signed = true;
+        gaps.signed(message);
         yield new Outcome.Signed(message);
       }
     };

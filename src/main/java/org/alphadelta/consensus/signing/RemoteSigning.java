@@ -39,6 +39,7 @@ final class RemoteSigning implements SigningOwner {
   private final MessageSigner stub;
 
   private final SignerChannel channel;
+  private final VoteGaps gaps = new VoteGaps();
 
   /** The requests of the current height, at most three per round. */
   private final NavigableMap<Position, SignRequest> due = new TreeMap<>();
@@ -88,6 +89,7 @@ final class RemoteSigning implements SigningOwner {
     logged.forEach(this::compare);
     height = next;
     due.clear();
+    gaps.queued(0);
     mustRestore = true;
     return Optional.empty();
   }
@@ -96,7 +98,13 @@ final class RemoteSigning implements SigningOwner {
   public Outcome sign(SignRequest request) {
     due.putIfAbsent(request.position(), request);
     due.keySet().removeIf(old -> request.position().round() - old.round() > MAX_ROUNDS_LATE);
+    gaps.queued(height);
     return new Outcome.Queued();
+  }
+
+  @Override
+  public VoteGaps gaps() {
+    return gaps;
   }
 
   @Override
@@ -113,6 +121,7 @@ final class RemoteSigning implements SigningOwner {
         && unexplained
             .map(highest -> seen.position().compareTo(highest.position()) > 0)
             .orElse(true)) {
+      gaps.mayHaveVoted(seen.position().height());
       unexplained = Optional.of(seen);
       mustRecall = true;
     }
@@ -128,6 +137,7 @@ final class RemoteSigning implements SigningOwner {
     stub.change(record -> record.atSigner().stoppedAfter(last));
     due.keySet().removeIf(position -> position.height() > last);
     channel.leave();
+    gaps.endAfter(last);
   }
 
   @Override
@@ -170,6 +180,7 @@ final class RemoteSigning implements SigningOwner {
       OwnMessage message = open.removeFirst().request().signed(signature.get());
       known = known.map(record -> record.signed(message));
       signed = true;
+      gaps.signed(message);
       messages.add(message);
     }
   }
@@ -187,6 +198,7 @@ final class RemoteSigning implements SigningOwner {
       recalled = state.get().memory();
       asked = state.get().watermark();
       mustRestore = true;
+      gaps.loaded(state.get());
     }
   }
 
@@ -206,6 +218,7 @@ final class RemoteSigning implements SigningOwner {
       SignRequest request = underLock(wanted);
       open.addLast(new Open(request, channel.sign(request)));
       asked = request.position();
+      gaps.requested(asked.height());
     }
   }
 

@@ -40,6 +40,8 @@ public sealed interface SigningOwner permits MessageSigner, RemoteSigning {
 
   boolean holds(PublicKey key);
 
+  VoteGaps gaps();
+
   /**
    * Returns the key that signs a height. Returns empty if the committee names none of this
    * validator's keys, if that key's file is missing, or if the height is above the terminal mark.
