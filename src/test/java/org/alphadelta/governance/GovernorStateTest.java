@@ -12,6 +12,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.CommitteeHistory;
+import org.alphadelta.core.chain.FromBlock;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.junit.jupiter.api.Test;
 
@@ -58,6 +59,16 @@ class GovernorStateTest {
     assertThat(state.journaled(CHAIN))
         .as("nothing follows from the votes on a rejected proposal")
         .isEqualTo(polls.state.forgotten(id, 100));
+  }
+
+  @Test
+  void aNodeThatSleptPlacesEachEventInItsOwnBlockAndInOrder() {
+    polls.at(11).vote(v(5), id, Ballot.YES).attest(v(5), id);
+    polls.at(12).vote(v(2), id, Ballot.NO);
+    polls.at(100).close();
+    assertThat(observe())
+        .map(event -> ((FromBlock) event).place().height())
+        .endsWith(11L, 11L, 12L, 12L, 100L);
   }
 
   @Test

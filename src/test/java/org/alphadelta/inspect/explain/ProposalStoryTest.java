@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.RatifierEvent;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 import org.junit.jupiter.api.Test;
@@ -53,6 +55,27 @@ class ProposalStoryTest {
         .endsWith(
             "This validator voted yes, but no step of its upgrade is recorded yet."
                 + " [governor 13, ratifier 1]");
+  }
+
+  @Test
+  void aNodeIsNotCalledDownForATimeThatItsJournalMayHaveLost() {
+    List<NodeEvent> restart =
+        List.of(
+            new HomeEvent.AnchorAccepted(400, List.of(), List.of()),
+            new NodeEvent.NodeStarted(
+                "build", "1", Histories.CHAIN, "unknown", List.of(), List.of()));
+    List<JournalRecord> records =
+        new ArrayList<>(Histories.stream("ratifier", Histories.ratifier()));
+    Histories.linked("node", restart, 500).forEach(linked -> records.add(linked.record()));
+
+    Story story =
+        ProposalStory.of(
+            Histories.PROPOSAL,
+            RecordSource.of(records),
+            Histories.CODECS,
+            decision -> Optional.of(300L));
+
+    assertThat(story.toString()).contains("is unknown").doesNotContain("was down");
   }
 
   @Test
