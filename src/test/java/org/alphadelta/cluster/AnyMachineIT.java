@@ -9,11 +9,14 @@ import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.api.JournalClient;
 import org.alphadelta.api.json.HistoryApi.SignaturesJson;
 import org.alphadelta.api.json.HistoryApi.SignerJson;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.SimulatedDatabase.Mishap;
 import org.alphadelta.harness.SimulatedDatabase.Request;
 import org.alphadelta.harness.Terminal;
+import org.alphadelta.store.disk.HomeLayout;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Operators and clients get the same from every machine of a cluster, wherever the seat is. */
@@ -62,6 +65,27 @@ class AnyMachineIT extends OnSimulatedCluster {
         .containsOnlyOnce("into a cluster")
         .contains("took the seat", "its connection to the database ended")
         .doesNotContain("changed:", "no end is recorded", "the seat is lost");
+  }
+
+  @Test
+  @Tag("full")
+  void aRecoveryAndBothMovesAreJournaledOnce() throws IOException {
+    start(1);
+    database.save();
+    awaitSigning(PATIENCE_SECONDS);
+    database.restore();
+    awaitSigning(2 * PATIENCE_SECONDS);
+    awaitReadyStandby();
+    network.stop(List.of(m2, m1));
+    adn(m1, "cluster leave --yes");
+    network.start(m1);
+    await("m1 runs alone", () -> m1.height(ChainKind.ALPHA) > 0);
+
+    assertThat(OperatorCommands.run(Terminal.words("journal show --home %s", m1.home())))
+        .containsOnlyOnce("into a cluster")
+        .containsOnlyOnce("ended the pause")
+        .containsOnlyOnce("out of its cluster");
+    assertThat(new HomeLayout(m1.home()).pendingEvents()).doesNotExist();
   }
 
   /** The console counts these marks. A distant database makes v1 the last of four to vote. */

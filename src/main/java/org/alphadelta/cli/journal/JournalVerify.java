@@ -92,7 +92,8 @@ final class JournalVerify extends AdnCommand {
 
   @Override
   protected int run() throws IOException {
-    VerificationReport report = verify(reader.read(context()));
+    Journal journal = reader.read(context());
+    VerificationReport report = verify(journal);
     progress().erase();
     String verdict = report.verdict().label();
     record Report(
@@ -102,7 +103,10 @@ final class JournalVerify extends AdnCommand {
         List<Location> findings,
         List<String> notChecked) {}
     List<String> limits =
-        reader.home().isPresent() ? List.of() : CompletenessCheck.limits(checkpoint.isPresent());
+        reader.home().isPresent()
+            ? List.of()
+            : CompletenessCheck.limits(
+                checkpoint.isPresent(), journal.source() instanceof DumpedJournal);
     Report json =
         new Report(
             verdict,

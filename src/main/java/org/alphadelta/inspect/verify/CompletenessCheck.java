@@ -37,11 +37,15 @@ public final class CompletenessCheck implements SemanticCheck {
   }
 
   /** Returns what a verification without the home cannot show, in sentences for users. */
-  public static List<String> limits(boolean hasCheckpoint) {
+  public static List<String> limits(boolean hasCheckpoint, boolean isDump) {
     return List.of(
         hasCheckpoint
             ? "whether events newer than the checkpoint were removed or rewritten"
-            : "whether events or whole streams were removed or rewritten, because there is no checkpoint to compare with (--checkpoint)",
+            : "whether events or whole streams were removed or rewritten"
+                + (isDump
+                    ? " before the dump, because there is no earlier"
+                    : ", because there is no")
+                + " checkpoint to compare with (--checkpoint)",
         "the anchor, the blocks and the signing state, which need --home");
   }
 
@@ -75,7 +79,9 @@ public final class CompletenessCheck implements SemanticCheck {
 
   @Override
   public void end(Findings findings) {
-    if (lacks(Streams.NODE)) {
+    // Without its database, or before its first holder, a cluster has only its machines' streams.
+    boolean hasOnlyMachines = source.streams().isEmpty() && !source.allStreams().isEmpty();
+    if (lacks(Streams.NODE) && !hasOnlyMachines) {
       findings.add(missing(Finding.Kind.ROLLED_BACK, Streams.NODE, "every journal has it"));
     }
     if (lacks(Streams.GENESIS)
