@@ -129,6 +129,8 @@ class ConsoleIT {
     assertThat(tab.main().locator(".differs")).containsText("7 credits");
     assertThat(tab.main()).containsText("Not confirmed");
     tab.inspect("parameter-change");
+scene.open(scene.node(), "#/proposals");
+assertThat(tab.main().locator("[aria-label^='Parameters of'] tbody .badge")).hasText(new String[] {"Open"});
     browser.assertNoProblems();
   }
 

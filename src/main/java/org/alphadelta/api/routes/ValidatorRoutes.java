@@ -56,7 +56,8 @@ public record ValidatorRoutes(NodeClient client) {
                 "/v1/validators/changes", "List the validator changes, newest first", this::changes)
             .named("listValidatorChanges", ChangeListJson.class)
             .with("status", "Only the changes with this status, such as open or effective.")
-            .with("skip", "The number of changes to leave out. Default: 0.")
+            .with("kind", "Only the changes of this kind, such as add or parameters.")
+.with("skip", "The number of changes to leave out. Default: 0.")
             .ofPair(),
         HttpOperation.get(
                 "/v1/validators/changes/{change}",
@@ -126,6 +127,7 @@ public record ValidatorRoutes(NodeClient client) {
   private Answer changes(Call call) {
     long skip = call.number("skip", 0, 0, Integer.MAX_VALUE);
     Optional<ChangeStatus> status = call.text("status").map(ValidatorRoutes::status);
+Optional<String> kind = call.text("kind");
     LedgerView alpha = client.chain(call, ChainKind.ALPHA);
     List<ChangeJson> found =
         alpha
@@ -133,6 +135,7 @@ public record ValidatorRoutes(NodeClient client) {
             .governance()
             .changes()
             .newestFirst(status)
+.filter(one -> kind.isEmpty() || kind.get().equals(one.change().kind()))
             .skip(skip)
             .limit(PAGE + 1)
             .map(one -> ChangeJson.of(alpha.chain().network(), one))

@@ -1,4 +1,4 @@
-// #/proposals lists the upgrade proposals of all stored generations, and #/proposals/ID shows one.
+// #/proposals lists the proposals of all stored generations, and #/proposals/ID shows an upgrade.
 // ?network= and ?generation= limit both to one generation, and ?skip= lists older proposals.
 import { html, nothing } from '../lit.js';
 import * as format from '../format.js';
@@ -7,6 +7,7 @@ import {
 } from '../ui.js';
 import { get, node } from '../api.js';
 import { accountLink, blockLink, pairName, whole, within } from './chain/chains.js';
+import { parameterCard } from './chain/committee.js';
 import { distance } from './chain/pace.js';
 import { changesCard } from './proposals/changes.js';
 import { ProposalReader } from './proposals/reader.js';
@@ -26,17 +27,18 @@ export default function open(view) {
 }
 
 async function showAll(reader, skip) {
-  const [pages, upgrades, changes] = await Promise.all(
-    [reader.pages(skip), reader.unstoredUpgrades(), openChanges()]);
-  return html`${heading('Proposals', 'Validators vote on proposals to replace both chains.')}
-    ${changes}
+  const [pages, parameters, upgrades, changes] = await Promise.all(
+    [reader.pages(skip), reader.parameterPages(), reader.unstoredUpgrades(), openChanges()]);
+  const lead = 'Validators vote on proposals to replace both chains, or to change their parameters.';
+  return html`${heading('Proposals', lead)}
+    ${changes} ${parameters.map(parameterCard)}
     ${pages.length ? pages.map(generationCard) : empty(whyNoChain())}
     ${upgrades.length ? unstoredCard(upgrades) : nothing}`;
 }
 
 async function openChanges() {
   const { open } = node.status.chains.length ? await get('/v1/validators') : { open: [] };
-  const count = open.filter((change) => change.voting_ends_height).length;
+  const count = open.filter((change) => change.voting_ends_height && !change.parameters).length;
   if (count === 0) return nothing;
   return notice('info', html`The governors are voting on
     <a href=${href(['validators'])}>${format.count(count, 'validator change')}</a>.`);
@@ -52,8 +54,8 @@ function whyNoChain() {
 function generationCard({ chain, proposals, next_skip: skip }) {
   const name = format.label(pairName(chain));
   const none = chain.network === 'mainnet'
-    ? 'Mainnet cannot be upgraded. The page of the validators shows its votes on members and parameters.'
-    : 'There are no proposals. A new one appears here as soon as a block includes it.';
+    ? 'Mainnet cannot be upgraded. The page of the validators shows its votes on members.'
+    : 'There are no proposals to upgrade. A new one appears here as soon as a block includes it.';
   const state = chain.activity === 'archived' ? 'Archived' : 'Alpha is';
   const rows = proposals.toSorted(openThenNewest);
   const older = html`<p>

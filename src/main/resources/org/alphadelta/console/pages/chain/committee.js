@@ -1,15 +1,19 @@
-// Alpha's committee, its parameters and their changes, for the page of the validators.
+// Alpha's committee, its parameters and their changes, for the pages of validators and proposals.
 import { html, nothing } from '../../lit.js';
 import { get, route } from '../../api.js';
 import * as format from '../../format.js';
 import {
-  account, badge, bar, card, empty, foreign, id, notice, rationale, stylesheet, table,
+  account, badge, bar, card, empty, foreign, href, id, notice, rationale, stylesheet, table,
 } from '../../ui.js';
 import { differences, parameterRows, value } from '../proposals/changes.js';
+import { accountLink, isCurrent, pairName } from './chains.js';
 
 await stylesheet(new URL('../proposals/proposals.css', import.meta.url));
 
 const TONES = { open: 'info', scheduled: 'warning', effective: 'good', rejected: 'bad' };
+const OLDER = html`<p class="muted small"><code>adn proposal list</code> lists the older ones.</p>`;
+
+const isPending = (change) => ['open', 'scheduled'].includes(change.status);
 
 /** Returns the cards for the chains that the node runs, or nothing before they have started. */
 export async function committeeCards() {
@@ -20,12 +24,31 @@ export async function committeeCards() {
     get('/v1/validators/changes'),
     ...pending.map((change) => get(route`/v1/validators/changes/${change.change_id}`)),
   ]);
-  const past = history.changes.filter(({ status }) => !['open', 'scheduled'].includes(status));
+  const past = history.changes.filter((change) => !isPending(change));
   return html`${card('Committee', html`${lag(alpha, delta)}
       <div class="stack">${members(alpha)} ${inForce(alpha)}</div>`)}
     ${card('Validator changes', html`${details.map(pendingChange)}
       ${past.length ? pastChanges(past, history.next_skip) : nothing}
       ${past.length || details.length ? nothing : empty('The validators have not changed.')}`)}`;
+}
+
+/** Lists a generation's proposals of parameters, if any. A pending one links to its votes. */
+export function parameterCard({ chain, changes, next_skip: hasOlder }) {
+  if (changes.length === 0) return nothing;
+  const name = `Parameters of ${pairName(chain)}`;
+  const link = (row) =>
+    id(row.change_id, isCurrent(chain) && isPending(row) && href(['validators']));
+  const height = (title, field) =>
+    ({ title, class: 'numeric wide-only', cell: (row) => format.number(row[field] ?? '') });
+  return card(name, html`${table(name, [
+    { title: 'Proposal', cell: link },
+    { title: 'Status', cell: status },
+    { title: 'Change', cell: what },
+    { title: 'Title', class: 'wide-only', cell: (row) => foreign(row.rationale?.title ?? '') },
+    { title: 'Proposer', class: 'wide-only', cell: (row) => accountLink(chain, row.proposer) },
+    height('Voting ends', 'voting_ends_height'),
+    height('In force from', 'effective_height'),
+  ], changes, (row) => row.change_id)} ${hasOlder ? OLDER : nothing}`);
 }
 
 function lag(alpha, delta) {
@@ -136,6 +159,5 @@ function pastChanges(changes, hasOlder) {
       { title: 'Status', cell: status },
       { title: 'Alpha height', cell: height, class: 'numeric' },
     ], changes, (change) => change.change_id)}
-    ${hasOlder ? html`<p class="muted small"><code>adn proposal list</code> lists the older
-      changes.</p>` : nothing}`;
+    ${hasOlder ? OLDER : nothing}`;
 }

@@ -36,6 +36,15 @@ export class ProposalReader {
     }));
   }
 
+  /** Returns the newest proposals of parameters, with their `chain`, for each generation. */
+  parameterPages() {
+    return Promise.all(this.#chains().map(async (chain) => {
+      const load = () => get('/v1/validators/changes', { ...pairOf(chain), kind: 'parameters' });
+      const page = await this.#remember(`parameters ${chain.genesis_hash}`, chain.height, load);
+      return { ...page, chain };
+    }));
+  }
+
   /** Returns the certificates of the upgrades whose source chains the node does not store. */
   async unstoredUpgrades() {
     const { pair, chains } = node.status;
