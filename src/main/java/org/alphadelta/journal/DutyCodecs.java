@@ -3,7 +3,6 @@ package org.alphadelta.journal;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.List;
-import org.alphadelta.core.Labeled;
 
 /** The codecs of {@link DutyEvent}. */
 final class DutyCodecs {
@@ -14,14 +13,8 @@ final class DutyCodecs {
               DutyEvent.HeightsMissed.class,
               (e, names) ->
                   lenientFormat(
-                      "Validator %s missed %s. Cause: %s%s%s.",
-                      name(e, names),
-                      heights(e),
-                      e.cause(),
-                      Labeled.of(MissCause.class, e.cause())
-                          .map(known -> ", " + known.clause())
-                          .orElse(""),
-                      e.detail().isEmpty() ? "" : " (" + e.detail() + ")")),
+                      "Validator %s missed %s. Cause: %s.",
+                      name(e, names), heights(e), e.reason())),
           new EventCodec<>(
               "node.info.validator-absent.1",
               DutyEvent.ValidatorAbsent.class,

@@ -1,5 +1,6 @@
 package org.alphadelta.journal;
 
+import org.alphadelta.core.Labeled;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Field;
@@ -50,6 +51,13 @@ public sealed interface DutyEvent extends NodeEvent.Informational {
       implements DutyEvent {
     public HeightsMissed {
       detail = NodeEvent.cut(detail);
+    }
+
+    /** Returns the cause and the detail in words. */
+    public String reason() {
+      return cause
+          + Labeled.of(MissCause.class, cause).map(known -> ", " + known.clause()).orElse("")
+          + (detail.isEmpty() ? "" : " (" + detail + ")");
     }
   }
 

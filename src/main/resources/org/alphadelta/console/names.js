@@ -15,3 +15,8 @@ export function setNames(entries) {
 export function validatorName(address) {
   return keyPart(address) && byKey.get(keyPart(address));
 }
+
+/** Returns the addresses of the validators that have a name, without their earlier keys. */
+export function namedAddresses() {
+  return [...byKey.values()].filter((one) => !one.earlier_key).map((one) => one.address);
+}

@@ -129,8 +129,9 @@ class ConsoleIT {
     assertThat(tab.main().locator(".differs")).containsText("7 credits");
     assertThat(tab.main()).containsText("Not confirmed");
     tab.inspect("parameter-change");
-scene.open(scene.node(), "#/proposals");
-assertThat(tab.main().locator("[aria-label^='Parameters of'] tbody .badge")).hasText(new String[] {"Open"});
+    scene.open(scene.node(), "#/proposals");
+    assertThat(tab.main().locator("[aria-label^='Parameters of'] tbody .badge"))
+        .hasText(new String[] {"Open"});
     browser.assertNoProblems();
   }
 

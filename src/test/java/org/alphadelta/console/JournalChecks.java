@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import org.alphadelta.cli.JournalHome;
 import org.alphadelta.inspect.Histories;
+import org.alphadelta.inspect.explain.BadNight;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
@@ -54,6 +55,10 @@ final class JournalChecks implements PageChecks {
     tab.inspect("journal-event");
     explainTheUpgrade(scene, tab);
     tab.inspect("journal-explanation");
+    link(tab, "Missed").click();
+    assertThat(
+            tab.main().locator(".missed-lane").getByText(scene.movers().getLast().name()).first())
+        .isVisible();
     assertVerdict(tab, "ok");
   }
 
@@ -65,6 +70,7 @@ final class JournalChecks implements PageChecks {
     assertVerdict(tab, "ok");
 
     readALongDamagedJournal(scene.network().directory(), tab);
+    readABadNight(scene.network().directory(), tab);
     tab.open(address);
     assertThat(rows(tab).nth(20)).isVisible();
   }
@@ -122,6 +128,26 @@ final class JournalChecks implements PageChecks {
       assertVerdict(tab, "wrong");
       assertThat(tab.main().locator(".journal-story")).containsText("node " + (MISSING + 1));
       tab.inspect("journal-damaged");
+    }
+  }
+
+  /** The keyboard leads from a mark in a lane to its incident, and from there to its event. */
+  static void readABadNight(Path directory, Tab tab) throws Exception {
+    Path home =
+        JournalHome.of(directory.resolve("night"), BadNight.sample(ConsoleScene.HOSTILE_MEMO));
+    try (ServedHome served = new ServedHome(home, directory.resolve("night.log"))) {
+      link(tab.open(served.url()), "Missed").click();
+      Locator marks = tab.main().locator("button[data-kind=missed]");
+      assertThat(marks).hasText(new String[] {"down", "signer"});
+      assertThat(tab.main().locator(".missed-track")).hasCount(3);
+      tab.inspect("journal-missed");
+
+      marks.last().press("Enter");
+      tab.main().locator("li:focus").getByText("Zoom").click();
+      assertThat(marks).hasText(new String[] {"signer"});
+      link(tab, "node 10").press("Enter");
+      assertThat(tab.main().locator("h2").first()).hasText("Heights missed");
+      tab.leave();
     }
   }
 

@@ -17,11 +17,14 @@ import org.alphadelta.api.json.JournalViewApi.ExplanationJson;
 import org.alphadelta.api.json.JournalViewApi.JournalFindingJson;
 import org.alphadelta.api.json.JournalViewApi.JournalVerdictJson;
 import org.alphadelta.api.json.JournalViewApi.JournalVerificationJson;
+import org.alphadelta.api.json.JournalViewApi.MissedJson;
+import org.alphadelta.api.json.JournalViewApi.MissedReportJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.inspect.explain.MissedStory;
 import org.alphadelta.inspect.explain.Question;
 import org.alphadelta.inspect.explain.Question.Topic;
 import org.alphadelta.inspect.explain.Story;
@@ -36,6 +39,7 @@ final class Analyses {
       EnumSet.complementOf(EnumSet.of(Topic.CHANGE, Topic.VALIDATOR));
 
   private static final int MAX_SENTENCES = 500;
+  private static final int MAX_INCIDENTS_OF_A_KIND = 200;
   private static final int MAX_EXPLANATIONS = 32;
 
   /** A verdict expires by age, because damage can appear without a new event. */
@@ -45,6 +49,7 @@ final class Analyses {
   private final MonotonicClock clock;
   private final WholeReads reads;
   private final WholeReads.Task<JournalVerdictJson> verification;
+  private final WholeReads.Task<MissedStory> missed;
   private final Map<Question, WholeReads.Task<Explanation>> explanations =
       CacheBuilder.newBuilder()
           .concurrencyLevel(1)
@@ -59,6 +64,22 @@ final class Analyses {
     this.clock = clock;
     this.reads = new WholeReads(journal, clock);
     this.verification = reads.new Task<>(this::verify);
+    this.missed =
+        reads
+        .new Task<>(
+            records -> MissedStory.of(records, journal.codecs(), MissedStory.RECENT_EVENTS));
+  }
+
+  /** All periods are cut from one result, so only a new event causes another read. */
+  MissedJson missed(long sinceMillis, long untilMillis) {
+    Map<String, Long> ends = journal.ends();
+    WholeReads.Progress<MissedStory> progress = missed.poll(found -> found.ends().equals(ends));
+    return new MissedJson(
+        progress.state(),
+        progress
+            .result()
+            .map(found -> found.value().between(sinceMillis, untilMillis))
+            .map(story -> MissedReportJson.of(story, MAX_INCIDENTS_OF_A_KIND)));
   }
 
   JournalVerificationJson verification() {
@@ -124,7 +145,7 @@ final class Analyses {
     return new Explanation(
         Json.list(
             Stream.concat(all.stream().limit(1), all.stream().skip(1L + omitted)).toList(),
-            one -> new CitedSentenceJson(one.text(), Json.list(one.events(), EventId::toString))),
+            CitedSentenceJson::of),
         omitted);
   }
 

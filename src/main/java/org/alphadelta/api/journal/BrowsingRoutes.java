@@ -22,6 +22,7 @@ import org.alphadelta.api.json.JournalViewApi.JournalEntriesJson;
 import org.alphadelta.api.json.JournalViewApi.JournalEntryJson;
 import org.alphadelta.api.json.JournalViewApi.JournalSummaryJson;
 import org.alphadelta.api.json.JournalViewApi.JournalVerificationJson;
+import org.alphadelta.api.json.JournalViewApi.MissedJson;
 import org.alphadelta.api.json.JournalViewApi.StreamEndJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.core.Labeled;
@@ -80,6 +81,16 @@ public final class BrowsingRoutes {
                 call -> analyses.explanation(call.pathParam("topic"), call.text("id")))
             .named("explainJournal", ExplanationJson.class)
             .with("id", "The item, as for `adn journal explain`. Default: the newest."),
+        get(
+                "/v1/journal/missed",
+                "List the incidents in which validators missed heights",
+                call ->
+                    analyses.missed(
+                        call.number("since_millis", 0, 0, Long.MAX_VALUE),
+                        call.number("until_millis", Long.MAX_VALUE, 0, Long.MAX_VALUE)))
+            .named("listMissedHeights", MissedJson.class)
+            .with("since_millis", "The earliest time, in Unix milliseconds.")
+            .with("until_millis", "The latest time, in Unix milliseconds."),
         get("/v1/journal/verification", "Verify the journal", call -> analyses.verification())
             .named("verifyJournal", JournalVerificationJson.class));
   }

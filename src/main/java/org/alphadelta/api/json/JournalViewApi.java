@@ -1,11 +1,19 @@
 package org.alphadelta.api.json;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.api.json.Json.Numeric;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.condition.Severity;
+import org.alphadelta.inspect.explain.Incident;
+import org.alphadelta.inspect.explain.MissedStory;
+import org.alphadelta.inspect.explain.Story;
+import org.alphadelta.journal.EventId;
 
 /** The JSON records that show a journal to people. An event's id reads {@code governor 7}. */
 public interface JournalViewApi {
@@ -68,7 +76,90 @@ public interface JournalViewApi {
       @JsonPropertyDescription("The number of older sentences that are left out.") int omitted) {}
 
   /** A sentence and the ids of the events that it is based on. */
-  record CitedSentenceJson(String text, List<String> events) {}
+  record CitedSentenceJson(String text, List<String> events) {
+    public static CitedSentenceJson of(Story.Sentence one) {
+      return new CitedSentenceJson(one.text(), Json.list(one.events(), EventId::toString));
+    }
+  }
+
+  record MissedJson(
+      @JsonPropertyDescription("`done`, or `running` if the client should ask again.") String state,
+      Optional<MissedReportJson> report) {}
+
+  record MissedReportJson(
+      String summary,
+      @JsonPropertyDescription("The journal's own validator, by its first key.")
+          Optional<Address> validator,
+      @JsonPropertyDescription("The time of the oldest event that was read, or 0.") @Numeric
+          long beginsMillis,
+      @JsonPropertyDescription("The time of the newest event that was read, or 0.") @Numeric
+          long endsMillis,
+      @JsonPropertyDescription("Oldest first.") List<IncidentJson> incidents,
+      @JsonPropertyDescription("The number of older incidents that only the summary counts.")
+          int omitted) {
+    /** The limit is for each kind, so that other validators' absences cannot hide own misses. */
+    public static MissedReportJson of(MissedStory story, int limit) {
+      List<IncidentJson> kept =
+          Stream.of(Incident.Kind.values())
+              .map(story::only)
+              .flatMap(all -> all.stream().skip(Math.max(0, all.size() - limit)))
+              .sorted(Comparator.comparingLong(Incident::fromMillis))
+              .map(IncidentJson::of)
+              .toList();
+      return new MissedReportJson(
+          story.summary(),
+          story.validator(),
+          story.beginsMillis(),
+          story.endsMillis(),
+          kept,
+          story.incidents().size() - kept.size());
+    }
+  }
+
+  record IncidentJson(
+      @JsonPropertyDescription(
+              "`missed`, `stalled`, `interrupted` (a restart or takeover without recorded misses), `unrecorded` (the journal cannot know) or `absent` (another validator).")
+          String kind,
+      Optional<Address> validator,
+      @Numeric long fromMillis,
+      @JsonPropertyDescription("Null if the journal records no end.") @Numeric
+          Optional<Long> untilMillis,
+      @JsonPropertyDescription("The main cause of missed heights.") Optional<String> cause,
+      List<MissedHeightsJson> heights,
+      String sentence,
+      @JsonPropertyDescription("The first 20 events that it is based on.") List<String> events,
+      @JsonPropertyDescription("Events of the same time, which need not be causes.")
+          List<CitedSentenceJson> related) {
+    static IncidentJson of(Incident one) {
+      return new IncidentJson(
+          one.kind().label(),
+          one.validator(),
+          one.fromMillis(),
+          Optional.of(one.untilMillis()).filter(until -> until != Incident.OPEN),
+          one.cause(),
+          Json.list(
+              one.heights(),
+              part ->
+                  new MissedHeightsJson(
+                      part.chain().kind(),
+                      part.chain().generation(),
+                      part.first(),
+                      part.last(),
+                      part.missed(),
+                      part.cause())),
+          one.sentence().text(),
+          Json.list(one.sentence().events(), EventId::toString),
+          Json.list(one.related(), CitedSentenceJson::of));
+    }
+  }
+
+  record MissedHeightsJson(
+      ChainKind chain,
+      int generation,
+      long firstHeight,
+      long lastHeight,
+      @Numeric long missed,
+      Optional<String> cause) {}
 
   record JournalVerificationJson(
       @JsonPropertyDescription("`done`, or `running` if the client should ask again.") String state,

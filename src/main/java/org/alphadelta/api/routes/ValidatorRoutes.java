@@ -57,7 +57,7 @@ public record ValidatorRoutes(NodeClient client) {
             .named("listValidatorChanges", ChangeListJson.class)
             .with("status", "Only the changes with this status, such as open or effective.")
             .with("kind", "Only the changes of this kind, such as add or parameters.")
-.with("skip", "The number of changes to leave out. Default: 0.")
+            .with("skip", "The number of changes to leave out. Default: 0.")
             .ofPair(),
         HttpOperation.get(
                 "/v1/validators/changes/{change}",
@@ -127,7 +127,7 @@ public record ValidatorRoutes(NodeClient client) {
   private Answer changes(Call call) {
     long skip = call.number("skip", 0, 0, Integer.MAX_VALUE);
     Optional<ChangeStatus> status = call.text("status").map(ValidatorRoutes::status);
-Optional<String> kind = call.text("kind");
+    Optional<String> kind = call.text("kind");
     LedgerView alpha = client.chain(call, ChainKind.ALPHA);
     List<ChangeJson> found =
         alpha
@@ -135,7 +135,7 @@ Optional<String> kind = call.text("kind");
             .governance()
             .changes()
             .newestFirst(status)
-.filter(one -> kind.isEmpty() || kind.get().equals(one.change().kind()))
+            .filter(one -> kind.isEmpty() || kind.get().equals(one.change().kind()))
             .skip(skip)
             .limit(PAGE + 1)
             .map(one -> ChangeJson.of(alpha.chain().network(), one))

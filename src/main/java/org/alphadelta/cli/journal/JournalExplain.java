@@ -5,12 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.api.json.JournalViewApi.MissedReportJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.inspect.explain.BlockTimes;
+import org.alphadelta.inspect.explain.MissedStory;
 import org.alphadelta.inspect.explain.Question;
 import org.alphadelta.inspect.explain.Story;
 import org.alphadelta.journal.EventId;
@@ -28,9 +30,10 @@ import picocli.CommandLine.Parameters;
     name = "explain",
     description =
         "Explain in words what happened, and why. Ask what happened in an upgrade, to an upgrade proposal, in a validator change, to a validator, at "
-            + "a block height, when the node joined the network, or when it stopped. 'stall' explains when and why chains stalled. 'conditions' explains every condition. 'evidence' names the validators that signed twice. The verdict comes first. Each "
+            + "a block height, when the node joined the network, or when it stopped. 'missed' explains when and why this validator missed heights. 'stall' explains when and why chains stalled. 'conditions' explains every condition. 'evidence' names the validators that signed twice. The verdict comes first. Each "
             + "sentence of the output cites the events that it is based on.",
     footer = {
+      "  adn journal explain missed --since 12h --home node1",
       "  adn journal explain upgrade --home node1",
       "  adn journal explain change --home node1",
       "  adn journal explain validator alice --home node1",
@@ -44,7 +47,8 @@ final class JournalExplain extends JournalVerb {
 
   @Parameters(
       index = "0",
-      paramLabel = "upgrade|proposal|change|validator|join|height|stop|stall|evidence|conditions",
+      paramLabel =
+          "upgrade|proposal|change|validator|join|height|stop|missed|stall|evidence|conditions",
       description = "Topic to explain.")
   private Question.Topic topic = Question.Topic.UPGRADE;
 
@@ -66,11 +70,31 @@ final class JournalExplain extends JournalVerb {
           "In a cluster, explain this machine's own events (default: the validator's events).")
   private Optional<String> machine = Optional.empty();
 
+  @Option(
+      names = "--since",
+      paramLabel = "TIME",
+      description =
+          "For 'missed': leave out what ended before this time, such as 12h (ago) or yesterday.")
+  private Optional<String> since = Optional.empty();
+
+  @Option(
+      names = "--until",
+      paramLabel = "TIME",
+      description = "For 'missed': leave out what began after this time.")
+  private Optional<String> until = Optional.empty();
+
   @Override
   protected int show(Journal journal) {
     Optional<String> id = words.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", words));
     Question question =
         new Question(topic, topic == Question.Topic.VALIDATOR ? id.map(this::key) : id);
+    if (topic == Question.Topic.MISSED) {
+      return missed(journal);
+    }
+    if (since.isPresent() || until.isPresent()) {
+      throw OperatorError.usage(
+          "Only the topic 'missed' takes --since and --until. Leave them out, or use 'adn journal show'.");
+    }
     BlockTimes times = home().map(BlockTimes::of).orElse(BlockTimes.UNKNOWN);
     String stream = machine.map(name -> Streams.ofMachine(Streams.NODE, name)).orElse(Streams.NODE);
     Story story = question.answer(journal.recordsOf(machine), codecs(), times);
@@ -106,6 +130,28 @@ final class JournalExplain extends JournalVerb {
         + (home().isEmpty() && topic == Question.Topic.UPGRADE
             ? " After a handover to mainnet, the earlier journal is in archive/ in the node's home."
             : "");
+  }
+
+  private int missed(Journal journal) {
+    if (machine.isPresent()) {
+      throw OperatorError.usage(
+          "The topic 'missed' reads the events of all machines. Leave out --machine.");
+    }
+    long from = since.map(text -> EventFilterOptions.millis("--since", text, this::say)).orElse(0L);
+    long to =
+        until
+            .map(text -> EventFilterOptions.millis("--until", text, this::say))
+            .orElse(Long.MAX_VALUE);
+    if (from > to) {
+      throw OperatorError.usage("--since is later than --until. Swap them.");
+    }
+    EventFilterOptions.require(journal, Streams.NODE);
+    MissedStory story =
+        MissedStory.of(journal.source(), codecs(), Long.MAX_VALUE).between(from, to);
+    print(
+        Json.list(story.story().sentences(), Story.Sentence::toString),
+        MissedReportJson.of(story, Integer.MAX_VALUE));
+    return ExitCode.DONE;
   }
 
   /** Returns the key of the validator with this address or name, or else the text itself. */

@@ -36,6 +36,7 @@ public record Question(Topic topic, Optional<String> id) {
     JOIN(DIGITS),
     HEIGHT("a block height, such as 1200"),
     STOP("an event id, such as 'node 7'"),
+    MISSED("no id"),
     STALL("no id"),
     EVIDENCE("no id"),
     CONDITIONS("a code of docs/reference/conditions.md, such as disk-low");
@@ -66,7 +67,7 @@ public record Question(Topic topic, Optional<String> id) {
           case VALIDATOR -> text.matches("[0-9a-f]{64}");
           case HEIGHT -> text.matches("[0-9]{1,18}");
           case STOP -> id.isEmpty() || text.matches("[0-9]{1,18}");
-          case STALL, EVIDENCE -> id.isEmpty();
+          case MISSED, STALL, EVIDENCE -> id.isEmpty();
           case CONDITIONS -> id.isEmpty() || Labeled.of(ConditionCode.class, text).isPresent();
         };
     if (!fits) {
@@ -98,6 +99,7 @@ public record Question(Topic topic, Optional<String> id) {
       case STOP ->
           NodeStories.stop(
               id.map(number -> new EventId(Streams.NODE, Digits.toLong(number))), source, codecs);
+      case MISSED -> MissedStory.of(source, codecs, MissedStory.RECENT_EVENTS).story();
       case STALL -> ConditionStory.of(ConditionCode.CHAIN_STALLED.label()::equals, source, codecs);
       case EVIDENCE -> NodeStories.evidence(source, codecs);
       case CONDITIONS -> ConditionStory.of(code -> id.orElse(code).equals(code), source, codecs);

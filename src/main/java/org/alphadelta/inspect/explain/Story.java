@@ -29,7 +29,9 @@ public record Story(List<Sentence> sentences) {
     /** Returns the sentence followed by its event ids in brackets. */
     @Override
     public String toString() {
-      return text + " [" + String.join(", ", events.stream().map(EventId::toString).toList()) + "]";
+      return events.isEmpty()
+          ? text
+          : text + " [" + String.join(", ", events.stream().map(EventId::toString).toList()) + "]";
     }
   }
 

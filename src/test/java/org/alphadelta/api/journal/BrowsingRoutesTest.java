@@ -24,8 +24,10 @@ import org.alphadelta.api.http.ProblemException;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.inspect.Histories;
+import org.alphadelta.inspect.explain.BadNight;
 import org.alphadelta.inspect.explain.BlockTimes;
 import org.alphadelta.inspect.explain.ProposalStory;
 import org.alphadelta.inspect.explain.Story;
@@ -38,6 +40,7 @@ import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +101,27 @@ class BrowsingRoutesTest {
 
     assertThat(all(query.replace("PREFIX", Histories.PROPOSAL.hex().substring(0, 5))))
         .hasSize(count);
+  }
+
+  @Test
+  void missedHeightsAreReadOnceForAllPeriodsAndAbsencesCannotHideThem() {
+    BadNight night = new BadNight().missed(ChainKind.ALPHA, 1, 5, "disk", "");
+    for (long first = 100; first <= 25_000; first += 100) {
+      night = night.absent(first, first + 50);
+    }
+    journal.records.addAll(night.records());
+
+    JsonNode report =
+        Awaitility.await().until(() -> get("missed").path("report"), JsonNode::isObject);
+    assertThat(report.path("omitted").asInt()).isEqualTo(50);
+    assertThat(report.at("/incidents/0/cause").asText()).isEqualTo("disk");
+    assertThat(report.at("/incidents/0/until_millis").isNumber()).isTrue();
+
+    journal.read.set(0);
+    assertThat(
+            get("missed?since_millis=" + (BadNight.MIDNIGHT + 25_000_000)).at("/report/incidents"))
+        .hasSize(1);
+    assertThat(journal.read.get()).isZero();
   }
 
   @Test

@@ -1,0 +1,177 @@
+// `adn journal explain missed` as lanes over time, with the same incidents in words below them.
+// The period is the ?hours= before ?until= (Unix milliseconds). Several journals share the lanes.
+import { html, nothing, repeat } from '../../lit.js';
+import { get, node } from '../../api.js';
+import * as format from '../../format.js';
+import { namedAddresses, validatorName } from '../../names.js';
+import { badge, card, foreign, href, id, loading, named, notice } from '../../ui.js';
+import { choices } from '../chain/chains.js';
+import { eventLink, frame } from './parts.js';
+
+const [MINUTE, HOUR, DAY] = [60_000, 3_600_000, 86_400_000];
+const PERIODS = { '1 h': 1, '12 h': 12, '3 days': 72, '30 days': 720 };
+const STEPS = [10_000, 30_000, ...[1, 2, 5, 15, 30, 60, 120, 180, 360, 720].map((n) => n * MINUTE)];
+const MAX_TICKS = 5;
+const MAX_HOURS = 24 * 366;
+
+/** By cause or kind. Related causes share a colour; a mark's text tells them apart. */
+const TONES = new Map(Object.entries({
+  down: 'bad', paused: 'bad', disk: 'warning', database: 'warning', signer: 'governance',
+  watermark: 'governance', 'no-seat': 'governance', peers: 'info', behind: 'delta', late: 'delta',
+  stalled: 'warning',
+}));
+
+const label = (incident) => incident.cause ?? incident.kind;
+const tone = (incident) => TONES.get(label(incident)) ?? 'neutral';
+const anchor = ({ origin, kind, events, from_millis: from }) =>
+  encodeURIComponent([origin, kind, events[0], from].join('-'));
+const address = (hours, until) => href(['journal', 'missed'], { hours, until });
+
+/** Opens the view. */
+export function openMissed(view) {
+  const waiting = frame('Missed', loading('the journal'));
+  view.show(waiting);
+  const askAgain = view.live(['journal'], async () => {
+    const period = choosePeriod(view.query, await read({ until_millis: 0 }));
+    const answers = await read({ since_millis: period.since, until_millis: period.until });
+    if (answers.some(({ state }) => state === 'running')) askAgain();
+    if (answers.some(({ report }) => !report)) return waiting;
+    const reports = answers.map(({ origin, report }) => ({ origin, ...report }));
+    return frame('Missed', page(period, reports, await committee()));
+  });
+}
+
+function read(query) {
+  return Promise.all((node.origins.length ? node.origins : [undefined]).map(async (origin) =>
+    ({ origin, ...(await get('/v1/journal/missed', { ...query, origin })) })));
+}
+
+async function committee() {
+  if (!node.status?.chains.length) return namedAddresses();
+  return (await get('/v1/validators')).alpha?.validators.map((one) => one.identity) ?? [];
+}
+
+/** By default, the journals' last three days, or all of them if they are younger. */
+function choosePeriod(query, answers) {
+  const times = answers.flatMap(({ report }) => [report?.begins_millis, report?.ends_millis])
+    .concat(node.mode === 'node' ? Date.now() : []).filter(Boolean);
+  const end = Math.max(MINUTE, ...times);
+  const until = /^[1-9]\d{0,13}$/.test(query.until) ? Number(query.until) : end;
+  const wanted = query.hours > 0
+    ? Math.min(query.hours, MAX_HOURS) * HOUR : Math.min(until - Math.min(...times), 3 * DAY);
+  const since = Math.max(0, until - Math.max(Math.round(wanted), 1000));
+  return { since, until, end, length: until - since };
+}
+
+function page(period, reports, members) {
+  const incidents = reports.flatMap(({ origin, validator, incidents: own }) =>
+    own.map((one) => ({ ...one, origin, validator: one.validator ?? validator })));
+  const omitted = reports.reduce((sum, report) => sum + report.omitted, 0);
+  const section = (title, ...kinds) => {
+    const listed = incidents.filter(({ kind }) => kinds.includes(kind))
+      .sort((one, other) => other.from_millis - one.from_millis);
+    return listed.length ? card(title, html`<ol class="journal-story missed-list">
+      ${repeat(listed, anchor, (one) => entry(one, period))}</ol>`) : nothing;
+  };
+  return html`${card('Missed heights', html`
+      ${reports.map((report) => html`<p>${source(report)} ${named(report.summary)}</p>`)}
+      ${omitted ? notice('warning', `${format.count(omitted, 'older incident')} did not fit, so the
+        lanes are incomplete. Choose a shorter period.`) : nothing}
+      ${chart(period, lanes(reports, incidents, members))} ${legend(incidents)} ${pager(period)}
+      <p class="muted small">An empty lane means that nothing is recorded. A node records a stretch
+        with a delay. It sees only long absences of others, and only while it takes part.</p>`,
+    periods(period))}
+    ${section('Incidents', 'missed', 'stalled', 'interrupted')}
+    ${section('What the journal cannot know', 'unrecorded')}
+    ${section('Absences of other validators', 'absent')}`;
+}
+
+function source({ origin }) {
+  return origin ? html`<strong>${foreign(origin)}:</strong>` : nothing;
+}
+
+function periods({ length, until, end }) {
+  return choices('Period', Object.entries(PERIODS).map(([text, hours]) => ({
+    text, address: address(hours, until < end ? until : null), isSelected: hours * HOUR === length,
+  })));
+}
+
+function pager({ since, until, length, end }) {
+  const link = (text, to) =>
+    html`<a class="button" href=${address(length / HOUR, to < end ? to : null)}>${text}</a>`;
+  return html`<p class="row small">
+    ${link('← Earlier', since)} ${until < end ? link('Later →', until + length) : nothing}
+    <span class="muted">${format.time(since)} to ${format.time(until)}</span></p>`;
+}
+
+/** Returns {title, incidents} for the journals' own nodes, the other validators, and stalls. */
+function lanes(reports, incidents, members) {
+  const all = new Map();
+  const lane = ({ validator, origin = 'This node' }) => {
+    const key = validator ?? origin;
+    const title = validator ? id(validator) : foreign(origin);
+    if (!all.has(key)) all.set(key, { title, incidents: [] });
+    return all.get(key);
+  };
+  const stalls = { title: 'No blocks', incidents: [] };
+  reports.forEach(lane);
+  incidents.forEach((one) => (one.kind === 'stalled' ? stalls : lane(one)).incidents.push(one));
+  // Events name a validator by its first key, which may have been rotated since.
+  const name = (key) => validatorName(key)?.name ?? key;
+  const shown = new Set([...all.keys()].map(name));
+  members.filter((one) => !shown.has(name(one))).forEach((validator) => lane({ validator }));
+  return [...all.values(), stalls];
+}
+
+function chart({ since, until, length }, all) {
+  const percent = (millis) => Math.min(100, Math.max(0, (100 * (millis - since)) / length));
+  const step = STEPS.find((one) => length / one <= MAX_TICKS)
+    ?? Math.ceil(length / MAX_TICKS / DAY) * DAY;
+  const ticks = Array.from({ length: MAX_TICKS }, (_, n) => (Math.ceil(since / step) + n) * step)
+    .filter((time) => percent(time) > 4 && percent(time) < 96);
+  const tick = (time, text) => html`<span .style=${`left: ${percent(time)}%`}>${text}</span>`;
+  const clock = (time) => (time % DAY === 0
+    ? format.time(time).slice(5, 10) : format.time(time).slice(11, step < MINUTE ? 19 : 16));
+  const mark = (one) => {
+    const [left, right] = [one.from_millis, one.until_millis ?? until].map(percent);
+    const text = format.visible(`${label(one)}: ${one.sentence}`);
+    return html`<button class="missed-mark ${tone(one)}" data-kind=${one.kind} title=${text}
+      aria-label=${text} .style=${`left: min(${left}%, 100% - 6px); width: ${right - left}%`}
+      @click=${() => document.getElementById(anchor(one))?.focus()}
+      ><span>${format.visible(label(one))}</span></button>`;
+  };
+  // Short marks come last, so that long ones do not cover them.
+  const millis = (one) => (one.until_millis ?? until) - one.from_millis;
+  const row = ({ title, incidents }, index) => html`<div class="missed-lane" role="group"
+      aria-labelledby="lane-${index}">
+    <div id="lane-${index}">${title}</div>
+    <div class="missed-track">${ticks.map((time) => tick(time))}
+      ${repeat(incidents.toSorted((a, b) => millis(b) - millis(a)), anchor, mark)}</div>
+  </div>`;
+  return html`<div class="small">
+    <div class="missed-lane muted" aria-hidden="true"><div>UTC</div>
+      <div class="missed-axis">${ticks.map((time) => tick(time, clock(time)))}</div></div>
+    ${all.map(row)}
+  </div>`;
+}
+
+function legend(incidents) {
+  const kinds = new Map(incidents.map((one) => [label(one), one]));
+  return html`<p class="row small missed-legend">${[...kinds].map(([text, one]) => html`<span>
+    <span class="missed-mark ${tone(one)}" data-kind=${one.kind}></span> ${foreign(text)}</span>`)}
+  </p>`;
+}
+
+function entry(one, period) {
+  const cited = (text, events) =>
+    html`${named(text)} ${events.map((event) => html`${eventLink(event, one.origin)} `)}`;
+  const hours = Math.ceil((2 * (one.until_millis - one.from_millis) + MINUTE) / HOUR * 100) / 100;
+  const until = Math.round((one.from_millis + one.until_millis + hours * HOUR) / 2);
+  return html`<li id=${anchor(one)} tabindex="-1">
+    ${badge(foreign(label(one)), tone(one))} ${source(one)} ${cited(one.sentence, one.events)}
+    ${one.until_millis && hours * HOUR < period.length / 2
+      ? html`<a class="small" href=${address(hours, until)} @click=${() => scrollTo(0, 0)}>Zoom</a>`
+      : nothing}
+    ${one.related.map(({ text, events }) => html`<p class="small">${cited(text, events)}</p>`)}
+  </li>`;
+}
