@@ -122,7 +122,7 @@ public final class Checker implements Consumer<Entry> {
         new ChainsGoOn(),
         new NoFalseAlarm(),
         new TrueConditions(),
-        new TrueDiagnosis(),
+        new TrueDiagnosis(), new TrueJournal(),
         new Progress());
   }
 

@@ -1,5 +1,9 @@
 package org.alphadelta.chaos.nodes;
 
+import java.util.HexFormat;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.harness.simulator.Simulation;
 import com.google.common.base.Splitter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,7 +57,8 @@ final class Cluster implements AutoCloseable {
       "SELECT holder, adn.seat_connected(epoch)::int, (doubt <> '')::int, trusted, (SELECT coalesce(string_agg(name || '=' || position, ' ' ORDER BY name), '') FROM adn.file) FROM adn.seat WHERE halted = ''";
   private static final String RECOVERING =
       "SELECT 1 FROM adn.seat WHERE halted = '' AND (doubt <> '' OR server <> adn.server_id())";
-  private static final Pattern SIGNING_STATE =
+  private static final String JOURNAL = "SELECT coalesce(string_agg(encode(event_payload, 'hex'), ' ' ORDER BY persistence_id, sequence_number), '') FROM adn.event_journal";
+private static final Pattern SIGNING_STATE =
       Pattern.compile("signing/(\\w+)-\\w+\\.state=(\\S+)");
 
   /** The ways in which a database returns to its past. */
@@ -66,7 +71,8 @@ final class Cluster implements AutoCloseable {
   private final RunContext run;
   private final List<NodeHome> machines;
   private final Optional<SignerHost> signer;
-  private final List<Integer> ports;
+  private final JournalClaims journal;
+private final List<Integer> ports;
   private final List<Relay> toDatabase = new ArrayList<>();
   private final List<Relay> fromMachines = new ArrayList<>();
   private volatile ClusterDatabase database;
@@ -80,6 +86,7 @@ final class Cluster implements AutoCloseable {
     this.run = run;
     this.machines = machines;
     this.signer = signer;
+this.journal = new JournalClaims(run, machines.getFirst());
     this.database = ClusterDatabase.start();
     this.ports = Ports.free(machines.size(), database.port());
     String node = machines.getFirst().name();
@@ -181,7 +188,7 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Returns to the saved copy. A promotion first kills the old server for good. */
-  synchronized void restore(Copy copy) {
+  synchronized void restore(Copy copy) { readJournal();
     switch (copy) {
       case DUMP -> database.restoreDump();
       case SNAPSHOT -> database.restore();
@@ -228,7 +235,16 @@ final class Cluster implements AutoCloseable {
                 .toList()));
   }
 
-  /** Returns whether a timed fault has left the database unchecked, or signing paused. */
+  /** Records the shared journal of a simulated cluster, unless the server is down. */
+synchronized void readJournal() {
+ if (Simulation.isActive() && !isDown) {
+  List<JournalRecord> records = Splitter.on(' ').omitEmptyStrings().splitToStream(database.query(JOURNAL).strip())
+    .map(hex -> JournalRecord.CODEC.decode(Bytes.of(HexFormat.of().parseHex(hex))).orThrow()).toList();
+  run.loop().execute(() -> journal.read(records, /* shared= */ true));
+ }
+}
+
+/** Returns whether a timed fault has left the database unchecked, or signing paused. */
   synchronized boolean isRecovering() {
     return suffers(HostFault::strikesServer) && !isDown && !database.query(RECOVERING).isBlank();
   }

@@ -32,9 +32,13 @@ final class EventLoop implements Scheduler, Executor {
           Comparator.comparingLong(Timer::dueMillis).thenComparingLong(Timer::number));
   private OptionalLong startNanos = OptionalLong.empty();
   private long latestMillis = Long.MAX_VALUE;
-  private long timerCount;
+  private long startWallMillis;
+private long timerCount;
 
-  void startClock() {
+  /** Converts a time since 1970 to the time of the run. */
+long fromWall(long wallMillis) { return startNanos.isEmpty() ? 0 : Math.clamp(wallMillis - startWallMillis, 0, latestMillis); }
+
+void startClock() { startWallMillis = System.currentTimeMillis();
     startNanos = OptionalLong.of(System.nanoTime());
   }
 

@@ -193,7 +193,7 @@ public final class RealRun {
     EventLoop loop = new EventLoop();
     history.timeBy(loop);
     Files.createDirectories(directory.resolve("logs"));
-    Computers computers = new Computers(scenario, directory);
+    Computers computers = new Computers(scenario, directory, loop, history);
     Logbook logbook = new Logbook(scenario, directory, loop, options.narrator());
     Terminal terminal = Terminal.open(directory.resolve("commands.sh"), logbook).through(computers);
     if (networks(scenario).anyMatch(NetworkId.MAINNET::equals)) {

@@ -69,7 +69,7 @@ record RunContext(
     }
   }
 
-  private String relative(String text) {
+  String relative(String text) {
     return text.replace(homes.directory().getParent() + "/", "");
   }
 

@@ -1,0 +1,33 @@
+package org.alphadelta.chaos.history;
+
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.chaos.scenario.ChainName;
+import java.util.Optional;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import org.alphadelta.core.chain.FromBlock;
+
+/**
+ * What an event of a journal asserts. It has no hashes of records and no paths, which differ in a
+ * replay. Every {@code millis} is the writer's clock on the history's time axis.
+ */
+@JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "claim")
+public sealed interface Claim {
+  record Started(String lastEnd) implements Claim {}
+
+  record Stopped(int exitCode, String reason) implements Claim {}
+
+  /** A machine has taken or left the seat. */
+  record Seat(long millis, String machine, boolean taken, String reason) implements Claim {}
+
+  /** A restore, recovery or move, such as "moved home". */
+  record Maintained(long millis, String what) implements Claim {}
+
+  /** A changing request at the admin port. */
+  record Requested(long millis, String operation) implements Claim {}
+
+  /** {@code cause} is empty for the absence of another validator. */
+  record Missed(ChainName chain, PublicKey validator, long first, long last, long count, Optional<String> cause) implements Claim {}
+
+  /** The time since 1970 that an event of this kind gives a block, or 0 if it gives none. */
+  record BlockTime(String kind, FromBlock.Place place, long blockMillis) implements Claim {}
+}
