@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.chaos.history.Result;
@@ -197,6 +198,33 @@ class SeededNodeBugsTest {
               { does = signer-power-loss-at-sync, node = v4, at.step = activated, sync = 3 }
             ]
             """)),
+    JOURNAL_BLAMES_THE_DISK_FOR_A_KILL(
+        "node.NodeHistory",
+        "MissCause.DISK : MissCause.DOWN",
+        "MissCause.DOWN : MissCause.DISK",
+        journal("", "does = kill, node = v2, for = 6s")),
+    JOURNAL_CALLS_A_FROZEN_NODE_DOWN(
+        "node.DutyWatch",
+        "MissCause.PAUSED",
+        "MissCause.DOWN",
+        journal("", "does = pause, node = v2, for = 6s")),
+    JOURNAL_BLAMES_PEERS_FOR_THE_SIGNER(
+        "health.Episode",
+        "MissCause.SIGNER,",
+        "MissCause.PEERS,",
+        journal("network.remote-signers = [v2]", "does = signer-kill, node = v2, for = 6s")),
+    JOURNAL_CALLS_A_KILL_A_STOP(
+        "node.NodeHistory",
+        "NodeEvent.NodeStarted.NO_END",
+        "\"exit code 0, told to stop\"",
+        journal(ALONE, "does = kill, node = v1, for = 1s")),
+    JOURNAL_BLAMES_THE_DATABASE_FOR_A_TAKEOVER(
+        "cluster.Heartbeats",
+        "poll.isChecked() ?",
+        "!poll.isChecked() ?",
+        journal(
+            ALONE + "network.clustered = [v1]",
+            "does = kill, node = v1, machine = holder, for = 6s")),
     BACKUP_NOT_SYNCED(
         "backup.Backup",
         "sync(unfinished);",
@@ -233,7 +261,21 @@ class SeededNodeBugsTest {
     System.out.println(bug + ": " + problems);
   }
 
+  /** A short life with one fault, in which only true-journal may find anything. */
+  private static Trial journal(String network, String fault) {
+    return life(
+        network
+            + "\nload.transfers-per-second = 0\nlife = [{ does = wait }]\nfaults = [{ during = 1, "
+            + fault
+            + " }]",
+        "true-journal"::equals);
+  }
+
   private static Trial life(String text) {
+    return life(text, any -> true);
+  }
+
+  private static Trial life(String text, Predicate<String> finder) {
     return (classes, directory) -> {
       ChaosCatalog catalog =
           new ChaosCatalog(ChaosCatalog.builtIn().behaviors(), List.of(), classes);
@@ -243,6 +285,7 @@ class SeededNodeBugsTest {
               .run(scenario, Mode.SIM, RunDirectory.create(directory))
               .result();
       assertThat(result.verdict()).as(result.summary()).isIn(Verdict.VALID, Verdict.INVALID);
+      assertThat(result.violated()).allMatch(one -> finder.test(one.name()));
       return result.verdict() == Verdict.VALID ? List.of() : List.of(result.summary());
     };
   }

@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.history;
 
-import org.alphadelta.core.chain.FromBlock;
 import static org.alphadelta.chaos.check.HandMadeRun.A;
 import static org.alphadelta.chaos.check.HandMadeRun.B;
 import static org.alphadelta.chaos.check.HandMadeRun.key;
@@ -41,6 +40,7 @@ import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.FromBlock;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.runtime.UpgradeStep;
@@ -105,8 +105,14 @@ class HistoryFileTest {
             new Event.FeedRefused("v1", "behind"),
             new Event.LedgerReconciled("v1", ALPHA, 1, key("j"), 7),
             new Event.NodeRebuilt("v1"),
-new Event.CommandEnded("v1", "backup restore", 7, true),
-new Event.JournalRead("v1", false, List.of(new Claim.Started("nothing is recorded"), new Claim.Missed(ALPHA, key("v1"), 1, 3, 2, Optional.empty()), new Claim.BlockTime("vote-recorded", FromBlock.Place.onAlpha(1, A), 7))),
+            new Event.CommandEnded("v1", "backup restore", 7, true),
+            new Event.JournalRead(
+                "v1",
+                false,
+                List.of(
+                    new Claim.Started("nothing is recorded"),
+                    new Claim.Missed(ALPHA, key("v1"), 1, 3, 2, Optional.empty()),
+                    new Claim.BlockTime("vote-recorded", FromBlock.Place.onAlpha(1, A), 7))),
             new Event.OperationStarted(1),
             new Event.NodePlaced("v1", PairName.TARGET),
             new Event.SeatRead(

@@ -122,7 +122,8 @@ public final class Checker implements Consumer<Entry> {
         new ChainsGoOn(),
         new NoFalseAlarm(),
         new TrueConditions(),
-        new TrueDiagnosis(), new TrueJournal(),
+        new TrueDiagnosis(),
+        new TrueJournal(),
         new Progress());
   }
 

@@ -1,35 +1,38 @@
 package org.alphadelta.chaos.check;
 
-import com.google.common.collect.Range;
-import org.alphadelta.chaos.scenario.PairName;
-import java.util.regex.Matcher;
-import java.util.Map;
-import org.alphadelta.core.Hash;
-import java.util.regex.Pattern;
+import static org.alphadelta.chaos.check.JournalTruth.LAG_MILLIS;
+
 import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableMap;
-import org.alphadelta.chaos.history.Diagnosis;
-import org.alphadelta.chaos.history.Event;
+import com.google.common.collect.Range;
 import java.util.HashMap;
-import org.alphadelta.core.chain.NetworkId;
-import java.util.Optional;
-import org.alphadelta.core.ExitCode;
 import java.util.List;
-import org.alphadelta.chaos.history.Claim;
-import org.alphadelta.chaos.check.Strikes.Part;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.alphadelta.chaos.check.JournalTruth.Command;
 import org.alphadelta.chaos.check.JournalTruth.Lifetime;
 import org.alphadelta.chaos.check.JournalTruth.Tenure;
 import org.alphadelta.chaos.check.JournalTruth.Written;
-import org.alphadelta.chaos.check.JournalTruth.Command;
-import static org.alphadelta.chaos.check.JournalTruth.LAG_MILLIS;
+import org.alphadelta.chaos.check.Strikes.Part;
+import org.alphadelta.chaos.history.Claim;
+import org.alphadelta.chaos.history.Diagnosis;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.FromBlock;
+import org.alphadelta.core.chain.NetworkId;
 
 /** The rules of {@link TrueJournal} for starts, stops, seats, commands and block times. */
 record JournalRules(RunFacts run, JournalTruth truth, PropertyFindings findings) {
   /** A node may need this long to notice a fault, or to get over it. */
   private static final long AFTERMATH_MILLIS = 30_000;
 
-  /** The time within which a working node journals what it knows. It polls some facts every 10 s. */
+  /**
+   * The time within which a working node journals what it knows. It polls some facts every 10 s.
+   */
   private static final long WRITE_MILLIS = 12_000;
 
   /** Higher exit codes come from signals. */
@@ -48,27 +51,42 @@ record JournalRules(RunFacts run, JournalTruth truth, PropertyFindings findings)
     }
   }
 
-  private static final List<Reason> REASONS = List.of(
-      new Reason("^the session of (\\S+) had ended", Part.PROCESS, Part.PAUSE, Part.DATABASE, Part.DISK, Part.STATE),
-      new Reason("^(\\S+) was silent", Part.PROCESS, Part.PAUSE, Part.DATABASE, Part.DISK),
-      new Reason("^(\\S+) was stuck", Part.DISK, Part.PAUSE),
-      new Reason("had a wrong clock", Part.CLOCK),
-      new Reason("database had restarted|two database servers", Part.DATABASE),
-      new Reason("^" + TOLD, Part.PROCESS),
-      new Reason("(?i)no space|input/output|disk is full", Part.DISK));
+  private static final List<Reason> REASONS =
+      List.of(
+          new Reason(
+              "^the session of (\\S+) had ended",
+              Part.PROCESS,
+              Part.PAUSE,
+              Part.DATABASE,
+              Part.DISK,
+              Part.STATE),
+          new Reason("^(\\S+) was silent", Part.PROCESS, Part.PAUSE, Part.DATABASE, Part.DISK),
+          new Reason("^(\\S+) was stuck", Part.DISK, Part.PAUSE),
+          new Reason("had a wrong clock", Part.CLOCK),
+          new Reason("database had restarted|two database servers", Part.DATABASE),
+          new Reason("^" + TOLD, Part.PROCESS),
+          new Reason("(?i)no space|input/output|disk is full", Part.DISK));
 
   /** Each event, and the commands that lead to it. */
-  private static final Map<String, String> COMMANDS = ImmutableMap.of(
-      "restored", "backup restore",
-      "moved home", "backup restore",
-      "moved into-cluster", "cluster init",
-      "recovered signing-state", "signer recover");
+  private static final Map<String, String> COMMANDS =
+      ImmutableMap.of(
+          "restored", "backup restore",
+          "moved home", "backup restore",
+          "moved into-cluster", "cluster init",
+          "recovered signing-state", "signer recover");
 
   void check() {
     Map<String, Lifetime> last = new HashMap<>();
     for (Lifetime process : truth.lifetimes) {
       checkStop(process);
-      process.first(Claim.Started.class).ifPresent(start -> checkStart(process, start.lastEnd(), Optional.ofNullable(last.put(process.machine(), process))));
+      process
+          .first(Claim.Started.class)
+          .ifPresent(
+              start ->
+                  checkStart(
+                      process,
+                      start.lastEnd(),
+                      Optional.ofNullable(last.put(process.machine(), process))));
     }
     truth.claims(Claim.BlockTime.class).forEach(one -> checkTime(one.node(), one.claim()));
     if (run.isSimulated()) {
@@ -76,7 +94,10 @@ record JournalRules(RunFacts run, JournalTruth truth, PropertyFindings findings)
       truth.claims(Claim.Maintained.class).forEach(this::checkMaintenance);
       for (String node : truth.fullyRead()) {
         truth.tenures(node).forEach(tenure -> requireSeat(node, tenure));
-        truth.commands(node, ".*", 0, Strikes.ON).filter(Command::done).forEach(one -> requireCommand(node, one));
+        truth
+            .commands(node, ".*", 0, Strikes.ON)
+            .filter(Command::done)
+            .forEach(one -> requireCommand(node, one));
       }
     }
   }
@@ -84,7 +105,8 @@ record JournalRules(RunFacts run, JournalTruth truth, PropertyFindings findings)
   private void expect(boolean holds, String node, String clause, Object... values) {
     findings.checked();
     if (!holds) {
-      findings.violation("The journal of " + node + " " + Strings.lenientFormat(clause, values) + ".", node);
+      findings.violation(
+          "The journal of " + node + " " + Strings.lenientFormat(clause, values) + ".", node);
     }
   }
 
@@ -93,19 +115,41 @@ record JournalRules(RunFacts run, JournalTruth truth, PropertyFindings findings)
     long end = process.untilMillis();
     int code = process.exitCode();
     Optional<Claim.Stopped> stop = process.first(Claim.Stopped.class);
-    stop.ifPresent(said -> {
-      // A signal may reach a process that has journaled another end.
-      boolean isTrue = said.reason().equals(TOLD)
-          ? process.cause() != Event.StopCause.KILLED && process.cause() != Event.StopCause.POWER_LOSS
-          : said.exitCode() != ExitCode.DONE;
-      expect(isTrue && (!run.isSimulated() || ((said.exitCode() == code || code > SIGNALLED) && isPossible(said.reason(), node, process.fromMillis(), end))),
-          node, "explains the stop at %s (%s, exit code %s) with exit code %s and '%s'", Diagnosis.moment(end), process.cause().label(), code, said.exitCode(), said.reason());
-    });
+    stop.ifPresent(
+        said -> {
+          // A signal may reach a process that has journaled another end.
+          boolean isTrue =
+              said.reason().equals(TOLD)
+                  ? process.cause() != Event.StopCause.KILLED
+                      && process.cause() != Event.StopCause.POWER_LOSS
+                  : said.exitCode() != ExitCode.DONE;
+          expect(
+              isTrue
+                  && (!run.isSimulated()
+                      || ((said.exitCode() == code || code > SIGNALLED)
+                          && isPossible(said.reason(), node, process.fromMillis(), end))),
+              node,
+              "explains the stop at %s (%s, exit code %s) with exit code %s and '%s'",
+              Diagnosis.moment(end),
+              process.cause().label(),
+              code,
+              said.exitCode(),
+              said.reason());
+        });
     if (run.isSimulated() && process.readyMillis() < end - LAG_MILLIS) {
-      expect(process.first(Claim.Started.class).isPresent() || cannotWrite(node, process.fromMillis(), process.readyMillis() + LAG_MILLIS),
-          node, "lacks the start at %s", Diagnosis.moment(process.fromMillis()));
-      boolean isOrderly = process.cause() == Event.StopCause.PLANNED && (code < SIGNALLED || code == TERMINATED);
-      expect(stop.isPresent() || !isOrderly || cannotWrite(node, end - WRITE_MILLIS, end), node, "lacks the stop at %s", Diagnosis.moment(end));
+      expect(
+          process.first(Claim.Started.class).isPresent()
+              || cannotWrite(node, process.fromMillis(), process.readyMillis() + LAG_MILLIS),
+          node,
+          "lacks the start at %s",
+          Diagnosis.moment(process.fromMillis()));
+      boolean isOrderly =
+          process.cause() == Event.StopCause.PLANNED && (code < SIGNALLED || code == TERMINATED);
+      expect(
+          stop.isPresent() || !isOrderly || cannotWrite(node, end - WRITE_MILLIS, end),
+          node,
+          "lacks the stop at %s",
+          Diagnosis.moment(end));
     }
   }
 
@@ -117,11 +161,22 @@ record JournalRules(RunFacts run, JournalTruth truth, PropertyFindings findings)
   private void checkStart(Lifetime process, String said, Optional<Lifetime> before) {
     String node = process.machine();
     long since = before.map(Lifetime::untilMillis).orElse(0L);
-    Optional<String> known = before.flatMap(one -> one.first(Claim.Stopped.class)).map(stop -> "exit code " + stop.exitCode() + ", " + stop.reason());
-    boolean hasOtherJournal = truth.wasWiped(node, since, process.fromMillis())
-        || truth.typed(node, "backup restore|cluster leave|journal .*", since, process.fromMillis())
-        || truth.lifetimes(node).anyMatch(one -> one.exitCode() == ExitCode.OTHER_BUILD && one.untilMillis() >= since && one.untilMillis() <= process.fromMillis())
-        || mayHaveHandedOver(node, before);
+    Optional<String> known =
+        before
+            .flatMap(one -> one.first(Claim.Stopped.class))
+            .map(stop -> "exit code " + stop.exitCode() + ", " + stop.reason());
+    boolean hasOtherJournal =
+        truth.wasWiped(node, since, process.fromMillis())
+            || truth.typed(
+                node, "backup restore|cluster leave|journal .*", since, process.fromMillis())
+            || truth
+                .lifetimes(node)
+                .anyMatch(
+                    one ->
+                        one.exitCode() == ExitCode.OTHER_BUILD
+                            && one.untilMillis() >= since
+                            && one.untilMillis() <= process.fromMillis())
+            || mayHaveHandedOver(node, before);
     boolean isTrue;
     if (said.startsWith("unknown")) {
       isTrue = known.isEmpty() || hasOtherJournal;
@@ -133,34 +188,57 @@ record JournalRules(RunFacts run, JournalTruth truth, PropertyFindings findings)
       // A long text is cut.
       isTrue = known.filter(end -> end.startsWith(said)).isPresent();
     }
-    expect(isTrue, node, "says of the run before %s: '%s', but %s", Diagnosis.moment(process.fromMillis()), said,
+    expect(
+        isTrue,
+        node,
+        "says of the run before %s: '%s', but %s",
+        Diagnosis.moment(process.fromMillis()),
+        said,
         known.map(end -> "it ended with " + end).orElse("no such end was journaled"));
   }
 
   /** The mainnet build begins a new journal, even if a kill came before the exit for it. */
   private boolean mayHaveHandedOver(String node, Optional<Lifetime> before) {
     return run.life().stage().network(run.life().place(node)) == NetworkId.MAINNET
-        && before.filter(one -> one.exitCode() != ExitCode.DONE && one.exitCode() != TERMINATED).isPresent();
+        && before
+            .filter(one -> one.exitCode() != ExitCode.DONE && one.exitCode() != TERMINATED)
+            .isPresent();
   }
 
   private void checkTime(String node, Claim.BlockTime claim) {
     FromBlock.Place place = claim.place();
     for (ObservedChain chain : run.chains()) {
       Hash alpha = run.alphaOf(chain.name()).id().genesis();
-      chain.block(place.height()).map(block -> block.block().header())
-          .filter(header -> place.matches(alpha, header) && MissRules.isUnique(run, chain, place.height()))
-          .ifPresent(header -> expect(claim.blockMillis() == header.timeMillis() || (claim.blockMillis() == 0 && mayLackBlock(node, chain)),
-              node, "gives %s at %s the time %s, but the block has %s", claim.kind(), FindingPhrases.at(chain.name(), place.height()), claim.blockMillis(), header.timeMillis()));
+      chain
+          .block(place.height())
+          .map(block -> block.block().header())
+          .filter(
+              header ->
+                  place.matches(alpha, header) && MissRules.isUnique(run, chain, place.height()))
+          .ifPresent(
+              header ->
+                  expect(
+                      claim.blockMillis() == header.timeMillis()
+                          || (claim.blockMillis() == 0 && mayLackBlock(node, chain)),
+                      node,
+                      "gives %s at %s the time %s, but the block has %s",
+                      claim.kind(),
+                      FindingPhrases.at(chain.name(), place.height()),
+                      claim.blockMillis(),
+                      header.timeMillis()));
     }
   }
 
   private boolean mayLackBlock(String node, ObservedChain chain) {
-    return !run.isSimulated() || run.scenario().deployment().pruned().contains(truth.validator(node)) || truth.beganWithSnapshot(node, chain.name());
+    return !run.isSimulated()
+        || run.scenario().deployment().pruned().contains(truth.validator(node))
+        || truth.beganWithSnapshot(node, chain.name());
   }
 
   /** Returns when a claim was written. A wrong clock leaves only the times of the reads. */
   private Range<Long> when(Written<?> written, long millis) {
-    return run.strikes().onValidator(written.node(), written.fromMillis(), written.untilMillis(), Part.CLOCK)
+    return run.strikes()
+            .onValidator(written.node(), written.fromMillis(), written.untilMillis(), Part.CLOCK)
         ? Range.closed(written.fromMillis(), written.untilMillis())
         : Range.closed(millis - LAG_MILLIS, millis + LAG_MILLIS);
   }
@@ -168,16 +246,42 @@ record JournalRules(RunFacts run, JournalTruth truth, PropertyFindings findings)
   private void checkSeat(Written<Claim.Seat> written) {
     Claim.Seat seat = written.claim();
     Range<Long> at = when(written, seat.millis());
-    // The cause may be as old as the validator's silence, or as the fault that has delayed the record.
-    long from = run.strikes().between(at.lowerEndpoint() - AFTERMATH_MILLIS, at.upperEndpoint(), Part.PAUSE, Part.DISK)
-        .filter(one -> one.machine().equals(seat.machine())).map(Strikes.Strike::fromMillis)
-        .reduce(truth.lastVoteMillis(seat.machine(), at.lowerEndpoint()), Math::min) - AFTERMATH_MILLIS;
+    // The cause may be as old as the validator's silence, or as the fault that has delayed the
+    // record.
+    long from =
+        run.strikes()
+                .between(
+                    at.lowerEndpoint() - AFTERMATH_MILLIS,
+                    at.upperEndpoint(),
+                    Part.PAUSE,
+                    Part.DISK)
+                .filter(one -> one.machine().equals(seat.machine()))
+                .map(Strikes.Strike::fromMillis)
+                .reduce(truth.lastVoteMillis(seat.machine(), at.lowerEndpoint()), Math::min)
+            - AFTERMATH_MILLIS;
     long until = at.upperEndpoint() + (seat.taken() ? 0 : AFTERMATH_MILLIS);
-    String deed = seat.machine() + (seat.taken() ? " took" : " left") + " the seat at " + Diagnosis.moment(seat.millis());
-    expect(!seat.taken() || truth.tenures(seat.machine()).stream().noneMatch(one -> !one.machine().equals(seat.machine()) && Range.closed(one.fromMillis(), one.untilMillis()).encloses(at))
+    String deed =
+        seat.machine()
+            + (seat.taken() ? " took" : " left")
+            + " the seat at "
+            + Diagnosis.moment(seat.millis());
+    expect(
+        !seat.taken()
+            || truth.tenures(seat.machine()).stream()
+                .noneMatch(
+                    one ->
+                        !one.machine().equals(seat.machine())
+                            && Range.closed(one.fromMillis(), one.untilMillis()).encloses(at))
             || run.strikes().onValidator(seat.machine(), from, until, Part.DATABASE),
-        written.node(), "says that %s, when another machine held it", deed);
-    expect(isPossible(seat.reason(), seat.machine(), from, until), written.node(), "says that %s because '%s', which nothing had caused", deed, seat.reason());
+        written.node(),
+        "says that %s, when another machine held it",
+        deed);
+    expect(
+        isPossible(seat.reason(), seat.machine(), from, until),
+        written.node(),
+        "says that %s because '%s', which nothing had caused",
+        deed,
+        seat.reason());
   }
 
   private boolean isPossible(String reason, String node, long from, long until) {
@@ -190,23 +294,35 @@ record JournalRules(RunFacts run, JournalTruth truth, PropertyFindings findings)
           || strikes.onValidator(node, from, until, Part.SEAT, Part.SIGNER)
           || run.scenario().firstStage().hasSigner(truth.validator(node))
           || run.node(node).keys().size() > 1
-          || truth.lifetimes(node).anyMatch(one -> one.cause() == Event.StopCause.PLANNED && one.untilMillis() >= from && one.untilMillis() <= until + 5 * LAG_MILLIS);
-    } else if (reason.matches("\\S+ (was connected to too few|did not vote while|sent no new vote) .*")) {
+          || truth
+              .lifetimes(node)
+              .anyMatch(
+                  one ->
+                      one.cause() == Event.StopCause.PLANNED
+                          && one.untilMillis() >= from
+                          && one.untilMillis() <= until + 5 * LAG_MILLIS);
+    } else if (reason.matches(
+        "\\S+ (was connected to too few|did not vote while|sent no new vote) .*")) {
       // Other validators can cause these, and so can chains that they have left.
-      return strikes.between(from, until, Part.values()).findAny().isPresent() || run.life().stage().pair() != PairName.SOURCE;
+      return strikes.between(from, until, Part.values()).findAny().isPresent()
+          || run.life().stage().pair() != PairName.SOURCE;
     }
     for (Reason known : REASONS) {
       Matcher words = known.words().matcher(reason);
       Part[] parts = known.parts().toArray(Part[]::new);
       if (words.find()) {
-        return words.groupCount() > 0 ? strikes.onMachine(words.group(1), from, until, parts) : strikes.onValidator(node, from, until, parts);
+        return words.groupCount() > 0
+            ? strikes.onMachine(words.group(1), from, until, parts)
+            : strikes.onValidator(node, from, until, parts);
       }
     }
     return true;
   }
 
   private boolean mayHavePaused(String node, long from, long until) {
-    return truth.wasPaused(node, from, until) || truth.typed(node, "(cluster|signer) recover", from, until) || run.strikes().onValidator(node, from, until, Part.DATABASE);
+    return truth.wasPaused(node, from, until)
+        || truth.typed(node, "(cluster|signer) recover", from, until)
+        || run.strikes().onValidator(node, from, until, Part.DATABASE);
   }
 
   /** A machine may take the seat and give it up before its term begins. A vote proves the term. */
@@ -217,12 +333,37 @@ record JournalRules(RunFacts run, JournalTruth truth, PropertyFindings findings)
       return;
     }
     Range<Long> held = Range.closed(tenure.fromMillis(), until);
-    List<Written<Claim.Seat>> own = truth.claims(node, Claim.Seat.class).filter(one -> one.claim().machine().equals(machine)).toList();
-    expect(own.stream().anyMatch(one -> one.claim().taken() && when(one, one.claim().millis()).isConnected(held)),
-        node, "lacks the takeover by %s at %s", machine, Diagnosis.moment(tenure.fromMillis()));
-    expect(own.stream().anyMatch(one -> !one.claim().taken() && when(one, one.claim().millis()).upperEndpoint() >= tenure.fromMillis())
-            || run.strikes().onMachine(machine, tenure.fromMillis(), until + AFTERMATH_MILLIS, Part.PROCESS, Part.PAUSE, Part.DISK),
-        machine, "lacks the loss of the seat at %s", Diagnosis.moment(until));
+    List<Written<Claim.Seat>> own =
+        truth
+            .claims(node, Claim.Seat.class)
+            .filter(one -> one.claim().machine().equals(machine))
+            .toList();
+    expect(
+        own.stream()
+            .anyMatch(
+                one -> one.claim().taken() && when(one, one.claim().millis()).isConnected(held)),
+        node,
+        "lacks the takeover by %s at %s",
+        machine,
+        Diagnosis.moment(tenure.fromMillis()));
+    expect(
+        own.stream()
+                .anyMatch(
+                    one ->
+                        !one.claim().taken()
+                            && when(one, one.claim().millis()).upperEndpoint()
+                                >= tenure.fromMillis())
+            || run.strikes()
+                .onMachine(
+                    machine,
+                    tenure.fromMillis(),
+                    until + AFTERMATH_MILLIS,
+                    Part.PROCESS,
+                    Part.PAUSE,
+                    Part.DISK),
+        machine,
+        "lacks the loss of the seat at %s",
+        Diagnosis.moment(until));
   }
 
   private void checkMaintenance(Written<Claim.Maintained> written) {
@@ -230,32 +371,69 @@ record JournalRules(RunFacts run, JournalTruth truth, PropertyFindings findings)
     Claim.Maintained claim = written.claim();
     long from = claim.millis() - LAG_MILLIS;
     long until = claim.millis() + LAG_MILLIS;
-    boolean isTrue = switch (claim.what()) {
-      // Its time may come from the clock of the database.
-      case "recovered database" -> mayHavePaused(node, 0, written.untilMillis());
-      case "moved out-of-cluster" -> run.scenario().isInCluster(node);
-      case "moved home" -> truth.typed(node, "backup restore", from, until) && truth.typed(node, "backup ticket", truth.lastVoteMillis(node, from) - LAG_MILLIS, until);
-      default -> truth.typed(node, COMMANDS.getOrDefault(claim.what(), ".*"), from, until);
-    };
-    expect(isTrue, node, "says '%s' at %s, which did not happen", claim.what(), Diagnosis.moment(claim.millis()));
+    boolean isTrue =
+        switch (claim.what()) {
+          // Its time may come from the clock of the database.
+          case "recovered database" -> mayHavePaused(node, 0, written.untilMillis());
+          case "moved out-of-cluster" -> run.scenario().isInCluster(node);
+          case "moved home" ->
+              truth.typed(node, "backup restore", from, until)
+                  && truth.typed(
+                      node, "backup ticket", truth.lastVoteMillis(node, from) - LAG_MILLIS, until);
+          default -> truth.typed(node, COMMANDS.getOrDefault(claim.what(), ".*"), from, until);
+        };
+    expect(
+        isTrue,
+        node,
+        "says '%s' at %s, which did not happen",
+        claim.what(),
+        Diagnosis.moment(claim.millis()));
   }
 
-  /** The next start journals a restore, and the next term the rest, unless its trace is lost first. */
+  /**
+   * The next start journals a restore, and the next term the rest, unless its trace is lost first.
+   */
   private void requireCommand(String node, Command command) {
     if (!COMMANDS.containsValue(command.words())) {
       return;
     }
     long since = command.untilMillis();
-    Optional<Long> due = command.words().equals("backup restore")
-        ? truth.lifetimes(node).filter(one -> one.machine().equals(command.node()) && one.fromMillis() >= since && one.first(Claim.Started.class).isPresent()).map(Lifetime::fromMillis).findFirst()
-        : truth.settledMillis(node, since, WRITE_MILLIS);
+    Optional<Long> due =
+        command.words().equals("backup restore")
+            ? truth
+                .lifetimes(node)
+                .filter(
+                    one ->
+                        one.machine().equals(command.node())
+                            && one.fromMillis() >= since
+                            && one.first(Claim.Started.class).isPresent())
+                .map(Lifetime::fromMillis)
+                .findFirst()
+            : truth.settledMillis(node, since, WRITE_MILLIS);
     if (due.isEmpty()
         || truth.commands(node, command.words(), since, due.get()).count() > 1
-        || run.strikes().between(since, due.get(), Part.STATE).anyMatch(one -> one.machine().equals(command.node()) && (one.fromMillis() >= since || (run.scenario().isInCluster(node) && !command.words().equals("backup restore"))))) {
+        || run.strikes()
+            .between(since, due.get(), Part.STATE)
+            .anyMatch(
+                one ->
+                    one.machine().equals(command.node())
+                        && (one.fromMillis() >= since
+                            || (run.scenario().isInCluster(node)
+                                && !command.words().equals("backup restore"))))) {
       return;
     }
-    expect(truth.claims(node, Claim.Maintained.class).map(Written::claim).anyMatch(one -> command.words().equals(COMMANDS.get(one.what()))
-            && one.millis() >= command.fromMillis() - LAG_MILLIS && one.millis() <= since + LAG_MILLIS),
-        command.node(), "lacks the 'adn %s' at %s", command.words(), Diagnosis.moment(since));
+    expect(
+        truth
+            .claims(node, Claim.Maintained.class)
+            .map(Written::claim)
+            .anyMatch(
+                one ->
+                    command.words().equals(COMMANDS.get(one.what()))
+                        && one.millis() >= command.fromMillis() - LAG_MILLIS
+                        && one.millis() <= since + LAG_MILLIS),
+        command.node(),
+        "lacks the 'adn %s' at %s",
+        command.words(),
+        Diagnosis.moment(since));
   }
 }

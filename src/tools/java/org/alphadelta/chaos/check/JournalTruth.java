@@ -1,33 +1,31 @@
 package org.alphadelta.chaos.check;
 
-import com.google.common.collect.TreeMultimap;
-import java.util.regex.Matcher;
 import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.SetMultimap;
+import com.google.common.collect.TreeMultimap;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.check.Strikes.Part;
+import org.alphadelta.chaos.history.Claim;
+import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.consensus.message.OwnMessage;
-import java.util.TreeSet;
-import com.google.common.collect.SetMultimap;
-import java.util.Objects;
-import java.util.NavigableMap;
-import java.util.regex.Pattern;
-import java.util.Set;
-import com.google.common.collect.HashMultimap;
-import java.util.ArrayList;
-import com.google.common.collect.TreeMultimap;
-import org.alphadelta.chaos.history.Event;
-import java.util.HashSet;
-import com.google.common.collect.ListMultimap;
-import java.util.HashMap;
-import java.util.NavigableSet;
-import java.util.Optional;
-import java.util.stream.Stream;
-import java.util.TreeMap;
 import org.alphadelta.core.ExitCode;
-import java.util.List;
-import org.alphadelta.chaos.history.Claim;
-import org.alphadelta.chaos.check.Strikes.Part;
-import java.util.BitSet;
 
 /** The processes, seats, commands and votes of a run, and what the journals have claimed. */
 final class JournalTruth {
@@ -41,7 +39,14 @@ final class JournalTruth {
    *
    * @param readyMillis when it had opened a chain, or {@link Strikes#ON}
    */
-  record Lifetime(String machine, long fromMillis, long readyMillis, long untilMillis, Event.StopCause cause, int exitCode, List<Claim> claims) {
+  record Lifetime(
+      String machine,
+      long fromMillis,
+      long readyMillis,
+      long untilMillis,
+      Event.StopCause cause,
+      int exitCode,
+      List<Claim> claims) {
     <T> Optional<T> first(Class<T> type) {
       return claims.stream().filter(type::isInstance).map(type::cast).findFirst();
     }
@@ -70,9 +75,9 @@ final class JournalTruth {
   private final TreeMultimap<String, Long> wipes = TreeMultimap.create();
   private final TreeMultimap<String, Long> voteMillis = TreeMultimap.create();
   private final Map<List<Object>, NavigableSet<Long>> certificates = new HashMap<>();
-private final Map<List<Object>, NavigableMap<Long, Long>> votes = new HashMap<>();
+  private final Map<List<Object>, NavigableMap<Long, Long>> votes = new HashMap<>();
   private final SetMultimap<String, ChainName> snapshots = HashMultimap.create();
-private final Set<OwnMessage> misused = new HashSet<>();
+  private final Set<OwnMessage> misused = new HashSet<>();
 
   JournalTruth(RunFacts run) {
     this.run = run;
@@ -89,21 +94,37 @@ private final Set<OwnMessage> misused = new HashSet<>();
       case Event.NodeStopped e -> stops.put(e.node(), e);
       case Event.NodeRebuilt e -> wipes.put(e.node(), run.millis());
       case Event.SnapshotInstalled e -> snapshots.put(validator(e.node()), e.chain());
-case Event.SignerMisused e -> misused.add(e.message());
-      case Event.CommandEnded e -> commands.add(new Command(e.node(), e.command(), e.sinceMillis(), run.millis(), e.done()));
+      case Event.SignerMisused e -> misused.add(e.message());
+      case Event.CommandEnded e ->
+          commands.add(new Command(e.node(), e.command(), e.sinceMillis(), run.millis(), e.done()));
       case Event.SeatRead e -> seat(e);
-      case Event.JournalRead e when machines(e.node()).noneMatch(run.life()::isFaulty) -> read(e);
-      case Event.BlockStored e -> e.block().certificate().ifPresent(commit -> commit.signatures().forEach(
-          one -> certified(e.node(), e.chain(), run.nameOf(one.validator())).add(commit.height())));
+      case Event.JournalRead e
+          when run.isHonest(e.node()) && machines(e.node()).noneMatch(run::isDamaged) ->
+          read(e);
+      case Event.BlockStored e ->
+          e.block()
+              .certificate()
+              .ifPresent(
+                  commit ->
+                      commit
+                          .signatures()
+                          .forEach(
+                              one ->
+                                  certified(e.node(), e.chain(), run.nameOf(one.validator()))
+                                      .add(commit.height())));
       default -> {}
     }
   }
 
   void see(Sighting sighting) {
-    if (sighting.valid() && sighting.message() instanceof OwnMessage.OfVote vote && !misused.contains(vote)) {
+    if (sighting.valid()
+        && sighting.message() instanceof OwnMessage.OfVote vote
+        && !misused.contains(vote)) {
       String node = validator(run.nameOf(vote.author()));
       NavigableMap<Long, Long> own = voted(sighting.chain(), node);
-if (own.putIfAbsent(sighting.height(), run.millis()) == null && own.lastKey() == sighting.height()) {voteMillis.put(node, run.millis());
+      if (own.putIfAbsent(sighting.height(), run.millis()) == null
+          && own.lastKey() == sighting.height()) {
+        voteMillis.put(node, run.millis());
       }
     }
   }
@@ -113,17 +134,24 @@ if (own.putIfAbsent(sighting.height(), run.millis()) == null && own.lastKey() ==
     if (read.paused() || before.filter(last -> last.recovery() != read.recovery()).isPresent()) {
       pauses.put(read.node(), run.millis());
     }
-    read.holder().ifPresent(holder -> {
-      List<Tenure> own = tenures.get(read.node());
-      boolean goesOn = before.flatMap(Event.SeatRead::holder).equals(read.holder());
-      own.add(new Tenure(holder, goesOn ? own.removeLast().fromMillis() : run.millis(), run.millis()));
-    });
+    read.holder()
+        .ifPresent(
+            holder -> {
+              List<Tenure> own = tenures.get(read.node());
+              boolean goesOn = before.flatMap(Event.SeatRead::holder).equals(read.holder());
+              own.add(
+                  new Tenure(
+                      holder, goesOn ? own.removeLast().fromMillis() : run.millis(), run.millis()));
+            });
   }
 
   private void read(Event.JournalRead read) {
     String node = read.node();
     long fromMillis = (read.shared() ? sharedReadMillis : startMillis).getOrDefault(node, 0L);
-    read.claims().forEach(claim -> claims.add(new Written<>(node, read.shared(), fromMillis, run.millis(), claim)));
+    read.claims()
+        .forEach(
+            claim ->
+                claims.add(new Written<>(node, read.shared(), fromMillis, run.millis(), claim)));
     if (read.shared()) {
       sharedReadMillis.put(node, run.millis());
       return;
@@ -131,8 +159,15 @@ if (own.putIfAbsent(sighting.height(), run.millis()) == null && own.lastKey() ==
     unread.remove(node);
     Event.NodeStopped stop = Objects.requireNonNull(stops.get(node));
     Matcher exit = EXIT.matcher(stop.detail());
-    lifetimes.add(new Lifetime(node, fromMillis, readyMillis.getOrDefault(node, Strikes.ON), run.millis(), stop.cause(),
-        exit.find() ? Integer.parseInt(exit.group(1)) : ExitCode.FAILURE, read.claims()));
+    lifetimes.add(
+        new Lifetime(
+            node,
+            fromMillis,
+            readyMillis.getOrDefault(node, Strikes.ON),
+            run.millis(),
+            stop.cause(),
+            exit.find() ? Integer.parseInt(exit.group(1)) : ExitCode.FAILURE,
+            read.claims()));
   }
 
   String validator(String machine) {
@@ -145,15 +180,28 @@ if (own.putIfAbsent(sighting.height(), run.millis()) == null && own.lastKey() ==
 
   /** Returns the nodes of which the history has every record, so that it shows what is missing. */
   List<String> fullyRead() {
-    return lifetimes.stream().map(one -> validator(one.machine())).distinct()
+    return lifetimes.stream()
+        .map(one -> validator(one.machine()))
+        .distinct()
         .filter(node -> machines(node).noneMatch(unread::contains))
-        .filter(node -> !run.scenario().isInCluster(node) || sharedReadMillis.getOrDefault(node, -1L) == run.millis())
+        .filter(
+            node ->
+                !run.scenario().isInCluster(node)
+                    || sharedReadMillis.getOrDefault(node, -1L) == run.millis())
         .toList();
   }
 
   <T> Stream<Written<T>> claims(Class<T> type) {
-    return claims.stream().filter(one -> type.isInstance(one.claim()))
-        .map(one -> new Written<>(one.node(), one.shared(), one.fromMillis(), one.untilMillis(), type.cast(one.claim())));
+    return claims.stream()
+        .filter(one -> type.isInstance(one.claim()))
+        .map(
+            one ->
+                new Written<>(
+                    one.node(),
+                    one.shared(),
+                    one.fromMillis(),
+                    one.untilMillis(),
+                    type.cast(one.claim())));
   }
 
   /** Returns the claims of all journals of a validator. */
@@ -167,8 +215,13 @@ if (own.putIfAbsent(sighting.height(), run.millis()) == null && own.lastKey() ==
 
   /** Returns the commands on a validator's machines that match a pattern and overlap a range. */
   Stream<Command> commands(String node, String pattern, long fromMillis, long untilMillis) {
-    return commands.stream().filter(one -> one.fromMillis() <= untilMillis && one.untilMillis() >= fromMillis
-        && validator(one.node()).equals(validator(node)) && one.words().matches(pattern));
+    return commands.stream()
+        .filter(
+            one ->
+                one.fromMillis() <= untilMillis
+                    && one.untilMillis() >= fromMillis
+                    && validator(one.node()).equals(validator(node))
+                    && one.words().matches(pattern));
   }
 
   boolean typed(String node, String pattern, long fromMillis, long untilMillis) {
@@ -184,9 +237,11 @@ if (own.putIfAbsent(sighting.height(), run.millis()) == null && own.lastKey() ==
     return within(pauses.get(validator(node)), fromMillis, untilMillis);
   }
 
-  boolean beganWithSnapshot(String node, ChainName chain) { return snapshots.containsEntry(validator(node), chain); }
+  boolean beganWithSnapshot(String node, ChainName chain) {
+    return snapshots.containsEntry(validator(node), chain);
+  }
 
-boolean wasWiped(String machine, long fromMillis, long untilMillis) {
+  boolean wasWiped(String machine, long fromMillis, long untilMillis) {
     return within(wipes.get(machine), fromMillis, untilMillis);
   }
 
@@ -201,21 +256,34 @@ boolean wasWiped(String machine, long fromMillis, long untilMillis) {
 
   /** Returns the end of the first period in which a validator has voted and was then left alone. */
   Optional<Long> settledMillis(String node, long sinceMillis, long forMillis) {
-    List<Strikes.Strike> strikes = run.strikes().between(sinceMillis, Strikes.ON, Part.values())
-        .filter(one -> validator(one.machine()).equals(node)).toList();
+    List<Strikes.Strike> strikes =
+        run.strikes()
+            .between(sinceMillis, Strikes.ON, Part.values())
+            .filter(one -> validator(one.machine()).equals(node))
+            .toList();
     return voteMillis.get(node).tailSet(sinceMillis + LAG_MILLIS).stream()
-        .filter(vote -> strikes.stream().noneMatch(one -> one.fromMillis() <= vote + forMillis
-            // Another machine of the cluster may stay down.
-            && (one.part() == Part.PROCESS ? one.fromMillis() : one.untilMillis()) >= vote - LAG_MILLIS))
+        .filter(
+            vote ->
+                strikes.stream()
+                    .noneMatch(
+                        one ->
+                            one.fromMillis() <= vote + forMillis
+                                // Another machine of the cluster may stay down.
+                                && (one.part() == Part.PROCESS
+                                        ? one.fromMillis()
+                                        : one.untilMillis())
+                                    >= vote - LAG_MILLIS))
         .map(vote -> vote + forMillis)
         .filter(end -> hasVoted(node, end, Strikes.ON))
         .findFirst();
   }
 
   /** Returns the heights at which a validator has voted, and when the history first showed that. */
-NavigableMap<Long, Long> voted(ChainName chain, String node) { return votes.computeIfAbsent(List.of(chain, node), first -> new TreeMap<>()); }
+  NavigableMap<Long, Long> voted(ChainName chain, String node) {
+    return votes.computeIfAbsent(List.of(chain, node), first -> new TreeMap<>());
+  }
 
-/** Returns the heights at which a machine has stored a certificate with a validator's vote. */
+  /** Returns the heights at which a machine has stored a certificate with a validator's vote. */
   NavigableSet<Long> certified(String machine, ChainName chain, String node) {
     return certificates.computeIfAbsent(List.of(machine, chain, node), first -> new TreeSet<>());
   }

@@ -399,8 +399,8 @@ public final class RunFacts {
       case Event.FeedRefused e -> {}
       case Event.FeedSkipped e -> {}
       case Event.LedgerReconciled e -> {}
-case Event.JournalRead e -> {}
-case Event.CommandEnded e -> {}
+      case Event.JournalRead e -> {}
+      case Event.CommandEnded e -> {}
       case Event.LineAltered e -> {}
       case Event.LineUnreadable e -> {}
     }

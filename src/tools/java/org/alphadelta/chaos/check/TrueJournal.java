@@ -1,7 +1,8 @@
 package org.alphadelta.chaos.check;
 
-import org.jspecify.annotations.Nullable;
 import org.alphadelta.chaos.history.Event;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Compares the journals of honest nodes with the history. Real processes are too slow and too
  * irregular for rules about time, so there it judges only signed heights, block times and stops.
@@ -10,7 +11,9 @@ final class TrueJournal extends NamedProperty {
   private @Nullable JournalTruth truth;
 
   TrueJournal() {
-    super("true-journal", "An honest node's journal has every missed stretch, stop, restore and takeover. It names no false cause or time, and nothing that did not happen.");
+    super(
+        "true-journal",
+        "An honest node's journal has every missed stretch, stop, restore and takeover. It names no false cause or time, and nothing that did not happen.");
   }
 
   @Override

@@ -1,9 +1,9 @@
 package org.alphadelta.chaos.history;
 
-import org.alphadelta.core.PublicKey;
-import org.alphadelta.chaos.scenario.ChainName;
-import java.util.Optional;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import java.util.Optional;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.FromBlock;
 
 /**
@@ -26,7 +26,14 @@ public sealed interface Claim {
   record Requested(long millis, String operation) implements Claim {}
 
   /** {@code cause} is empty for the absence of another validator. */
-  record Missed(ChainName chain, PublicKey validator, long first, long last, long count, Optional<String> cause) implements Claim {}
+  record Missed(
+      ChainName chain,
+      PublicKey validator,
+      long first,
+      long last,
+      long count,
+      Optional<String> cause)
+      implements Claim {}
 
   /** The time since 1970 that an event of this kind gives a block, or 0 if it gives none. */
   record BlockTime(String kind, FromBlock.Place place, long blockMillis) implements Claim {}

@@ -214,13 +214,18 @@ public sealed interface Event {
   record Inspected(String node, String check, boolean ok, String detail) implements Event {}
 
   /**
-   * The runner has read the new records of a journal. It reads a machine's files after each {@link NodeStopped},
-   * and the {@code shared} journal of a simulated cluster before each rollback and at the end.
+   * The runner has read the new records of a journal. It reads a machine's files after each {@link
+   * NodeStopped}, and the {@code shared} journal of a simulated cluster before each rollback and at
+   * the end.
    */
   record JournalRead(String node, boolean shared, List<Claim> claims) implements Event {}
 
-  /** A command in the home of a node or of its signer is over. {@code command} is its first two words. */
-  record CommandEnded(String node, String command, long sinceMillis, boolean done) implements Event {}
+  /**
+   * A command in the home of a node or of its signer is over. {@code command} is its first two
+   * words.
+   */
+  record CommandEnded(String node, String command, long sinceMillis, boolean done)
+      implements Event {}
 
   /** A behaviour or fault has been switched on. */
   record RuleStarted(String rule) implements Event {}

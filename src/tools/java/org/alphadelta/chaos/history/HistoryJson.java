@@ -67,7 +67,8 @@ public final class HistoryJson {
                   .streamReadConstraints(
                       StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build())
                   .build())
-          .addModules(values(), new Jdk8Module()).registerSubtypes(Claim.class.getPermittedSubclasses())
+          .addModules(values(), new Jdk8Module())
+          .registerSubtypes(Claim.class.getPermittedSubclasses())
           .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
           .enumNamingStrategy(EnumNamingStrategies.KEBAB_CASE)
           .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)

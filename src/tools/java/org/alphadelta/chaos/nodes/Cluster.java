@@ -1,14 +1,11 @@
 package org.alphadelta.chaos.nodes;
 
-import java.util.HexFormat;
-import org.alphadelta.core.Bytes;
-import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.harness.simulator.Simulation;
 import com.google.common.base.Splitter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +20,7 @@ import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ClusterFault;
 import org.alphadelta.cluster.PositionText;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.harness.ClusterDatabase;
@@ -34,6 +32,8 @@ import org.alphadelta.harness.SimulatedDatabase.Fate;
 import org.alphadelta.harness.SimulatedDatabase.Mishap;
 import org.alphadelta.harness.SmallDisk;
 import org.alphadelta.harness.Terminal;
+import org.alphadelta.harness.simulator.Simulation;
+import org.alphadelta.journal.JournalRecord;
 
 /**
  * The machines and the PostgreSQL server of one clustered validator. It follows
@@ -57,8 +57,9 @@ final class Cluster implements AutoCloseable {
       "SELECT holder, adn.seat_connected(epoch)::int, (doubt <> '')::int, trusted, (SELECT coalesce(string_agg(name || '=' || position, ' ' ORDER BY name), '') FROM adn.file) FROM adn.seat WHERE halted = ''";
   private static final String RECOVERING =
       "SELECT 1 FROM adn.seat WHERE halted = '' AND (doubt <> '' OR server <> adn.server_id())";
-  private static final String JOURNAL = "SELECT coalesce(string_agg(encode(event_payload, 'hex'), ' ' ORDER BY persistence_id, sequence_number), '') FROM adn.event_journal";
-private static final Pattern SIGNING_STATE =
+  private static final String JOURNAL =
+      "SELECT coalesce(string_agg(encode(event_payload, 'hex'), ' ' ORDER BY persistence_id, sequence_number), '') FROM adn.event_journal";
+  private static final Pattern SIGNING_STATE =
       Pattern.compile("signing/(\\w+)-\\w+\\.state=(\\S+)");
 
   /** The ways in which a database returns to its past. */
@@ -72,7 +73,7 @@ private static final Pattern SIGNING_STATE =
   private final List<NodeHome> machines;
   private final Optional<SignerHost> signer;
   private final JournalClaims journal;
-private final List<Integer> ports;
+  private final List<Integer> ports;
   private final List<Relay> toDatabase = new ArrayList<>();
   private final List<Relay> fromMachines = new ArrayList<>();
   private volatile ClusterDatabase database;
@@ -86,7 +87,7 @@ private final List<Integer> ports;
     this.run = run;
     this.machines = machines;
     this.signer = signer;
-this.journal = new JournalClaims(run, machines.getFirst());
+    this.journal = new JournalClaims(run, machines.getFirst());
     this.database = ClusterDatabase.start();
     this.ports = Ports.free(machines.size(), database.port());
     String node = machines.getFirst().name();
@@ -188,7 +189,8 @@ this.journal = new JournalClaims(run, machines.getFirst());
   }
 
   /** Returns to the saved copy. A promotion first kills the old server for good. */
-  synchronized void restore(Copy copy) { readJournal();
+  synchronized void restore(Copy copy) {
+    readJournal();
     switch (copy) {
       case DUMP -> database.restoreDump();
       case SNAPSHOT -> database.restore();
@@ -236,15 +238,21 @@ this.journal = new JournalClaims(run, machines.getFirst());
   }
 
   /** Records the shared journal of a simulated cluster, unless the server is down. */
-synchronized void readJournal() {
- if (Simulation.isActive() && !isDown) {
-  List<JournalRecord> records = Splitter.on(' ').omitEmptyStrings().splitToStream(database.query(JOURNAL).strip())
-    .map(hex -> JournalRecord.CODEC.decode(Bytes.of(HexFormat.of().parseHex(hex))).orThrow()).toList();
-  run.loop().execute(() -> journal.read(records, /* shared= */ true));
- }
-}
+  synchronized void readJournal() {
+    if (Simulation.isActive() && !isDown) {
+      List<JournalRecord> records =
+          Splitter.on(' ')
+              .omitEmptyStrings()
+              .splitToStream(database.query(JOURNAL).strip())
+              .map(
+                  hex ->
+                      JournalRecord.CODEC.decode(Bytes.of(HexFormat.of().parseHex(hex))).orThrow())
+              .toList();
+      run.loop().execute(() -> journal.read(records, /* shared= */ true));
+    }
+  }
 
-/** Returns whether a timed fault has left the database unchecked, or signing paused. */
+  /** Returns whether a timed fault has left the database unchecked, or signing paused. */
   synchronized boolean isRecovering() {
     return suffers(HostFault::strikesServer) && !isDown && !database.query(RECOVERING).isBlank();
   }

@@ -1,7 +1,5 @@
 package org.alphadelta.chaos.nodes;
 
-import org.alphadelta.chaos.history.RunHistory;
-import org.alphadelta.chaos.history.Event;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +14,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.RunHistory;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -44,14 +44,16 @@ final class Computers implements Terminal.Host {
   }
 
   private final Path directory;
-private final EventLoop loop;
-private final RunHistory history;
+  private final EventLoop loop;
+  private final RunHistory history;
   private final Map<Place, Computer> computers = new LinkedHashMap<>();
   private final Set<Path> restoredTwice = new HashSet<>();
   private Optional<Listener> listener = Optional.empty();
 
   /** {@code directory} is that of the run. */
-  Computers(Scenario scenario, Path directory, EventLoop loop, RunHistory history) { this.loop = loop; this.history = history;
+  Computers(Scenario scenario, Path directory, EventLoop loop, RunHistory history) {
+    this.loop = loop;
+    this.history = history;
     this.directory = directory.normalize();
     for (Rule rule : scenario.faults()) {
       Labeled.of(HostFault.class, rule.does()).filter(HostFault::cutsPower).stream()
@@ -108,9 +110,11 @@ private final RunHistory history;
     return Objects.requireNonNull(computers.get(place));
   }
 
-  private Optional<Place> place(Path home) { return Optional.of(owner(home)).filter(computers::containsKey); }
+  private Optional<Place> place(Path home) {
+    return Optional.of(owner(home)).filter(computers::containsKey);
+  }
 
-private Place owner(Path home) {
+  private Place owner(Path home) {
     String folder =
         directory
             .resolve("homes")
@@ -118,7 +122,7 @@ private Place owner(Path home) {
             .getName(0)
             .toString();
     return new Place(folder.replaceFirst("\\..*", ""), folder.endsWith(".signer"));
-}
+  }
 
   /** Returns the files and directories of the run that a command names. */
   Stream<Path> paths(List<String> command) {
@@ -132,22 +136,28 @@ private Place owner(Path home) {
   public Terminal.Outcome run(
       Terminal terminal, List<String> words, Function<List<String>, Terminal.Outcome> command) {
     int home = words.indexOf("--home") + 1;
-long sinceMillis = loop.nowMillis();
-boolean done = false;
-try {
- Terminal.Outcome outcome = runThroughCuts(terminal, words, command);
- done = outcome.exitCode() == ExitCode.DONE;
- return outcome;
-} finally {
- if (home > 0) {
-  Event ended = new Event.CommandEnded(owner(Path.of(words.get(home))).node(), String.join(" ", words.subList(0, 2)), sinceMillis, done);
-  loop.execute(() -> history.record(ended));
- }
-}
-}
+    long sinceMillis = loop.nowMillis();
+    boolean done = false;
+    try {
+      Terminal.Outcome outcome = runThroughCuts(terminal, words, command);
+      done = outcome.exitCode() == ExitCode.DONE;
+      return outcome;
+    } finally {
+      if (home > 0) {
+        Event ended =
+            new Event.CommandEnded(
+                owner(Path.of(words.get(home))).node(),
+                String.join(" ", words.subList(0, 2)),
+                sinceMillis,
+                done);
+        loop.execute(() -> history.record(ended));
+      }
+    }
+  }
 
-private Terminal.Outcome runThroughCuts(Terminal terminal, List<String> words, Function<List<String>, Terminal.Outcome> command) {
-int home = words.indexOf("--home") + 1;
+  private Terminal.Outcome runThroughCuts(
+      Terminal terminal, List<String> words, Function<List<String>, Terminal.Outcome> command) {
+    int home = words.indexOf("--home") + 1;
     Optional<Place> place = home == 0 ? Optional.empty() : place(Path.of(words.get(home)));
     if (place.isEmpty()) {
       return command.apply(words);
@@ -166,7 +176,8 @@ int home = words.indexOf("--home") + 1;
     Uninterruptibles.sleepUninterruptibly(BOOT);
     if (words.subList(0, 2).equals(List.of("backup", "restore"))) {
       restoredTwice.add(Path.of(words.get(home)));
-      return runThroughCuts(terminal, words.contains("--yes") ? words : Terminal.words("%s --yes", words), command);
+      return runThroughCuts(
+          terminal, words.contains("--yes") ? words : Terminal.words("%s --yes", words), command);
     }
     outputs.stream().filter(Files::exists).forEach(path -> terminal.shell("rm -r %s", path));
     return runThroughCuts(terminal, words, command);

@@ -33,12 +33,15 @@ final class EventLoop implements Scheduler, Executor {
   private OptionalLong startNanos = OptionalLong.empty();
   private long latestMillis = Long.MAX_VALUE;
   private long startWallMillis;
-private long timerCount;
+  private long timerCount;
 
   /** Converts a time since 1970 to the time of the run. */
-long fromWall(long wallMillis) { return startNanos.isEmpty() ? 0 : Math.clamp(wallMillis - startWallMillis, 0, latestMillis); }
+  long fromWall(long wallMillis) {
+    return startNanos.isEmpty() ? 0 : Math.clamp(wallMillis - startWallMillis, 0, latestMillis);
+  }
 
-void startClock() { startWallMillis = System.currentTimeMillis();
+  void startClock() {
+    startWallMillis = System.currentTimeMillis();
     startNanos = OptionalLong.of(System.nanoTime());
   }
 

@@ -1,33 +1,34 @@
 package org.alphadelta.chaos.nodes;
 
-import org.alphadelta.journal.AdminEvent;
-import org.alphadelta.journal.HomeEvent;
-import org.alphadelta.journal.Streams;
-import org.alphadelta.core.Hash;
-import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.journal.DutyEvent;
 import java.nio.file.Files;
-import org.alphadelta.journal.EventCodecs;
-import java.util.Set;
 import java.util.ArrayList;
-import org.alphadelta.chaos.history.Event;
-import org.alphadelta.journal.NodeEvents;
 import java.util.HashSet;
-import org.alphadelta.app.Upgrades;
-import org.alphadelta.inspect.read.StoppedJournal;
-import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.store.disk.HomeLayout;
-import java.util.Optional;
-import org.alphadelta.journal.NodeEvent;
-import org.alphadelta.journal.EventReading;
 import java.util.List;
-import org.alphadelta.inspect.read.RecordSource;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.app.Upgrades;
 import org.alphadelta.chaos.history.Claim;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.FromBlock;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.read.StoppedJournal;
+import org.alphadelta.journal.AdminEvent;
+import org.alphadelta.journal.DutyEvent;
+import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.EventReading;
+import org.alphadelta.journal.HomeEvent;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.journal.NodeEvents;
+import org.alphadelta.journal.Streams;
+import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * Copies what one journal claims into the history, each record once. It reads files and rows, since
- * the event stream of a process that dies lacks its last records. Only the loop's thread may call it.
+ * the event stream of a process that dies lacks its last records. Only the loop's thread may call
+ * it.
  */
 final class JournalClaims {
   private static final EventCodecs CODECS = NodeEvents.codecs().and(Upgrades.codecs());
@@ -45,7 +46,12 @@ final class JournalClaims {
   void readHome() {
     List<JournalRecord> own = records(node.layout());
     // A validator that leaves its cluster takes the records of all its holders along.
-    long lastTerm = own.stream().filter(one -> one.manifest().startsWith("node.seat-")).mapToLong(JournalRecord::sequence).max().orElse(0);
+    long lastTerm =
+        own.stream()
+            .filter(one -> one.manifest().startsWith("node.seat-"))
+            .mapToLong(JournalRecord::sequence)
+            .max()
+            .orElse(0);
     own.removeIf(one -> one.stream().equals(Streams.NODE) && one.sequence() <= lastTerm);
     own.addAll(0, records(node.layout().follower()));
     read(own, /* shared= */ false);
@@ -55,7 +61,13 @@ final class JournalClaims {
     List<JournalRecord> all = new ArrayList<>();
     if (Files.exists(home.journal().resolve("CURRENT"))) {
       RecordSource source = StoppedJournal.of(home.journal()).source();
-      source.streams().forEach(stream -> source.page(stream, 1, Integer.MAX_VALUE).forEach(entry -> entry.readable().ifPresent(all::add)));
+      source
+          .streams()
+          .forEach(
+              stream ->
+                  source
+                      .page(stream, 1, Integer.MAX_VALUE)
+                      .forEach(entry -> entry.readable().ifPresent(all::add)));
     }
     return all;
   }
@@ -76,14 +88,21 @@ final class JournalClaims {
     return switch (known.event()) {
       case NodeEvent.NodeStarted e -> List.of(new Claim.Started(stable(e.lastEnd())));
       case NodeEvent.NodeStopped e -> List.of(new Claim.Stopped(e.exitCode(), stable(e.reason())));
-      case NodeEvent.SeatTaken e -> List.of(new Claim.Seat(millis, e.machine(), true, stable(e.reason())));
-      case NodeEvent.SeatLost e -> List.of(new Claim.Seat(millis, e.machine(), false, stable(e.reason())));
+      case NodeEvent.SeatTaken e ->
+          List.of(new Claim.Seat(millis, e.machine(), true, stable(e.reason())));
+      case NodeEvent.SeatLost e ->
+          List.of(new Claim.Seat(millis, e.machine(), false, stable(e.reason())));
       case HomeEvent.Restored e -> List.of(new Claim.Maintained(millis, kind));
       case HomeEvent.Recovered e -> List.of(new Claim.Maintained(millis, kind + " " + e.kind()));
       case HomeEvent.Moved e -> List.of(new Claim.Maintained(millis, kind + " " + e.kind()));
       case AdminEvent.AdminRequested e -> List.of(new Claim.Requested(millis, e.operation()));
-case DutyEvent e -> run.homes().chain(e.chain().genesis()).map(chain -> claims(kind, chain, e)).orElse(List.of());
-      case FromBlock e -> List.of(new Claim.BlockTime(kind, e.place(), known.blockMillis().orElse(0L)));
+      case DutyEvent e ->
+          run.homes()
+              .chain(e.chain().genesis())
+              .map(chain -> claims(kind, chain, e))
+              .orElse(List.of());
+      case FromBlock e ->
+          List.of(new Claim.BlockTime(kind, e.place(), known.blockMillis().orElse(0L)));
       default -> List.of();
     };
   }
@@ -91,10 +110,23 @@ case DutyEvent e -> run.homes().chain(e.chain().genesis()).map(chain -> claims(k
   private List<Claim> claims(String kind, ChainName chain, DutyEvent duty) {
     Hash alpha = run.homes().pair(chain.pair()).alpha();
     return List.of(
-        new Claim.Missed(chain, duty.validator().firstKey(), duty.firstHeight(), duty.lastHeight(), duty.missed(),
-            duty instanceof DutyEvent.HeightsMissed own ? Optional.of(own.cause()) : Optional.empty()),
-        new Claim.BlockTime(kind, new FromBlock.Place(chain.kind(), duty.firstHeight(), alpha), duty.firstBlockMillis()),
-        new Claim.BlockTime(kind, new FromBlock.Place(chain.kind(), duty.lastHeight(), alpha), duty.lastBlockMillis()));
+        new Claim.Missed(
+            chain,
+            duty.validator().firstKey(),
+            duty.firstHeight(),
+            duty.lastHeight(),
+            duty.missed(),
+            duty instanceof DutyEvent.HeightsMissed own
+                ? Optional.of(own.cause())
+                : Optional.empty()),
+        new Claim.BlockTime(
+            kind,
+            new FromBlock.Place(chain.kind(), duty.firstHeight(), alpha),
+            duty.firstBlockMillis()),
+        new Claim.BlockTime(
+            kind,
+            new FromBlock.Place(chain.kind(), duty.lastHeight(), alpha),
+            duty.lastBlockMillis()));
   }
 
   /** Long numbers, such as free bytes or a database's positions, may differ in a replay. */

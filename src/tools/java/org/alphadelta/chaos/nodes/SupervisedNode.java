@@ -52,7 +52,7 @@ final class SupervisedNode {
   private final NodeLauncher launcher;
   private final Coroner coroner;
   private final NodeRecord record;
-private final JournalClaims journal;
+  private final JournalClaims journal;
   private final Set<String> heldDownBy = new HashSet<>();
   private final Set<String> frozenBy = new HashSet<>();
   private final Queue<Runnable> diskWork = new ArrayDeque<>();
@@ -72,7 +72,7 @@ private final JournalClaims journal;
     this.home = home;
     this.launcher = launcher;
     this.coroner = coroner;
-this.journal = new JournalClaims(run, home);
+    this.journal = new JournalClaims(run, home);
     this.record = new NodeRecord(run, home.name());
   }
 
@@ -327,7 +327,9 @@ this.journal = new JournalClaims(run, home);
     expectedExit = OptionalInt.empty();
     String detail = "exit code " + ended.exitValue() + (ordered ? "" : ": " + logTail());
     run.record(new Event.NodeStopped(home.name(), cause, detail));
-if (!home.node().byzantine()) { journal.readHome(); }
+    if (!home.node().byzantine()) {
+      journal.readHome();
+    }
     if (!ordered && cause != StopCause.PLANNED) {
       run.say(home.name() + " has stopped with " + detail);
     }

@@ -265,7 +265,10 @@ final class Supervisor implements AutoCloseable {
         .filter(
             node -> Files.exists(node.home().layout().config())) // else an operation was cut short
         .forEach(SupervisedNode::audit);
-run.scenario().network().clustered().forEach(node -> driver.services().cluster(node).readJournal());
+    run.scenario()
+        .network()
+        .clustered()
+        .forEach(node -> driver.services().cluster(node).readJournal());
     AtomicBoolean recorded = new AtomicBoolean();
     loop.execute(() -> recorded.set(true));
     loop.runUntil(recorded::get);

@@ -159,8 +159,8 @@ final class RunTimeline implements Consumer<Entry> {
       case Event.FeedRefused e -> {}
       case Event.FeedSkipped e -> {}
       case Event.LedgerReconciled e -> {}
-case Event.JournalRead e -> {}
-case Event.CommandEnded e -> {}
+      case Event.JournalRead e -> {}
+      case Event.CommandEnded e -> {}
       case Event.RunEnded e -> {}
       case Event.LineAltered e -> {}
       case Event.LineUnreadable e -> {}
