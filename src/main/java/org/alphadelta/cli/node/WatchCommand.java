@@ -109,7 +109,7 @@ public final class WatchCommand extends AdnCommand {
     if (format() == OutputFormat.JSON) {
       return printLine(data.objectNode().put("topic", message.type()).setAll(data).toString());
     }
-    JsonNode millis = data.path("time_millis");
+    JsonNode millis = data.path(data.has("occurred_millis") ? "occurred_millis" : "time_millis");
     String time = millis.isNumber() ? Timeline.time(millis.asLong()) : "";
     return printLine(
         String.format(
