@@ -16,6 +16,7 @@ import org.alphadelta.api.RestServer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.api.routes.AccessRoutes;
 import org.alphadelta.api.routes.AdminRoutes;
 import org.alphadelta.app.Main;
 import org.alphadelta.cli.Shell;
@@ -51,7 +52,7 @@ final class Reference {
         openApi(RestServer.endpoints(node, NodeEvents.codecs(), List.of())));
     Files.writeString(
         folder.resolve("admin-openapi.json"),
-        openApi(new AdminRoutes(node, Optional.empty()).endpoints()));
+        openApi(new AdminRoutes(node, Optional.empty(), AccessRoutes.ofNoNode()).endpoints()));
   }
 
   private static String help(CommandLine command) {

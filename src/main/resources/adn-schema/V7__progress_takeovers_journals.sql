@@ -111,5 +111,17 @@ CREATE TABLE machine_journal (
 );
 GRANT SELECT, INSERT ON machine_journal TO "${node}";
 
+-- Who has asked to move or release the seat of an epoch. The next holder journals each row, and then deletes it.
+CREATE TABLE seat_request (
+  epoch    bigint NOT NULL,
+  caller   text NOT NULL,
+  machine  text NOT NULL,
+  -- Empty for a release.
+  target   text NOT NULL,
+  asked_at timestamptz NOT NULL,
+  PRIMARY KEY (epoch, caller, machine, target)
+);
+GRANT SELECT, INSERT, DELETE ON seat_request TO "${node}";
+
 -- Akka Cluster resolves its partitions without the database.
 DROP TABLE lease;

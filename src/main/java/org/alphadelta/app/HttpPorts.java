@@ -2,18 +2,22 @@ package org.alphadelta.app;
 
 import akka.actor.typed.ActorSystem;
 import java.io.IOException;
-import java.security.SecureRandom;
-import java.util.HexFormat;
+import java.net.URI;
 import java.util.Optional;
 import org.alphadelta.api.AdminServer;
 import org.alphadelta.api.RestServer;
 import org.alphadelta.api.RestSettings;
 import org.alphadelta.api.http.HttpPort;
+import org.alphadelta.api.json.AccessApi;
+import org.alphadelta.api.routes.AccessRoutes;
+import org.alphadelta.api.routes.AdminTokens;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.client.AdminFile;
 import org.alphadelta.cluster.machine.HolderPort;
+import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.Hash;
 import org.alphadelta.crypto.PemTls;
 import org.alphadelta.node.LiveNode;
 import org.alphadelta.node.Node;
@@ -31,9 +35,6 @@ record HttpPorts(
     HomeLayout home,
     NodeShutdown shutdown,
     HttpPort.Binder<?> binder) {
-  private static final int TOKEN_BYTES = 32;
-  private static final SecureRandom RANDOM = new SecureRandom();
-
   /** The address of the public port, and the routes of the admin port. */
   record Opened(ListenAddress rest, AdminServer admin) {}
 
@@ -47,27 +48,26 @@ record HttpPorts(
         new RestServer(node, context.codecs(), context.checks(), settings)
             .listen(binder, config.rest().host(), config.rest().port());
     shutdown.closeFirst(system, rest);
-    String token = token();
-    AdminServer routes = new AdminServer(node, holder, token);
+    String token = AdminTokens.draw();
+    URI url = config.rest().local(rest.port());
+    Optional<Hash> certificate = settings.tls().map(PemTls::fingerprint);
+    String machine = holder.isPresent() ? config.settings().get(ClusterKeys.MACHINE) : "";
+    AdminServer routes =
+        new AdminServer(
+            node,
+            holder,
+            new AccessRoutes(
+                new AdminTokens(token, machine, home.adminTokens()),
+                new AccessApi.HomeFactsJson(
+                    url.toString(), certificate, config.hasRemoteSigner())));
     HttpPort admin = routes.bind(binder, config.settings().get(ConfigKeys.ADMIN_PORT));
     shutdown.closeFirst(system, admin);
     try {
-      AdminFile.write(
-          home.admin(),
-          admin.port(),
-          token,
-          config.rest().local(rest.port()),
-          settings.tls().map(PemTls::fingerprint));
+      AdminFile.write(home.admin(), admin.port(), token, url, certificate);
     } catch (IOException e) {
       throw new DiskFailure("write", home.admin(), e);
     }
     rest.serve(); // last, so that the command line works as soon as the public port responds
     return new Opened(new ListenAddress(config.rest().host(), rest.port()), routes);
-  }
-
-  private static String token() {
-    byte[] token = new byte[TOKEN_BYTES];
-    RANDOM.nextBytes(token);
-    return HexFormat.of().formatHex(token);
   }
 }

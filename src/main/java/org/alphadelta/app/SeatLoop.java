@@ -19,6 +19,7 @@ import org.alphadelta.cluster.MachinePoller;
 import org.alphadelta.cluster.SeatHandoff;
 import org.alphadelta.cluster.SeatJournal;
 import org.alphadelta.cluster.SeatLost;
+import org.alphadelta.cluster.SeatRequests;
 import org.alphadelta.cluster.machine.Machines;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
@@ -181,6 +182,7 @@ final class SeatLoop {
     begin(holder.term());
     Runnable unbind = others.serve(seat.seat().epoch(), seat::isHeld, node.admin()::answer);
     try {
+      SeatRequests.journal(seat, node.admin()::auditAsHolder);
       SeatHandoff handoff = new SeatHandoff(MonotonicClock.system());
       while (holder.failure().isEmpty() && !shutdown.hasBegun()) {
         Optional<String> successor = poll(holder, handoff);

@@ -35,7 +35,7 @@ final class CommandList {
                   "Found and govern a network",
                   "genesis validator proposal upgrade",
                   "Protect a validator",
-                  "backup signer cluster",
+                  "backup signer cluster token",
                   "Audit",
                   "journal certificate proof",
                   "About adn",

@@ -40,6 +40,11 @@ public final class NodeOption implements KnownNames.Node {
     return home;
   }
 
+  /** Returns the home, unless this user reaches its node only with a token. */
+  public Optional<Path> readableHome(Shell shell) {
+    return home().filter(path -> !AdminAccess.isGuest(path, shell));
+  }
+
   /** Returns a client for the public port of the selected node. */
   public NodeHttpClient publicPort(CliContext context) throws ConfigException, IOException {
     requireOne();
@@ -58,6 +63,9 @@ public final class NodeOption implements KnownNames.Node {
    */
   public static NodeHttpClient publicPort(Path home, CliContext context)
       throws ConfigException, IOException {
+    if (AdminAccess.isGuest(home, context.shell())) {
+      return AdminAccess.publicPort(home, context.shell());
+    }
     HomeLayout existing = HomeFiles.existing(home);
     NodeConfig config = HomeFiles.config(existing, context);
     int port = config.rest().port();
@@ -82,10 +90,10 @@ public final class NodeOption implements KnownNames.Node {
    * Returns a client for the node's admin port if {@code --home} was given, or for its public port
    * if {@code --node} was given.
    */
-  public NodeHttpClient adminOrPublic() throws IOException {
+  public NodeHttpClient adminOrPublic(Shell shell) throws IOException {
     requireOne();
     return home.isPresent()
-        ? AdminFile.node(HomeFiles.existing(home.get()))
+        ? AdminAccess.node(home.get(), shell)
         : NodeHttpClient.at(node.orElseThrow());
   }
 

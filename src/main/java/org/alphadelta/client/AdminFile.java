@@ -85,12 +85,7 @@ public record AdminFile(
 
   /** Returns a client for the public port, which accepts only the node's own certificate. */
   public Optional<NodeHttpClient> publicPort() {
-    return rest.map(URI::create)
-        .map(
-            url ->
-                certificate
-                    .map(hash -> NodeHttpClient.pinned(url, hash))
-                    .orElseGet(() -> NodeHttpClient.at(url)));
+    return rest.map(url -> NodeHttpClient.local(URI.create(url), certificate));
   }
 
   public static OperatorError notRunning(HomeLayout home) {

@@ -91,9 +91,13 @@ public final class NodeHttpClient {
     return new NodeHttpClient(url, Optional.empty(), tls);
   }
 
-  /** Returns a client for a public port whose certificate has this SHA-256 hash. */
-  static NodeHttpClient pinned(URI url, Hash certificate) {
-    return new NodeHttpClient(url, Optional.empty(), Optional.of(PemTls.pinned(certificate)));
+  /**
+   * Returns a client for a public port, which accepts only the certificate with this SHA-256 hash.
+   */
+  public static NodeHttpClient local(URI url, Optional<Hash> certificate) {
+    return certificate.isEmpty()
+        ? at(url)
+        : new NodeHttpClient(url, Optional.empty(), certificate.map(PemTls::pinned));
   }
 
   /** Returns a client for a node's admin port on loopback. */
@@ -139,6 +143,11 @@ public final class NodeHttpClient {
    */
   public Hash submit(String path, Object request) {
     return read(post(path, request), AcceptedJson.class).id();
+  }
+
+  /** Posts without a body, for a caller that will not wait long. */
+  public void announce(String path, Duration timeout) {
+    exchange(request(path).timeout(timeout).POST(BodyPublishers.noBody()).build());
   }
 
   public JsonNode post(String path, Object body) {
@@ -243,11 +252,14 @@ public final class NodeHttpClient {
       return response;
     }
     String detail = problem(response);
+    if (status == 403 && token.isPresent()) {
+      throw OperatorError.no(REFUSED + detail);
+    }
     throw switch (status) {
       case 401, 403 ->
           unreachable(
               token.isPresent()
-                  ? "the server rejected the admin token. Check that no other process uses this port."
+                  ? "the server rejected the admin token. Check that it is not revoked, and that no other process uses this port."
                   : "the server wants a token. Give the node's public port (adn.rest.port), not its admin port.");
       case 502, 503, 504 ->
           token.isPresent() && status == 504

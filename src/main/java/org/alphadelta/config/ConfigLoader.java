@@ -28,7 +28,14 @@ public final class ConfigLoader {
    * Environment variables of the launcher and the command line, which are not configuration keys.
    */
   private static final Set<String> FOREIGN_VARIABLES =
-      Set.of("ADN_BUILD", "ADN_HOME", "ADN_JAVA_OPTS", "ADN_LOG", "ADN_SIGNER_PIN");
+      Set.of(
+          "ADN_BUILD",
+          "ADN_HOME",
+          "ADN_JAVA_OPTS",
+          "ADN_LOG",
+          "ADN_SIGNER_PIN",
+          "ADN_TOKEN",
+          "ADN_TOKEN_FILE");
 
   private static final long MAX_BYTES = 1 << 20;
 

@@ -188,6 +188,7 @@ public enum LogCode {
   HTTP_REQUEST_FAILED(WARN, ONCE, "A request has failed inside the node."),
   HTTP_ACCEPT_FAILED(WARN, ONCE, "An HTTP port cannot accept connections. Check `ulimit -n`."),
   HTTP_UNTRUSTED_PROXY(WARN, ONCE, "A proxy that is not configured as trusted relays requests."),
+  HTTP_TOKENS_UNREADABLE(WARN, ONCE, "No named admin token works."),
   HTTP_CERTIFICATE_EXPIRED(WARN, FEW, "The public port's certificate has expired. Renew it."),
 
   // Clustered validators

@@ -39,6 +39,7 @@ final class ConditionWatch {
   private final MonotonicClock clock;
   private final Map<String, NodeEvent> lasting = new LinkedHashMap<>();
   private Optional<Outbox> validator = Optional.empty();
+  private boolean hasDisk = true;
 
   /**
    * The events that wait until a journal can be written, because a report must not cause a failed
@@ -87,7 +88,7 @@ final class ConditionWatch {
     boolean hasRoom =
         facts.machine().volumes().stream()
             .allMatch(volume -> volume.freeMib() >= FreeSpaceCheck.FLOOR_MIB);
-    boolean hasDisk = hasRoom && facts.machine().hang().isEmpty();
+    hasDisk = hasRoom && facts.machine().hang().isEmpty();
     boolean hasDatabase = hasRoom && facts.seat().flatMap(HealthSnapshot.Seat::trouble).isEmpty();
     machine.add(events, hasDisk);
     validator.ifPresent(shared -> shared.add(events, hasDatabase));
@@ -95,6 +96,22 @@ final class ConditionWatch {
     List<Condition> active = tracker.active();
     feed.evaluated(active, facts.nowMillis());
     return active;
+  }
+
+  /**
+   * Passes admin requests to a journal. Like conditions, they must not cause a failed write to the
+   * disk.
+   */
+  void audit(NodeJournal.Audit audit, boolean asHolder) {
+    if (asHolder) {
+      validator.ifPresentOrElse(
+          shared -> shared.journal().tell(audit), () -> audit.replyTo().tell(false));
+    } else if (hasDisk) {
+      machine.journal().tell(audit);
+    } else {
+      machine.unwritten().addAll(audit.events());
+      audit.replyTo().tell(false);
+    }
   }
 
   private static NodeEvent event(Change change) {

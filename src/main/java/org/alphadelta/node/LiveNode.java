@@ -32,6 +32,7 @@ import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Ballot;
+import org.alphadelta.journal.AdminEvent;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.SignedTransaction;
@@ -246,6 +247,12 @@ public final class LiveNode implements NodePort {
   @Override
   public CompletionStage<Boolean> journalAnswers() {
     return journal.streams().handle((all, error) -> error == null);
+  }
+
+  @Override
+  public CompletionStage<Boolean> audit(List<AdminEvent> events, boolean asHolder) {
+    return ask(
+        replyTo -> new NodeQueries.AskAudit(new NodeJournal.Audit(events, replyTo), asHolder));
   }
 
   @Override

@@ -19,6 +19,7 @@ import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Ballot;
+import org.alphadelta.journal.AdminEvent;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.SignedTransaction;
@@ -131,6 +132,14 @@ public interface NodePort {
   Optional<Bytes> parameterFile(Cid cid);
 
   JournalView journal();
+
+  /**
+   * Journals admin requests, and returns whether they are durable. Otherwise they may be written
+   * later.
+   *
+   * @param asHolder whether they go to a clustered validator's journal, in place of the machine's
+   */
+  CompletionStage<Boolean> audit(List<AdminEvent> events, boolean asHolder);
 
   /** Returns whether the store to which this node writes its events answers. */
   CompletionStage<Boolean> journalAnswers();

@@ -45,6 +45,8 @@ record NodeQueries(
 
   record AskStatus(ActorRef<NodeStatus> replyTo) implements Query {}
 
+  record AskAudit(NodeJournal.Audit audit, boolean asHolder) implements Query {}
+
   record AskGenesis(ActorRef<Optional<ServedGenesis>> replyTo) implements Query {}
 
   record AskPairs(ActorRef<List<GenesisPairId>> replyTo) implements Query {}
@@ -92,6 +94,7 @@ record NodeQueries(
       case PeersAre are -> evaluate(are);
       case AskEvidence ask -> ask.replyTo().tell(board.offences());
       case AskPairs ask -> ask.replyTo().tell(pairs.line());
+      case AskAudit ask -> conditions.audit(ask.audit(), ask.asHolder());
       case AskGenesis ask -> askGenesis(ask);
       case AskView request -> request(request);
       case Broadcast broadcast -> broadcast(broadcast);

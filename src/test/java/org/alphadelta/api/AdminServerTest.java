@@ -13,6 +13,7 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.RequestApi;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.journal.AdminEvent;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
@@ -51,6 +52,27 @@ class AdminServerTest {
     assertThat(answer.headers().firstValue("WWW-Authenticate")).hasValue("Bearer");
     assertThat(LoopbackServers.json(answer).path("code").asText()).isEqualTo("no-token");
     assertThat(servers.node.commands).isEmpty();
+  }
+
+  @Test
+  void aNamedTokenCannotCreateOthersAndEndsAtOnce() {
+    String token =
+        LoopbackServers.json(servers.postAdmin("/v1/admin/tokens", "{\"name\":\"bob\"}"))
+            .path("token")
+            .asText();
+    HttpRequest.Builder asBob =
+        servers
+            .authorized("/v1/admin/tokens")
+            .setHeader("Authorization", "Bearer " + token)
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString("{\"name\":\"eve\"}"));
+    LoopbackServers.problem(servers.send(asBob), 403, "owner-only");
+    servers.postAdmin("/v1/admin/tokens/bob/revoke", "");
+    LoopbackServers.problem(servers.send(asBob), 401, "no-token");
+    assertThat(servers.node.audited)
+        .extracting(AdminEvent::caller)
+        .containsExactly("owner", "owner", "bob", "bob", "owner", "owner");
+    assertThat(servers.node.audited.toString()).doesNotContain(token);
   }
 
   @Test
@@ -207,7 +229,8 @@ class AdminServerTest {
 
   @Test
   void refusesATokenThatCouldBeGuessed() {
-    assertThatThrownBy(() -> new AdminServer(servers.node, Optional.empty(), "short"))
+    assertThatThrownBy(
+            () -> new AdminServer(servers.node, Optional.empty(), FakeNode.access("short")))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("at least 32");
   }
@@ -215,7 +238,7 @@ class AdminServerTest {
   @Test
   void listensOnLoopbackAlone() {
     try (HttpServer server =
-        new AdminServer(servers.node, Optional.empty(), LoopbackServers.TOKEN)
+        new AdminServer(servers.node, Optional.empty(), FakeNode.access(LoopbackServers.TOKEN))
             .bind(HttpServer::listen, 0)) {
       assertThat(server.toString()).startsWith("127.0.0.1:");
     }

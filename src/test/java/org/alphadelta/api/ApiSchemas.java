@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.api.routes.AccessRoutes;
 import org.alphadelta.api.routes.AdminRoutes;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.journal.NodeEvents;
@@ -24,7 +25,7 @@ final class ApiSchemas {
   static final ApiSchemas PUBLIC =
       new ApiSchemas(RestServer.endpoints(NODE, NodeEvents.codecs(), List.of()));
   static final ApiSchemas ADMIN =
-      new ApiSchemas(new AdminRoutes(NODE, Optional.empty()).endpoints());
+      new ApiSchemas(new AdminRoutes(NODE, Optional.empty(), AccessRoutes.ofNoNode()).endpoints());
 
   final List<HttpOperation> operations;
   final ObjectNode document;

@@ -1,5 +1,6 @@
 package org.alphadelta.api;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -10,9 +11,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
+import org.alphadelta.api.json.AccessApi;
+import org.alphadelta.api.routes.AccessRoutes;
+import org.alphadelta.api.routes.AdminTokens;
 import org.alphadelta.bootstrap.ServedGenesis;
 import org.alphadelta.chain.LedgerView;
 import org.alphadelta.consensus.message.Evidence;
@@ -45,6 +50,7 @@ import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.GovernorState;
 import org.alphadelta.inspect.Histories;
+import org.alphadelta.journal.AdminEvent;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
@@ -79,6 +85,9 @@ import org.alphadelta.voting.Governor;
  * receives.
  */
 public final class FakeNode implements NodePort {
+  final List<AdminEvent> audited = new CopyOnWriteArrayList<>();
+  final List<AdminEvent> auditedAsHolder = new CopyOnWriteArrayList<>();
+
   volatile Optional<Hang> hang = Optional.empty();
 
   /** The sequence number of the next own transaction, which is ahead of the state. */
@@ -125,6 +134,7 @@ public final class FakeNode implements NodePort {
   /** Clears the recorded commands and restores the state of a running node. */
   void forget() {
     commands.clear();
+    audited.clear();
     fates = List.of();
     pruned = false;
     stalePeer = false;
@@ -323,6 +333,20 @@ public final class FakeNode implements NodePort {
   @Override
   public CompletionStage<Boolean> journalAnswers() {
     return CompletableFuture.completedFuture(true);
+  }
+
+  @Override
+  public CompletionStage<Boolean> audit(List<AdminEvent> events, boolean asHolder) {
+    (asHolder ? auditedAsHolder : audited).addAll(events);
+    return CompletableFuture.completedFuture(true);
+  }
+
+  /** Returns the tokens of a machine m1 that has no named ones yet. */
+  public static AccessRoutes access(String token) {
+    Path file = Path.of("target", "tokens", AdminTokens.draw()).toAbsolutePath();
+    return new AccessRoutes(
+        new AdminTokens(token, "m1", file),
+        new AccessApi.HomeFactsJson("http://127.0.0.1:1", Optional.empty(), false));
   }
 
   private final class OwnJournal implements JournalView {

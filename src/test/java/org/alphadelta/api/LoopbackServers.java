@@ -41,7 +41,8 @@ final class LoopbackServers implements AutoCloseable, AfterEachCallback, AfterAl
     openServer =
         new RestServer(node, NodeEvents.codecs(), List.of(), RestSettings.STANDARD)
             .bind("127.0.0.1", 0);
-    adminServer = new AdminServer(node, Optional.empty(), TOKEN).bind(HttpServer::listen, 0);
+    adminServer =
+        new AdminServer(node, Optional.empty(), FakeNode.access(TOKEN)).bind(HttpServer::listen, 0);
     open = URI.create("http://" + openServer);
     admin = URI.create("http://" + adminServer);
   }

@@ -34,11 +34,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StandbyAdminTest {
   private final FakeNode standby = new FakeNode();
   private final FakeNode holder = new FakeNode();
-  private final AdminServer holders = new AdminServer(holder, Optional.empty(), "other".repeat(8));
+  private final AdminServer holders =
+      new AdminServer(holder, Optional.empty(), FakeNode.access("other".repeat(8)));
 
   private void onStandby(HolderPort route, Consumer<NodeHttpClient> requests) {
     try (HttpServer server =
-        new AdminServer(standby, Optional.of(route), LoopbackServers.TOKEN)
+        new AdminServer(standby, Optional.of(route), FakeNode.access(LoopbackServers.TOKEN))
             .bind(HttpServer::listen, 0)) {
       NodeHttpClient client = NodeHttpClient.admin(server.port(), LoopbackServers.TOKEN);
       requests.accept(client);
@@ -55,7 +56,8 @@ class StandbyAdminTest {
         client -> {
           for (HttpOperation route : ApiSchemas.ADMIN.operations) {
             String path = route.template().replaceAll("[{}]", "");
-            if (!path.matches("/v1/admin/(status|peers|journal/.*|log/levels|openapi.json)")) {
+            if (!path.matches(
+                "/v1/admin/(status|peers|journal/.*|log/levels|tokens.*|home|backups|openapi.json)")) {
               String type = route.body().contentTypes().stream().findFirst().orElse(Answer.JSON);
               JsonNode answer =
                   route.method() == HttpOperation.Method.GET
@@ -84,6 +86,8 @@ class StandbyAdminTest {
         });
     assertThat(holder.commands).endsWith("withdraw " + id);
     assertThat(standby.commands).hasSize(1);
+    assertThat(holder.auditedAsHolder).hasSize(8).isEqualTo(standby.audited);
+    assertThat(holder.audited).isEmpty();
   }
 
   @ParameterizedTest
@@ -108,7 +112,9 @@ class StandbyAdminTest {
             List.of("v1", "admin", route),
             List.of(),
             Answer.JSON,
-            Bytes.of(new byte[bytes]));
+            Bytes.of(new byte[bytes]),
+            "alice",
+            "m2");
     assertThat(holders.answer(request).status()).isEqualTo(status);
   }
 

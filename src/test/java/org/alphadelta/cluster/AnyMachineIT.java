@@ -43,6 +43,11 @@ class AnyMachineIT extends OnSimulatedCluster {
         "both machines show the vote",
         () -> m1.has("validators", "ballot-cast") && m2.has("validators", "ballot-cast"));
     assertThat(m1.node().get("/v1/cluster").at("/takeovers/0/machine").asText()).isEqualTo("m2");
+    assertThat(adn(m1, "journal explain change").toString())
+        .contains("owner on machine m1 requested vote-on-validator-change (ballot no)");
+    assertThat(OperatorCommands.run(Terminal.words("journal show --home %s", m2.home())))
+        .containsPattern("move-seat .to m2.* by owner on machine m1 was accepted");
+    assertThat(database.query("SELECT count(*) FROM adn.seat_request")).isEqualTo("0");
   }
 
   @Test

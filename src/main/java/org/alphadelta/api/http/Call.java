@@ -27,6 +27,7 @@ import org.alphadelta.core.chain.NetworkId;
  * @param path the path parameters by name; empty until a route has matched
  * @param lastEventId the {@code Last-Event-ID} header, with which a client resumes an event stream
  * @param isLocal whether the client is a program on this machine that does not relay for others
+ * @param caller present on the admin port, if the token is still valid when the handler runs
  */
 public record Call(
     String method,
@@ -36,7 +37,23 @@ public record Call(
     String contentType,
     Bytes body,
     Optional<String> lastEventId,
-    boolean isLocal) {
+    boolean isLocal,
+    Optional<Caller> caller) {
+  /** The name of an admin token, and the cluster's machine that has checked it, or "". */
+  public record Caller(String name, String machine, boolean isReadOnly) {}
+
+  public Call(
+      String method,
+      List<String> segments,
+      Map<String, String> path,
+      Map<String, String> query,
+      String contentType,
+      Bytes body,
+      Optional<String> lastEventId,
+      boolean isLocal) {
+    this(method, segments, path, query, contentType, body, lastEventId, isLocal, Optional.empty());
+  }
+
   public Call {
     segments = List.copyOf(segments);
     path = Map.copyOf(path);
@@ -52,11 +69,17 @@ public record Call(
         contentType,
         body,
         lastEventId,
-        isLocal);
+        isLocal,
+        caller);
+  }
+
+  Call by(Optional<Caller> known) {
+    return new Call(method, segments, path, query, contentType, body, lastEventId, isLocal, known);
   }
 
   Call withBody(Bytes content) {
-    return new Call(method, segments, path, query, contentType, content, lastEventId, isLocal);
+    return new Call(
+        method, segments, path, query, contentType, content, lastEventId, isLocal, caller);
   }
 
   /** Returns a path parameter. The route's template must declare it. */

@@ -21,7 +21,9 @@ public final class Forwarding {
                 call.query().entrySet(),
                 one -> new AdminRequest.QueryParameter(one.getKey(), one.getValue())),
             call.contentType(),
-            call.body());
+            call.body(),
+            call.caller().map(Call.Caller::name).orElse(""),
+            call.caller().map(Call.Caller::machine).orElse(""));
     return switch (holder.forward(request)) {
       case HolderPort.AdminResponse response ->
           Answer.of(Status.of(response.status()), response.contentType(), response.body());
@@ -59,7 +61,8 @@ public final class Forwarding {
                 request.contentType(),
                 request.body(),
                 Optional.empty(),
-                false));
+                false,
+                Optional.of(new Call.Caller(request.caller(), request.machine(), false))));
     return new HolderPort.AdminResponse(
         answer.status().code(), answer.contentType(), answer.body());
   }

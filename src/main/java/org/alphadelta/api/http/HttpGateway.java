@@ -75,6 +75,14 @@ public final class HttpGateway {
   public interface Gate {
     Optional<Answer> refuse(Optional<String> value);
 
+    /**
+     * Returns whom the header identifies. It is asked after the body and the queues, which take
+     * time.
+     */
+    default Optional<Call.Caller> caller(Optional<String> value) {
+      return Optional.empty();
+    }
+
     /** Returns the name of the header. */
     default String header() {
       return "Authorization";
@@ -120,7 +128,9 @@ public final class HttpGateway {
     HttpOperation operation = route.operation().forOneRequest();
     Answer answer;
     do {
-      answer = routes.answer(operation, call.at(route.parameters()));
+      answer =
+          routes.answer(
+              operation, call.at(route.parameters()).by(gate.caller(headers.apply(gate.header()))));
     } while (answer.equals(HttpOperation.InTurns.UNFINISHED));
     return answer;
   }
@@ -314,7 +324,8 @@ public final class HttpGateway {
     }
     try {
       exchange.connection().now(Activity.SERVED);
-      Answer answer = routes.answer(operation, whole);
+      Answer answer =
+          routes.answer(operation, whole.by(gate.caller(exchange.header(gate.header()))));
       return answer.body().length() <= LargeAnswers.BYTES || large.begin(exchange)
           ? answer
           : busy();

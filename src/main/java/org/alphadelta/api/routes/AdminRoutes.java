@@ -47,7 +47,7 @@ import org.alphadelta.runtime.CommandResult;
  *
  * @param holder present in a cluster, where it takes all requests for the validator
  */
-public record AdminRoutes(NodePort node, Optional<HolderPort> holder) {
+public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRoutes access) {
   private static final String PIN_PARAMETERS = "pinParameters";
   private static final HttpOperation.Body SMALL =
       new HttpOperation.Body(List.of(Answer.JSON), 4 * 1024);
@@ -64,6 +64,7 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder) {
     holder.ifPresent(
         to -> all.replaceAll(route -> route.handledBy(call -> forward(to, route, call))));
     all.addAll(ofMachine());
+    all.addAll(access.endpoints());
     all.add(OpenApi.adminEndpoint(List.copyOf(all)));
     return all;
   }

@@ -15,6 +15,7 @@ import org.alphadelta.log.LogLevels;
  * node.
  */
 record LogRoutes(LogLevels levels) {
+  static final String SET = "setLogLevel";
   private static final String PATH = "/v1/admin/log/levels";
   private static final HttpOperation.Body SMALL =
       new HttpOperation.Body(List.of(Answer.JSON), 1024);
@@ -24,7 +25,7 @@ record LogRoutes(LogLevels levels) {
         HttpOperation.get(PATH, "List the log levels", call -> Answer.ok(all()))
             .named("listLogLevels", LogLevelsJson.class),
         HttpOperation.post(PATH, "Set a log level until the node's process exits", SMALL, this::set)
-            .named("setLogLevel", LogLevelsJson.class)
+            .named(SET, LogLevelsJson.class)
             .accepting(LogLevelJson.class));
   }
 

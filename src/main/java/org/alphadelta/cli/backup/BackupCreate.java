@@ -7,6 +7,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
@@ -15,12 +16,14 @@ import org.alphadelta.backup.Backup;
 import org.alphadelta.backup.BackupManifest;
 import org.alphadelta.backup.MoveTicket;
 import org.alphadelta.backup.SignStates;
+import org.alphadelta.cli.AdminAccess;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.ScratchFolder;
 import org.alphadelta.cli.SharedRecords;
+import org.alphadelta.client.AdminFile;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
@@ -47,6 +50,8 @@ import picocli.CommandLine.Parameters;
       "  adn backup create node1-move --home node1 --move-to TICKET"
     })
 final class BackupCreate extends AdnCommand {
+  private static final Duration ANNOUNCE_TIMEOUT = Duration.ofSeconds(3);
+
   @Mixin private final HomeOption home = new HomeOption();
 
   @Parameters(paramLabel = "BACKUP", description = "Directory to create. It must not exist.")
@@ -79,6 +84,7 @@ final class BackupCreate extends AdnCommand {
             moveTo.map(MoveTicket::parse).map(MoveTicket::text));
     Backup backup = new Backup(new FileDisk(), existing, origin, BackupCommand.check(context()));
     if (moveTo.isEmpty()) {
+      announce(existing);
       write(
           backup,
           origin.clustered()
@@ -92,6 +98,17 @@ final class BackupCreate extends AdnCommand {
       write(backup, existing + " is retired. Restore the backup in the new home within 24 hours.");
     }
     return ExitCode.DONE;
+  }
+
+  /** Lets a running node journal the caller. A stuck node must not prevent its own backup. */
+  private void announce(HomeLayout existing) {
+    try {
+      if (AdminFile.ofRunning(existing).isPresent()) {
+        AdminAccess.node(existing.root(), shell()).announce("/v1/admin/backups", ANNOUNCE_TIMEOUT);
+      }
+    } catch (OperatorError | IOException unconfirmed) {
+      say("note: the node has not confirmed that its journal names this backup.");
+    }
   }
 
   private void requireNewDirectory() throws IOException {

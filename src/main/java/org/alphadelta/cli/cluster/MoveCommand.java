@@ -8,12 +8,14 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.alphadelta.cli.AdminAccess;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.Heartbeats;
 import org.alphadelta.cluster.MachineSession;
 import org.alphadelta.cluster.Overview;
 import org.alphadelta.cluster.Seat;
 import org.alphadelta.cluster.SeatHandoff;
+import org.alphadelta.cluster.SeatRequests;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
@@ -62,6 +64,7 @@ final class MoveCommand extends DatabaseCommand {
 
   @Override
   int run(Database database, NodeConfig config) throws SQLException {
+    String caller = AdminAccess.caller(config.home(), shell());
     progress().busy("Moving the seat");
     try (Connection open = database.watch()) {
       MachineSession session = new MachineSession(open, machine, "");
@@ -69,6 +72,7 @@ final class MoveCommand extends DatabaseCommand {
       Overview now = awaitReady(session);
       requireReady(now);
       if (!session.holdsSeat()) {
+        SeatRequests.add(database, now.seat().epoch(), caller, machine);
         move(database, session, now.seat().epoch());
       }
     }

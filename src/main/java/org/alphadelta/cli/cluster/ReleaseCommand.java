@@ -2,9 +2,11 @@ package org.alphadelta.cli.cluster;
 
 import java.sql.SQLException;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.cli.AdminAccess;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.Seat;
 import org.alphadelta.cluster.SeatHandoff;
+import org.alphadelta.cluster.SeatRequests;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import picocli.CommandLine.Command;
@@ -24,6 +26,8 @@ final class ReleaseCommand extends DatabaseCommand {
   int run(Database database, NodeConfig config) throws SQLException {
     Seat seat = database.poll().seat();
     seat.requireMovable();
+    SeatRequests.add(
+        database, seat.epoch(), AdminAccess.caller(config.home(), shell()), SeatHandoff.ANY);
     database.offer(seat.epoch(), SeatHandoff.ANY);
     record Report(@Json.Numeric long epoch) {}
     print("released the seat held in epoch " + seat.epoch(), new Report(seat.epoch()));

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.alphadelta.cli.AdminAccess;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.KnownNames;
 import org.alphadelta.cli.ProgressLine;
 import org.alphadelta.cli.SharedRecords;
-import org.alphadelta.client.AdminFile;
 import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.cluster.DatabaseRecords;
 import org.alphadelta.config.NodeConfig;
@@ -165,6 +165,9 @@ public record Journal(
    * machines, the journal is read from their shared database.
    */
   public static Journal ofHome(Path directory, CliContext context) throws IOException {
+    if (AdminAccess.isGuest(directory, context.shell())) {
+      return ofNode(AdminAccess.publicPort(directory, context.shell()));
+    }
     HomeLayout home = HomeFiles.existing(directory);
     return open(home, context).named(() -> KnownNames.stored(home));
   }
@@ -180,7 +183,7 @@ public record Journal(
     return switch (StoppedJournal.read(home)) {
       case StoppedJournal.Read(StoppedJournal journal) ->
           new Journal(journal.source(), journal.findings(home), Optional.of(home), false);
-      case StoppedJournal.InUse inUse -> ofRunning(home);
+      case StoppedJournal.InUse inUse -> ofRunning(home, context);
       case StoppedJournal.Missing missing -> ofNothing(home, missing);
     };
   }
@@ -190,9 +193,10 @@ public record Journal(
    * anchor file, which holds the newest record hashes. That file is read first, so that it cannot
    * name records that are newer than those read.
    */
-  private static Journal ofRunning(HomeLayout home) throws IOException {
+  private static Journal ofRunning(HomeLayout home, CliContext context) throws IOException {
     AnchorFindings.Comparison anchor = AnchorFindings.begin(home);
-    RecordSource source = RemoteRecords.of(AdminFile.node(home), /* isAdminPort= */ true);
+    RecordSource source =
+        RemoteRecords.of(AdminAccess.node(home.root(), context.shell()), /* isAdminPort= */ true);
     return new Journal(source, anchor.with(source), Optional.of(home), true);
   }
 

@@ -12,10 +12,10 @@ import java.util.Optional;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.ValidatorApi.KeyNeedJson;
 import org.alphadelta.api.json.ValidatorApi.OwnKeysJson;
+import org.alphadelta.cli.AdminAccess;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.ShowsAddresses;
-import org.alphadelta.client.AdminFile;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
@@ -151,7 +151,7 @@ final class KeysList extends AdnCommand {
       throws IOException {
     Map<PublicKey, List<KeyNeedJson>> verdicts = new HashMap<>();
     try {
-      AdminFile.node(config.home())
+      AdminAccess.node(config.home().root(), shell())
           .get("/v1/admin/validators/keys", OwnKeysJson.class)
           .keys()
           .forEach(one -> verdicts.put(one.key(), one.neededFor()));

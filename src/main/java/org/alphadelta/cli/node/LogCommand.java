@@ -10,11 +10,11 @@ import java.util.Locale;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.LogApi.LogLevelJson;
 import org.alphadelta.api.json.LogApi.LogLevelsJson;
+import org.alphadelta.cli.AdminAccess;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.Table;
-import org.alphadelta.client.AdminFile;
 import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -81,7 +81,7 @@ public final class LogCommand extends CommandGroup {
     }
 
     private NodeHttpClient admin() throws IOException {
-      return AdminFile.node(home.existing());
+      return AdminAccess.node(home.path(), shell());
     }
   }
 }

@@ -57,10 +57,11 @@ public final class StatusCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
-    if (nodeOption.home().isPresent() && !isRunning(nodeOption.home().get())) {
-      return stopped(HomeFiles.existing(nodeOption.home().get()));
+    Optional<Path> home = nodeOption.readableHome(shell());
+    if (home.isPresent() && !isRunning(home.get())) {
+      return stopped(HomeFiles.existing(home.get()));
     }
-    NodeHttpClient node = nodeOption.adminOrPublic();
+    NodeHttpClient node = nodeOption.adminOrPublic(shell());
     String path = nodeOption.home().isPresent() ? "/v1/admin/status" : "/v1/node/status";
     AtomicBoolean first = new AtomicBoolean(true);
     Watch.until(
@@ -73,8 +74,7 @@ public final class StatusCommand extends AdnCommand {
           }
           print(
               StatusText.of(status),
-              JsonShape.of(
-                  StatusJson.class, status, homeKeys(nodeOption.home().map(HomeLayout::new))));
+              JsonShape.of(StatusJson.class, status, homeKeys(home.map(HomeLayout::new))));
         });
     return ExitCode.DONE;
   }

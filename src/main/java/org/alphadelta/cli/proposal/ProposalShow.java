@@ -95,7 +95,7 @@ final class ProposalShow extends ReviewingCommand {
             showsDeadlines ? proposals.get(id, "/tally", TallyJson.class).height() : Long.MAX_VALUE,
             showsDeadlines ? proposals.blockInterval() : OptionalLong.empty());
     progress().busy("Counting accounts");
-    ProposedFiles files = proposals.files(id, params, node.home());
+    ProposedFiles files = proposals.files(id, params, node.readableHome(shell()));
     AccountCounts counts = files.counts(Optional.of(proposals.node()), AccountCounts.THOROUGH);
     ProposalReview review =
         ProposalReview.of(

@@ -14,6 +14,7 @@ import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeVoteRequestJson;
 import org.alphadelta.api.json.ValidatorApi.SubmittedChangeJson;
+import org.alphadelta.cli.AdminAccess;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HashPrefix;
@@ -133,12 +134,13 @@ final class ProposalVote extends ProposalRequest {
   }
 
   /**
-   * Returns empty if the configuration is invalid, which must not keep a running node from voting.
+   * Returns empty if the configuration is invalid or unreadable, which must not keep a running node
+   * from voting.
    */
   private Optional<NodeConfig> config() {
     try {
       return Optional.of(HomeFiles.config(HomeFiles.existing(home()), context()));
-    } catch (ConfigException invalid) {
+    } catch (ConfigException | OperatorError invalid) {
       return Optional.empty();
     }
   }
@@ -161,7 +163,11 @@ final class ProposalVote extends ProposalRequest {
         .flatMap(config -> SentryAdvice.forLeaving(config, terms.targetNetwork(), context()::runs))
         .ifPresent(this::say);
     progress().busy("Counting accounts");
-    ProposedFiles files = node.files(proposal, Optional.empty(), Optional.of(home()));
+    ProposedFiles files =
+        node.files(
+            proposal,
+            Optional.empty(),
+            Optional.of(home()).filter(path -> !AdminAccess.isGuest(path, shell())));
     boolean asks = !confirmation.isGiven() && shell().terminal().isPresent();
     AccountCounts counts =
         files.counts(Optional.of(node.node()), asks ? AccountCounts.THOROUGH : AccountCounts.BRIEF);

@@ -38,6 +38,7 @@ import org.alphadelta.cli.node.LogCommand;
 import org.alphadelta.cli.node.ProofCommand;
 import org.alphadelta.cli.node.SignerCommand;
 import org.alphadelta.cli.node.StatusCommand;
+import org.alphadelta.cli.node.TokenCommand;
 import org.alphadelta.cli.node.VersionCommand;
 import org.alphadelta.cli.node.WatchCommand;
 import org.alphadelta.cli.proposal.ProposalCommand;
@@ -156,6 +157,7 @@ public final class Commands {
     all.put("block", () -> new CommandLine(new BlockCommand()).addSubcommand(new BlockDrop()));
     all.put("journal", () -> new JournalCommand());
     all.put("signer", () -> new SignerCommand());
+    all.put("token", () -> new TokenCommand());
     all.put("backup", () -> new BackupCommand());
     all.put("cluster", () -> new ClusterCommand());
     return all;

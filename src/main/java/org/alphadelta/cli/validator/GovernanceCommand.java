@@ -8,11 +8,10 @@ import java.util.function.Supplier;
 import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeJson;
 import org.alphadelta.api.json.ValidatorApi.SubmittedChangeJson;
+import org.alphadelta.cli.AdminAccess;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.NodeOption;
 import org.alphadelta.cli.TimeInput;
-import org.alphadelta.client.AdminFile;
 import org.alphadelta.client.Deadline;
 import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.config.ConfigException;
@@ -66,7 +65,7 @@ public abstract class GovernanceCommand extends AdnCommand {
   }
 
   protected final NodeHttpClient admin() throws IOException {
-    return AdminFile.node(HomeFiles.existing(home));
+    return AdminAccess.node(home, shell());
   }
 
   protected final NodeHttpClient publicPort() throws IOException, ConfigException {

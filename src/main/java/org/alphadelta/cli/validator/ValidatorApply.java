@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.ValidatorApi.ApplicationJson;
+import org.alphadelta.cli.AdminAccess;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.ShortPeriods;
 import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.cli.genesis.FoundingFile;
-import org.alphadelta.client.AdminFile;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
@@ -77,7 +77,7 @@ final class ValidatorApply extends AdnCommand {
     ApplicationJson application =
         founding.isPresent()
             ? asFounder(FoundingFile.read(founding.get()))
-            : AdminFile.node(HomeFiles.existing(home))
+            : AdminAccess.node(home, shell())
                 .post(
                     GovernanceCommand.ADMIN
                         + "/application"

@@ -7,9 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.alphadelta.api.json.AccessApi;
 import org.alphadelta.api.json.ChainApi.KeyJson;
 import org.alphadelta.api.json.ChainApi.MemberJson;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.api.json.ValidatorApi;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
@@ -95,21 +98,43 @@ final class TxTransfer extends AdnCommand {
 
   private Function<ProvenChains, Payer> validator(Payload.TransferPublic payload)
       throws IOException, ConfigException, KeyFileException {
-    NodeLink admin = new NodeLink(node::adminOrPublic, Failures::told);
+    NodeLink admin = new NodeLink(() -> node.adminOrPublic(shell()), Failures::told);
     StatusJson status = admin.client().get("/v1/admin/status", StatusJson.class);
     Optional<PublicKey> named =
         from.map(text -> parsed(text, status.network()))
             .or(() -> status.validator().map(KeyJson::key));
+    // An idempotent payment must also search the deleted keys, which only the home lists.
+    if (node.readableHome(shell()).isEmpty() && !payload.idempotent()) {
+      List<PublicKey> held =
+          named.isPresent()
+              ? List.of()
+              : Json.list(
+                  admin
+                      .client()
+                      .get("/v1/admin/validators/keys", ValidatorApi.OwnKeysJson.class)
+                      .keys(),
+                  ValidatorApi.OwnKeyJson::key);
+      return payer(
+          admin,
+          named,
+          held,
+          admin.client().get("/v1/admin/home", AccessApi.HomeFactsJson.class).remoteSigner());
+    }
     NodeConfig config = HomeFiles.config(HomeFiles.existing(node.home().orElseThrow()), context());
     List<PublicKey> own =
         named.isEmpty() || payload.idempotent() ? HomeFiles.publicKeys(config) : List.of();
+    return payer(admin, named, own, config.hasRemoteSigner());
+  }
+
+  private static Function<ProvenChains, Payer> payer(
+      NodeLink admin, Optional<PublicKey> named, List<PublicKey> own, boolean hasRemoteSigner) {
     return chains -> {
       PublicKey sender = named.orElseGet(() -> current(own, chains.node()));
       return new Payer.Validator(
           admin,
           sender,
           Stream.concat(Stream.of(sender), own.stream()).distinct().toList(),
-          config.hasRemoteSigner());
+          hasRemoteSigner);
     };
   }
 

@@ -12,6 +12,7 @@ import org.alphadelta.genesis.UpgradeCertificate;
  * machine has its own.
  *
  * @param segments the decoded path, split at slashes
+ * @param caller the name of the token, which {@code machine} has checked
  */
 @Encoded(maxBytes = AdminRequest.MAX_BYTES)
 public record AdminRequest(
@@ -19,7 +20,9 @@ public record AdminRequest(
     @Field(value = 2, max = 16) List<String> segments,
     @Field(value = 3, max = 16) List<QueryParameter> query,
     @Field(4) String contentType,
-    @Field(5) Bytes body)
+    @Field(5) Bytes body,
+    @Field(6) String caller,
+    @Field(7) String machine)
     implements Canonical {
   /** More than the largest body of an admin route, with the request's head. */
   public static final int MAX_BYTES = UpgradeCertificate.MAX_BYTES + 128 * 1024;

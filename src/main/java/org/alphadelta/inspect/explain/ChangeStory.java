@@ -1,5 +1,7 @@
 package org.alphadelta.inspect.explain;
 
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +20,7 @@ import org.alphadelta.governance.ChangeEvent.RequestAbandoned;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.journal.AdminEvent;
 import org.alphadelta.journal.Correlation;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.JournalRecord;
@@ -28,15 +31,18 @@ public final class ChangeStory {
   private record RecordedChange(JournalRecord record, ChangeEvent event, Optional<Hash> change) {}
 
   private final List<RecordedChange> recorded = new ArrayList<>();
+  private final ListMultimap<Hash, JournalRecord> adminRequests = LinkedListMultimap.create();
   private final EventCodecs codecs;
 
   private ChangeStory(RecordSource source, EventCodecs codecs) {
     this.codecs = codecs;
-    Timeline.of(source, List.of(Streams.VALIDATORS))
+    Timeline.of(source, List.of(Streams.VALIDATORS, Streams.NODE))
         .forEachEvent(
             codecs,
             (record, event) -> {
-              if (event instanceof ChangeEvent known) {
+              if (event instanceof AdminEvent request) {
+                request.proposal().ifPresent(id -> adminRequests.put(id, record));
+              } else if (event instanceof ChangeEvent known) {
                 recorded.add(
                     new RecordedChange(record, known, record.correlation().map(Correlation::id)));
               }
@@ -120,6 +126,11 @@ public final class ChangeStory {
   private Story story(Predicate<RecordedChange> belongs) {
     Story.Draft draft = new Story.Draft(codecs);
     recorded.stream().filter(belongs).forEach(one -> draft.say(one.record()));
+    recorded.stream()
+        .filter(belongs)
+        .flatMap(one -> one.change().stream())
+        .distinct()
+        .forEach(id -> adminRequests.get(id).forEach(draft::say));
     recorded.reversed().stream()
         .filter(belongs)
         .filter(one -> verdict(one.event()).isPresent())

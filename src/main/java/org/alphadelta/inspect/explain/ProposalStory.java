@@ -21,6 +21,7 @@ import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.RatifierEvent;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.journal.AdminEvent;
 import org.alphadelta.journal.Correlation;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
@@ -138,6 +139,11 @@ public final class ProposalStory {
         && codecs.read(record) instanceof EventReading.Known known
         && known.event() instanceof NodeEvent event) {
       downtime.see(record, event);
+      if (event instanceof AdminEvent request
+          && request.proposal().equals(Optional.of(id))
+          && draft.last().isPresent()) {
+        draft.say(record);
+      }
       if (event instanceof NodeEvent.AccountsInherited inherited && isTarget(inherited.pair())) {
         downtime.tell();
         draft.say(record);

@@ -318,6 +318,11 @@ public record HomeLayout(Path root, Path records) {
     return root.resolve("run").resolve("recent.log");
   }
 
+  /** Outside {@code keys/} and {@code config/}, whose copies would bring revoked tokens back. */
+  public Path adminTokens() {
+    return root.resolve("admin-tokens.json");
+  }
+
   public Path temporary() {
     return root.resolve("run").resolve("tmp");
   }

@@ -23,6 +23,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.api.AdminServer;
+import org.alphadelta.api.FakeNode;
 import org.alphadelta.api.RestServer;
 import org.alphadelta.api.RestSettings;
 import org.alphadelta.api.http.HttpServer;
@@ -173,7 +174,8 @@ final class ScriptedNode implements AutoCloseable {
     HttpServer open =
         new RestServer(port, NodeEvents.codecs(), List.of(), RestSettings.STANDARD)
             .bind("127.0.0.1", 0);
-    HttpServer admin = new AdminServer(port, Optional.empty(), token).bind(HttpServer::listen, 0);
+    HttpServer admin =
+        new AdminServer(port, Optional.empty(), FakeNode.access(token)).bind(HttpServer::listen, 0);
     servers.addAll(List.of(open, admin));
     url = "http://" + open;
     AdminFile.write(

@@ -44,7 +44,9 @@ class MachinesTest {
           List.of("v1", ""),
           List.of(new AdminRequest.QueryParameter("flag", "")),
           "none",
-          Bytes.utf8("abc".repeat(GenesisParameters.MAX_FILE_BYTES / 3)));
+          Bytes.utf8("abc".repeat(GenesisParameters.MAX_FILE_BYTES / 3)),
+          "alice",
+          "m2");
   static final AdminResponse ACCEPTED = new AdminResponse(202, "text/plain", Bytes.utf8("done"));
 
   private final AtomicLong nanos = new AtomicLong();

@@ -15,6 +15,7 @@ import org.alphadelta.api.json.NodeApi.ChainStatusJson;
 import org.alphadelta.api.json.NodeApi.ScheduledJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.api.json.NodeApi.UpgradeJson;
+import org.alphadelta.cli.AdminAccess;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HomeFiles;
@@ -22,7 +23,6 @@ import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.TimeInput;
 import org.alphadelta.cli.genesis.CertificateCommand;
 import org.alphadelta.cli.proposal.SentryAdvice;
-import org.alphadelta.client.AdminFile;
 import org.alphadelta.client.Deadline;
 import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.client.RemoteGenesis;
@@ -103,7 +103,7 @@ final class FollowCommand extends AdnCommand {
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
     HomeLayout existing = home.existing();
-    NodeHttpClient admin = AdminFile.node(existing);
+    NodeHttpClient admin = AdminAccess.node(existing.root(), shell());
     StatusJson status = status(admin);
     GenesisPairId current =
         status

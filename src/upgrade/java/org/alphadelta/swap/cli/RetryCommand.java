@@ -2,9 +2,9 @@ package org.alphadelta.swap.cli;
 
 import java.io.IOException;
 import java.util.Map;
+import org.alphadelta.cli.AdminAccess;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeOption;
-import org.alphadelta.client.AdminFile;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import picocli.CommandLine.Command;
@@ -22,7 +22,8 @@ final class RetryCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException {
-    Hash proposal = AdminFile.node(home.existing()).submit("/v1/admin/upgrades/retry", Map.of());
+    Hash proposal =
+        AdminAccess.node(home.path(), shell()).submit("/v1/admin/upgrades/retry", Map.of());
     print(
         "Retrying the upgrade of proposal "
             + proposal

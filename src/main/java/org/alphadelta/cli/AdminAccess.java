@@ -1,0 +1,124 @@
+package org.alphadelta.cli;
+
+import com.google.common.primitives.Ints;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.alphadelta.api.json.AccessApi.HomeFactsJson;
+import org.alphadelta.api.routes.AdminTokens;
+import org.alphadelta.client.AdminFile;
+import org.alphadelta.client.NodeHttpClient;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.crypto.SecretFile;
+import org.alphadelta.store.disk.HomeLayout;
+
+/**
+ * Chooses the port and the token with which a command reaches the admin port. A token in the
+ * environment replaces the owner's. Together with a port, it also serves a user who cannot read the
+ * home.
+ */
+public final class AdminAccess {
+  private static final String TOKEN = "ADN_TOKEN";
+  private static final String TOKEN_FILE = "ADN_TOKEN_FILE";
+  private static final String PORT = "ADN_ADMIN_PORT";
+  private static final int MAX_FILE_BYTES = 1024;
+
+  private AdminAccess() {}
+
+  /** Returns whether this user has a token, but may not read the home's {@code run/admin.json}. */
+  public static boolean isGuest(Path home, Shell shell) {
+    Path admin = new HomeLayout(home).admin();
+    return (shell.environment().containsKey(TOKEN) || shell.environment().containsKey(TOKEN_FILE))
+        && !Files.isReadable(admin)
+        && !Files.notExists(admin);
+  }
+
+  /**
+   * Returns a client for the admin port. Fails with exit code 5 if the node is known to be stopped.
+   */
+  public static NodeHttpClient node(Path home, Shell shell) throws IOException {
+    Optional<String> token = token(shell);
+    if (isGuest(home, shell)) {
+      Integer port = Ints.tryParse(shell.environment().getOrDefault(PORT, ""));
+      if (port == null || port < 1 || port > 65_535) {
+        throw OperatorError.usage(
+            "This user cannot read the admin port's number in "
+                + home
+                + ". Set "
+                + PORT
+                + " to the node's adn.admin.port.");
+      }
+      return NodeHttpClient.admin(port, token.orElseThrow());
+    }
+    HomeLayout existing = HomeFiles.existing(home);
+    AdminFile admin =
+        AdminFile.ofRunning(existing).orElseThrow(() -> AdminFile.notRunning(existing));
+    return NodeHttpClient.admin(admin.port(), token.orElse(admin.token()));
+  }
+
+  /** Asks the admin port for the public port. */
+  public static NodeHttpClient publicPort(Path home, Shell shell) throws IOException {
+    NodeHttpClient admin = node(home, shell);
+    try {
+      HomeFactsJson port = admin.get("/v1/admin/home", HomeFactsJson.class);
+      return NodeHttpClient.local(URI.create(port.url()), port.certificate());
+    } finally {
+      admin.shutdown();
+    }
+  }
+
+  /**
+   * Returns the caller of a change that bypasses the node. Fails with exit code 3 if its token may
+   * not change anything.
+   */
+  public static String caller(HomeLayout home, Shell shell) {
+    return token(shell)
+        .map(
+            token ->
+                new AdminTokens(AdminTokens.draw(), "", home.adminTokens())
+                    .identify(token)
+                    .filter(caller -> !caller.isReadOnly())
+                    .orElseThrow(
+                        () ->
+                            OperatorError.no(
+                                "The admin token is read-only, or is no named token of this machine. See 'adn token list'."))
+                    .name())
+        .orElse(AdminTokens.OWNER);
+  }
+
+  /** An empty variable is an error, or a script's mistake would make it act as the owner. */
+  private static Optional<String> token(Shell shell) {
+    Optional<String> value = Optional.ofNullable(shell.environment().get(TOKEN));
+    Optional<String> file = Optional.ofNullable(shell.environment().get(TOKEN_FILE));
+    if (value.isPresent() && file.isPresent()) {
+      throw OperatorError.usage("Set only one of " + TOKEN + " and " + TOKEN_FILE + ".");
+    }
+    Optional<String> token = value.or(() -> file.map(AdminAccess::read)).map(String::strip);
+    if (token.filter(text -> !text.matches("\\w{32,100}")).isPresent()) {
+      throw OperatorError.usage(
+          (file.isPresent() ? TOKEN_FILE : TOKEN)
+              + " gives no token. Use the output of 'adn token create'.");
+    }
+    return token;
+  }
+
+  private static String read(String name) {
+    try (InputStream file = Files.newInputStream(Path.of(name))) {
+      byte[] content = file.readNBytes(MAX_FILE_BYTES);
+      SecretFile.requirePrivate(Path.of(name));
+      return new String(content, StandardCharsets.US_ASCII);
+    } catch (KeyFileException open) {
+      throw Failures.told(open);
+    } catch (IOException | InvalidPathException unreadable) {
+      // The name is not repeated, because it may be the token itself.
+      throw OperatorError.usage(
+          TOKEN_FILE + " names no file that this user can read. Check the path.");
+    }
+  }
+}
