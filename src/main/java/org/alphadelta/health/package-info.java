@@ -29,6 +29,13 @@
  *   <li><b>Events.</b> {@code api/routes/EventRoutes} reads the journal and the block store on the
  *       client's own thread. The node keeps no queue for a client.
  * </ul>
+ *
+ * <h2>Missed heights</h2>
+ *
+ * <p>The owner of the signing state finds the heights without a vote ({@code
+ * consensus/signing/VoteGaps}). {@code node/DutyWatch} passes them to {@code DutyTracker}, which
+ * keeps those with a duty and attaches the recent obstacles, an {@code Episode}. In the journal's
+ * actor, {@code DutyLog} adds the end of the previous term, and limits the rate.
  */
 @NullMarked
 package org.alphadelta.health;

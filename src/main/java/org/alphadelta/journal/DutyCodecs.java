@@ -3,6 +3,7 @@ package org.alphadelta.journal;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.List;
+import org.alphadelta.core.Durations;
 
 /** The codecs of {@link DutyEvent}. */
 final class DutyCodecs {
@@ -36,6 +37,12 @@ final class DutyCodecs {
                 e.missed(),
                 e.firstHeight(),
                 e.lastHeight());
-    return lenientFormat("%s of %s g%s", heights, e.chain().kind().label(), e.chain().generation());
+    long millis = e.firstBlockMillis() == 0 ? 0 : e.lastBlockMillis() - e.firstBlockMillis();
+    return lenientFormat(
+        "%s of %s g%s%s",
+        heights,
+        e.chain().kind().label(),
+        e.chain().generation(),
+        millis < 1_000 ? "" : ", which span " + Durations.text(millis));
   }
 }

@@ -9,7 +9,7 @@ import org.alphadelta.core.codec.Field;
  * Heights at which a validator did not vote. A validator misses a height if it is in that height's
  * committee and signs no vote there. Being left out of a certificate is no miss.
  */
-public sealed interface DutyEvent extends NodeEvent.Informational {
+public sealed interface DutyEvent extends NodeEvent.Informational, Dated {
   ChainId chain();
 
   ValidatorId validator();
@@ -26,6 +26,11 @@ public sealed interface DutyEvent extends NodeEvent.Informational {
 
   /** Returns the last block's time in milliseconds since 1970, or 0 if the node lacked it. */
   long lastBlockMillis();
+
+  @Override
+  default long occurredMillis() {
+    return lastBlockMillis();
+  }
 
   /** Returns whether every height of the range was missed. Otherwise this sums up stretches. */
   default boolean isUnbroken() {

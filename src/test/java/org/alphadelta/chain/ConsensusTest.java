@@ -238,6 +238,7 @@ class ConsensusTest extends ActorSystemTest {
     consensus.tell(new Consensus.Settled(2));
     consensus.tell(new Consensus.Settled(2));
     assertThat(standing().round()).isGreaterThanOrEqualTo(-1);
+    assertThat(pair.expectMessageClass(Consensus.Unvoted.class).gap().last()).isEqualTo(2);
     pair.expectNoMessage(ActorSystemRun.SILENCE);
   }
 
