@@ -290,13 +290,12 @@ class SeededNodeBugsTest {
     };
   }
 
-  /** Only {@code true-diagnosis} begins its findings with their time. */
   private static Trial diagnosis(String text) {
     return (classes, directory) -> {
       List<String> problems =
           life(text + "\nnetwork.relays = false\nload.transfers-per-second = 0\nend.at-most = 300s")
               .problems(classes, directory);
-      assertThat(problems).allMatch(one -> one.matches("At [0-9.]+ s, .*"));
+      assertThat(problems).allMatch(one -> one.contains("violates true-diagnosis"));
       return problems;
     };
   }
