@@ -191,9 +191,12 @@ final class ChainRules {
     return others.size() > 1 && absent(chain.liveness()).containsAll(others);
   }
 
-  /** A node that does not vote may never have had a connection to a working validator. */
+  /**
+   * A node that does not vote may never have had a connection to a working validator. A former
+   * holder of the seat has also lost its tunnels.
+   */
   private static List<PublicKey> blamed(HealthSnapshot facts, Chain chain) {
-    if (lacksAllOthers(facts, chain)) {
+    if (lacksAllOthers(facts, chain) || (facts.seat().isPresent() && chain.signing().isEmpty())) {
       return List.of();
     }
     Liveness now = chain.liveness();

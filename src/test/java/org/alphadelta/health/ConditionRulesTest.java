@@ -126,7 +126,7 @@ class ConditionRulesTest {
   }
 
   @Test
-  void anObserverBlamesOnlyValidatorsThatItHasSeen() {
+  void anObserverBlamesOnlyValidatorsThatItHasSeenAndAStandbyNone() {
     HealthSnapshot.Chain stalled = SampleFacts.causing(CHAIN_STALLED).chains().getFirst();
     List<Liveness.Missing> missing =
         List.of(
@@ -137,7 +137,9 @@ class ConditionRulesTest {
             with(stalled, "signing", Optional.empty()),
             "liveness",
             with(stalled.liveness(), "missing", missing));
-    assertThat(found(with(HEALTHY, "chains", List.of(observed))).getFirst().validators())
+    HealthSnapshot standby = with(HEALTHY, "chains", List.of(observed));
+    assertThat(found(standby).getFirst().validators()).isEmpty();
+    assertThat(found(with(standby, "seat", Optional.empty())).getFirst().validators())
         .containsExactly(v(4));
   }
 
