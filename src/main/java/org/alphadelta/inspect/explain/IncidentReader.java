@@ -297,7 +297,7 @@ final class IncidentReader {
                       Kind.UNRECORDED,
                       at.from,
                       millis,
-                      "the node ran as version 0.2.0, and that release records no missed heights.",
+                      "the node reported version 0.2.0. If that was the published release, it recorded no missed heights.",
                       at.id));
       oldRelease = Optional.empty();
     }
