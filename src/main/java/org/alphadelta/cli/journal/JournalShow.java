@@ -242,7 +242,7 @@ final class JournalShow extends AdnCommand {
         copy.item().at(),
         severity == Severity.INFO ? "" : mark,
         copy.item().sentence(copy.origin().codecs()),
-        !isMerged() && lateMillis > LATE_MILLIS
+        line.origins().size() == 1 && lateMillis > LATE_MILLIS
             ? " (Recorded " + Durations.text(lateMillis) + " later.)"
             : "");
   }
