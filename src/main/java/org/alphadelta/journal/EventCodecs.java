@@ -78,6 +78,11 @@ public final class EventCodecs {
     return names.on(chain).of(validator);
   }
 
+  /** Returns the network of events that name no chain, if it is known. */
+  public Optional<NetworkId> network() {
+    return names.network();
+  }
+
   /** Returns all codecs, sorted by manifest. */
   public List<EventCodec<?>> all() {
     return byType.values().stream()

@@ -12,7 +12,6 @@ import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.json.JournalViewApi.JournalEntryJson;
 import org.alphadelta.api.json.ValidatorApi.NameJson;
 import org.alphadelta.api.json.ValidatorApi.NamesJson;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.inspect.read.EventFilter;
 import org.alphadelta.inspect.read.MergedTimeline.Line;
@@ -75,7 +74,7 @@ public record MergedRoutes(
     return all;
   }
 
-  /** The console looks up names without an address's prefix, so any network serves. */
+  /** The console looks up names without an address's prefix, so one network serves for all. */
   private SourcesJson sources() {
     return new SourcesJson(
         names.size() > 1 ? List.copyOf(journals.keySet()) : List.of(),
@@ -85,7 +84,11 @@ public record MergedRoutes(
             .distinct()
             .sorted()
             .toList(),
-        NamesJson.of(NetworkId.DEVNET, ValidatorNames.agreed(names)).names(),
+        journals.values().stream()
+            .flatMap(one -> one.codecs().network().stream())
+            .findFirst()
+            .map(network -> NamesJson.of(network, ValidatorNames.agreed(names)).names())
+            .orElse(List.of()),
         problems);
   }
 

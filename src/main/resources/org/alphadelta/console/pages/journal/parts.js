@@ -33,7 +33,9 @@ export function problems(journal) {
   const opened = journal.origins ? 'these journals' : 'this journal';
   return notice('bad', html`<strong>
       Opening ${opened} revealed ${format.count(journal.problems.length, 'problem')}.</strong>
-    <a href=${href(['journal', 'verify'])}>See all findings</a>
+    ${journal.origins
+      ? nothing
+      : html`<a href=${href(['journal', 'verify'])}>See all findings</a>`}
     <ul class="journal-problems">${shown.map((text) => html`<li>${foreign(text)}</li>`)}</ul>`);
 }
 
