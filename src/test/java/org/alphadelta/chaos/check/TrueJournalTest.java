@@ -186,6 +186,18 @@ class TrueJournalTest {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "proposal vote, 0, VALID",
+    "proposal vote, 9000, INVALID",
+    "backup create, 0, INVALID"
+  })
+  void aRequestAndItsEventGoTogether(String command, long millis, Verdict verdict) {
+    run.add(new Event.CommandEnded("v4", command, 0, true));
+    exit("v4", StopCause.KILLED, FIRST, new Claim.Requested(millis, "cast-vote"));
+    expect(verdict);
+  }
+
+  @ParameterizedTest
   @CsvSource({"900, VALID", "901, INVALID", "0, INVALID"})
   void anEventFromABlockHasThatBlocksTime(long millis, Verdict verdict) {
     blocks(1, true);

@@ -35,6 +35,9 @@ record JournalRules(RunFacts run, JournalTruth truth, PropertyFindings findings)
    */
   private static final long WRITE_MILLIS = 12_000;
 
+  /** For this long, a node only counts a request that has twice got the same answer. */
+  private static final long REPEAT_MILLIS = 60_000;
+
   /** Higher exit codes come from signals. */
   private static final int SIGNALLED = 128;
 
@@ -92,7 +95,12 @@ record JournalRules(RunFacts run, JournalTruth truth, PropertyFindings findings)
     if (run.isSimulated()) {
       truth.claims(Claim.Seat.class).forEach(this::checkSeat);
       truth.claims(Claim.Maintained.class).forEach(this::checkMaintenance);
+      truth.claims(Claim.Requested.class).forEach(this::checkRequest);
       for (String node : truth.fullyRead()) {
+        truth
+            .commands(node, "proposal (vote|submit)", 0, Strikes.ON)
+            .filter(Command::done)
+            .forEach(one -> requireRequest(node, one));
         truth.tenures(node).forEach(tenure -> requireSeat(node, tenure));
         truth
             .commands(node, ".*", 0, Strikes.ON)
@@ -364,6 +372,47 @@ record JournalRules(RunFacts run, JournalTruth truth, PropertyFindings findings)
         machine,
         "lacks the loss of the seat at %s",
         Diagnosis.moment(until));
+  }
+
+  /** A request may wait in a socket or a row for any time, but somebody must have made it. */
+  private void checkRequest(Written<Claim.Requested> written) {
+    String node = written.node();
+    Claim.Requested claim = written.claim();
+    long until = when(written, claim.millis()).upperEndpoint();
+    boolean isTrue =
+        switch (claim.operation()) {
+          case "cast-vote" -> truth.typed(node, "proposal vote", 0, until);
+          case "move-seat", "release-seat" ->
+              truth.typed(node, "cluster seat", 0, until)
+                  || run.strikes().onValidator(node, 0, until, Part.SEAT);
+          default -> true;
+        };
+    expect(
+        isTrue,
+        node,
+        "has the request %s at %s, which nobody has made",
+        claim.operation(),
+        Diagnosis.moment(claim.millis()));
+  }
+
+  private void requireRequest(String node, Command command) {
+    Range<Long> typed = Range.closed(command.fromMillis(), command.untilMillis());
+    expect(
+        truth
+                .claims(node, Claim.Requested.class)
+                .anyMatch(one -> when(one, one.claim().millis()).isConnected(typed))
+            || truth
+                    .commands(
+                        node,
+                        command.words(),
+                        command.fromMillis() - REPEAT_MILLIS,
+                        command.untilMillis())
+                    .count()
+                > 2,
+        command.node(),
+        "lacks the request of 'adn %s' at %s",
+        command.words(),
+        Diagnosis.moment(command.fromMillis()));
   }
 
   private void checkMaintenance(Written<Claim.Maintained> written) {
