@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -344,7 +345,6 @@ public final class MemberHeights {
 
   /** Returns the open chains that no other open chain has replaced in an upgrade. */
   private Map<ChainId, ChainHeights> newest() {
-
     Map<ChainId, ChainHeights> newest = new LinkedHashMap<>(chains);
     newest.keySet().removeIf(id -> chains.keySet().stream().anyMatch(o -> o.isLaterThan(id)));
     return newest;
@@ -378,7 +378,7 @@ public final class MemberHeights {
 
   private static boolean leavesTime(
       ChainKind kind, ChainHeights chain, ChainHeights last, ValidatorKeys validator) {
-    return last.storedMillis - chain.storedMillis <= MAX_OF_INTERVAL.get(kind) * last.intervalMillis
+    return last.storedMillis - chain.storedMillis <= Objects.requireNonNull(MAX_OF_INTERVAL.get(kind)) * last.intervalMillis
         && !chain.awaitsProposalOf(validator);
   }
 
