@@ -378,7 +378,8 @@ public final class MemberHeights {
 
   private static boolean leavesTime(
       ChainKind kind, ChainHeights chain, ChainHeights last, ValidatorKeys validator) {
-    return last.storedMillis - chain.storedMillis <= Objects.requireNonNull(MAX_OF_INTERVAL.get(kind)) * last.intervalMillis
+    return last.storedMillis - chain.storedMillis
+            <= Objects.requireNonNull(MAX_OF_INTERVAL.get(kind)) * last.intervalMillis
         && !chain.awaitsProposalOf(validator);
   }
 

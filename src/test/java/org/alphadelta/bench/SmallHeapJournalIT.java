@@ -2,23 +2,28 @@ package org.alphadelta.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterators;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.app.Main;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.read.Forgery;
+import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Linked;
+import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.FileDisk;
@@ -48,8 +53,7 @@ class SmallHeapJournalIT {
     new FormatFile(home).write(new FileDisk());
     new AtomicFile(new FileDisk(), home.config()).replace();
     LinkChain[] end = {LinkChain.start(Streams.GOVERNOR)};
-    Forgery.write(
-        home.journal(),
+    Stream<JournalRecord> governor =
         IntStream.range(0, EVENTS / RecordedProposal.EVENTS)
             .boxed()
             .flatMap(number -> new RecordedProposal(number).events().stream())
@@ -58,8 +62,12 @@ class SmallHeapJournalIT {
                   Linked<GovernorEvent> next = end[0].next(event, Histories.CODECS, 1);
                   end[0] = end[0].after(next);
                   return next.record();
-                })
-            .iterator());
+                });
+    // An export without these streams is incomplete.
+    List<JournalRecord> others = new ArrayList<>(Histories.decisions(1));
+    others.addAll(Histories.stream(Streams.GENESIS, Histories.genesis()));
+    others.addAll(Histories.stream(Streams.NODE, List.of(new NodeEvent.JournalBegan(List.of()))));
+    Forgery.write(home.journal(), Iterators.concat(others.iterator(), governor.iterator()));
 
     Path log = directory.resolve("log");
     Process verbs =
@@ -82,7 +90,8 @@ class SmallHeapJournalIT {
     }
     assertThat(verbs.exitValue()).as(Files.readString(log)).isZero();
     assertThat(Files.readString(directory.resolve("show"))).contains("governor " + EVENTS);
-    assertThat(Files.readString(directory.resolve("verify"))).contains("ok: " + EVENTS);
+    assertThat(Files.readString(directory.resolve("verify")))
+        .contains("ok: " + (EVENTS + others.size()));
   }
 
   /** Runs the subcommands, and writes each one's output to a file named after it. */

@@ -178,8 +178,9 @@ public final class RequestAudit {
 
   private boolean write(List<AdminEvent> events, Duration timeout) {
     try {
-      return Boolean.TRUE.equals(Uninterruptibles.getUninterruptibly(
-          journal.apply(events).toCompletableFuture(), timeout));
+      return Boolean.TRUE.equals(
+          Uninterruptibles.getUninterruptibly(
+              journal.apply(events).toCompletableFuture(), timeout));
     } catch (ExecutionException | TimeoutException unconfirmed) {
       return false;
     }
