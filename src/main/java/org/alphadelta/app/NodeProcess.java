@@ -103,7 +103,7 @@ final class NodeProcess {
   private final SignatureVerifier verifier;
   private final NodeWiring wiring;
   private final InstantSource clock;
-  private final NodeShutdown shutdown = new NodeShutdown();
+  private final NodeShutdown shutdown = new NodeShutdown(this::fullOr);
   private final AnchorWriter anchor;
   private final Function<Journaling, UpgradeProtocol.Upgrades> upgrades;
   private final StreamStates states;
@@ -252,7 +252,7 @@ final class NodeProcess {
     }
     try (HeapWatchdog watch =
         HeapWatchdog.start(line -> ProcessLog.halting(HeapWatchdog.EXIT_CODE, line))) {
-      Stop why = fullOr(shutdown.await());
+      Stop why = shutdown.await();
       end(system);
       return why;
     }
@@ -336,7 +336,7 @@ final class NodeProcess {
   private Stop unopened(ActorSystem<Node.Command> system, Stop why) {
     shutdown.begin(why);
     end(system);
-    return fullOr(shutdown.await());
+    return shutdown.await();
   }
 
   /**

@@ -3,12 +3,15 @@ package org.alphadelta.app;
 import akka.Done;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorSystem;
+import com.google.common.base.Suppliers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.alphadelta.api.http.HttpPort;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.node.Node;
@@ -31,6 +34,13 @@ final class NodeShutdown {
   private final CompletableFuture<Stop> reason = new CompletableFuture<>();
   private volatile CompletableFuture<Done> termEnded =
       CompletableFuture.completedFuture(Done.getInstance());
+
+  private final Supplier<Stop> explained;
+
+  /** {@code explain} refines the first cause once, so that the journal and the exit code agree. */
+  NodeShutdown(UnaryOperator<Stop> explain) {
+    this.explained = Suppliers.memoize(() -> explain.apply(reason.join()));
+  }
 
   /** Gives a holder a moment to end its term before the stop is journaled. */
   void after(CompletableFuture<Done> end) {
@@ -56,7 +66,8 @@ final class NodeShutdown {
 
   /** Blocks until a shutdown is requested, and returns its reason. */
   Stop await() {
-    return reason.join();
+    reason.join();
+    return explained.get();
   }
 
   /**
@@ -131,7 +142,7 @@ final class NodeShutdown {
    * shutdown.
    */
   private CompletionStage<Done> journal(ActorSystem<Node.Command> system) {
-    Stop why = reason.getNow(reasonOf(CoordinatedShutdown.get(system)));
+    Stop why = hasBegun() ? await() : reasonOf(CoordinatedShutdown.get(system));
     return Replies.<Node.Command, Done>ask(
             system, replyTo -> new Node.Ending(why, replyTo), JOURNAL_TIMEOUT, system.scheduler())
         .exceptionally(silence -> Done.getInstance());
