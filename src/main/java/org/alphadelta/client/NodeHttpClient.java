@@ -1,5 +1,6 @@
 package org.alphadelta.client;
 
+import org.alphadelta.api.json.AccessApi;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Throwables;
 import java.io.IOException;
@@ -255,11 +256,14 @@ public final class NodeHttpClient {
     if (status == 403 && token.isPresent()) {
       throw OperatorError.no(REFUSED + detail);
     }
-    throw switch (status) {
+    if (status == 401 && token.filter(own -> own.startsWith(AccessApi.TOKEN_PREFIX)).isPresent()) {
+throw OperatorError.no(REFUSED + "no-token: The token is revoked, or is not of this machine. Get another with 'adn token create'.");
+}
+throw switch (status) {
       case 401, 403 ->
           unreachable(
               token.isPresent()
-                  ? "the server rejected the admin token. Check that it is not revoked, and that no other process uses this port."
+                  ? "the server rejected the admin token. Check that it is the one in run/admin.json, and that no other process uses this port."
                   : "the server wants a token. Give the node's public port (adn.rest.port), not its admin port.");
       case 502, 503, 504 ->
           token.isPresent() && status == 504

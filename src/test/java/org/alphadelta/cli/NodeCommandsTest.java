@@ -1,5 +1,7 @@
 package org.alphadelta.cli;
 
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.client.NodeHttpClient;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -635,4 +637,12 @@ class NodeCommandsTest {
     assertThat(outcome.errLines().get(outcome.errLines().size() - 1)).startsWith("adn: ");
     assertThat(outcome.out()).isEmpty();
   }
+
+@Test
+void aRevokedTokenIsRefused() {
+node.on("GET /v1/admin/status", 401, "");
+NodeHttpClient client = NodeHttpClient.admin(node.port(), "adn_revoked");
+assertThatThrownBy(() -> client.get("/v1/admin/status")).isInstanceOfSatisfying(OperatorError.class, e -> assertThat(e.exitCode()).isEqualTo(3));
+client.shutdown();
+}
 }

@@ -1,5 +1,7 @@
 package org.alphadelta.cluster;
 
+import org.alphadelta.api.json.AccessApi;
+import org.alphadelta.core.Sha256;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -49,6 +51,9 @@ class DebugDumpIT extends OnSimulatedCluster {
     HomeLayout home = new HomeLayout(m1.home());
     HomeFiles.write(home.keys().resolve("database-password"), "the-password-of-the-database", true);
     List<String> secrets = secrets(home);
+String token = OperatorCommands.run(Terminal.words("token create alice --home %s", m1.home())).strip();
+secrets.add(token.substring(AccessApi.TOKEN_PREFIX.length()));
+secrets.add(Sha256.plain(Bytes.utf8(token)).hex());
     Path running = dump("running");
     freeze(m1, true);
     Path frozen = dump("frozen");

@@ -30,7 +30,7 @@ public record AccessRoutes(AdminTokens tokens, HomeFactsJson home) {
 
   List<HttpOperation> endpoints() {
     return List.of(
-        HttpOperation.get(PATH, "List the admin tokens", call -> Answer.ok(tokens.list()))
+        HttpOperation.get(PATH, "List the admin tokens (owner only)", this::list)
             .named("listTokens", AdminTokensJson.class),
         HttpOperation.post(PATH, "Create an admin token (owner only)", SMALL, this::create)
             .named("createToken", NewTokenJson.class)
@@ -54,7 +54,12 @@ public record AccessRoutes(AdminTokens tokens, HomeFactsJson home) {
             .named("announceBackup", CallerJson.class));
   }
 
-  private Answer create(Call call) {
+  private Answer list(Call call) {
+requireOwner(call);
+return Answer.ok(tokens.list());
+}
+
+private Answer create(Call call) {
     requireOwner(call);
     TokenRequestJson wanted = call.json(TokenRequestJson.class);
     return Answer.accepted(tokens.create(wanted.name(), wanted.readOnly().orElse(false)));
@@ -72,7 +77,7 @@ public record AccessRoutes(AdminTokens tokens, HomeFactsJson home) {
       throw Problem.of(
               Status.FORBIDDEN,
               "owner-only",
-              "A named token cannot create or revoke tokens. Run this as the node's user, without ADN_TOKEN and ADN_TOKEN_FILE.",
+              "A named token cannot manage tokens. Run this as the node's user, without ADN_TOKEN and ADN_TOKEN_FILE.",
               "")
           .exception();
     }

@@ -1,5 +1,6 @@
 package org.alphadelta.api.routes;
 
+import org.alphadelta.api.json.AccessApi;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
@@ -148,7 +149,7 @@ public final class AdminTokens implements HttpGateway.Gate {
           "too-many-tokens",
           "This node has " + MAX_TOKENS + " tokens. Revoke one first.");
     }
-    String token = "adn_" + draw();
+    String token = AccessApi.TOKEN_PREFIX + draw();
     Hashed added = new Hashed(name, readOnly, Sha256.plain(Bytes.utf8(token)));
     List<Hashed> next = Stream.concat(named.stream(), Stream.of(added)).toList();
     store(next, "No token was created.");

@@ -70,7 +70,8 @@ final class BackupCreate extends AdnCommand {
   @Override
   protected int run() throws IOException, ConfigException {
     HomeLayout existing = home.existing();
-    Volumes.requireLinksResolve(existing);
+    AdminAccess.caller(existing, shell()); // or the journal would call a finished backup refused
+Volumes.requireLinksResolve(existing);
     SigningHold.of(existing).requireWhole();
     requireNewDirectory();
     NodeConfig config = HomeFiles.config(existing, context());
