@@ -1,8 +1,11 @@
 package org.alphadelta.cli.journal;
 
+import java.time.Duration;
 import com.google.common.base.Throwables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
+import com.google.common.base.Stopwatch;
+import com.google.common.base.Ticker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -46,12 +49,18 @@ final class FollowedJournal {
    */
   private static final int BACKOFF = 10;
 
-  private record Opened(Journal journal, ContinuityCheck records, Origin origin) {}
+  /** How long one reading of a node may keep the other journals waiting. It may never end. */
+static final Duration PATIENCE = Duration.ofMinutes(1);
+
+private record Opened(Journal journal, ContinuityCheck records, Origin origin) {}
 
   private final JournalSources.Source source;
   private final EventCodecs codecs;
   private final boolean isAlone;
   private final Consumer<String> notes;
+
+/** Runs while this journal is being read, and begins again with each poll. */
+private final Stopwatch spent;
 
   /** The last sequence number that has been read in each stream. */
   private final Map<String, Long> position = new TreeMap<>();
@@ -72,6 +81,11 @@ final class FollowedJournal {
 
   FollowedJournal(
       JournalSources.Source source, EventCodecs codecs, boolean isAlone, Consumer<String> notes) {
+this(source, codecs, isAlone, notes, Ticker.systemTicker());
+}
+
+FollowedJournal(JournalSources.Source source, EventCodecs codecs, boolean isAlone, Consumer<String> notes, Ticker ticker) {
+this.spent = Stopwatch.createUnstarted(ticker);
     this.source = source;
     this.codecs = codecs;
     this.isAlone = isAlone;
@@ -102,7 +116,7 @@ final class FollowedJournal {
         journal()
             .filter(known -> known.running() && lastError.isEmpty() && !isStopped(known))
             .flatMap(FollowedJournal::renewed);
-    Journal journal = connected.isPresent() ? connected.get() : source.opener().open();
+    Journal journal = limited(connected.isPresent() ? connected.get() : source.opener().open());
     RecordSource records = journal.source();
     if (records.allStreams().size() > MAX_STREAMS) {
       throw OperatorError.no("The journal has more than " + MAX_STREAMS + " streams.");
@@ -115,7 +129,18 @@ final class FollowedJournal {
     return new Opened(journal, new ContinuityCheck(records), origin);
   }
 
-  private static boolean isStopped(Journal journal) {
+  private Journal limited(Journal journal) {
+return !isAlone && journal.source() instanceof RemoteRecords remote && !remote.isAdminPort()
+? journal.through(remote.limitedBy(this::requirePatience)) : journal;
+}
+
+private void requirePatience() {
+if (spent.isRunning() && spent.elapsed().compareTo(PATIENCE) > 0) {
+throw OperatorError.cannotTell("The node has not sent its whole journal within " + PATIENCE.toSeconds() + " s. Use -n, or merge an export of it.");
+}
+}
+
+private static boolean isStopped(Journal journal) {
     try {
       return journal.home().isPresent()
           ? AdminFile.ofRunning(journal.home().get()).isEmpty()
@@ -199,6 +224,7 @@ final class FollowedJournal {
     }
     lastError = hasFailed ? lastError : "";
     hasFailed = false;
+spent.reset();
     if (attempt(() -> journal().filter(known -> !known.running() && isStopped(known)).isPresent())
         .orElse(true)) {
       return List.of();
@@ -225,7 +251,7 @@ final class FollowedJournal {
 
   /** Runs a step that reads this journal, unless an earlier step has failed. */
   <T> Optional<T> attempt(Callable<T> step) {
-    long began = System.nanoTime();
+    spent.start();
     try {
       return hasFailed ? Optional.empty() : Optional.of(step.call());
     } catch (Exception e) {
@@ -241,9 +267,10 @@ final class FollowedJournal {
       lastError = error;
       hasFailed = true;
       exitCode = isPolled ? exitCode : failure.exitCode();
-      retryNanos = began + (isAlone ? 0 : BACKOFF * (System.nanoTime() - began));
-      return Optional.empty();
-    }
+      retryNanos = System.nanoTime() + (isAlone ? 0 : BACKOFF * spent.elapsed().toNanos());
+return Optional.empty(); } finally {
+spent.stop();
+}
   }
 
   /** Reports the damage that the reading has revealed, and returns this journal's exit code. */

@@ -1,5 +1,6 @@
 package org.alphadelta.cli.journal;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Strings;
 import com.google.common.collect.Iterators;
@@ -96,6 +97,9 @@ final class JournalShow extends AdnCommand {
   /** The newest matches, which wait until the existing events have been read. */
   private final Deque<Line> newest = new ArrayDeque<>();
 
+/** The same for matches that are dated in the future, which must not displace the others. */
+private final Deque<Line> future = new ArrayDeque<>();
+
   private final Map<String, String> namesByKey = new HashMap<>();
   private List<ValidatorNames> claimedNames = List.of();
   private ValidatorNames agreedNames = ValidatorNames.NONE;
@@ -163,9 +167,13 @@ final class JournalShow extends AdnCommand {
     boolean goesOn =
         read(journal -> journal.read(filter::includes, start, progress()), merged, filter)
             && merged.release(merged.lines())
-            && newest.stream().allMatch(this::printEvent);
+            && Stream.concat(newest.stream(), future.stream()).allMatch(this::printEvent);
+if (!newest.isEmpty() && !future.isEmpty()) {
+say("note: events that are dated in the future are counted separately. Check the clock of " + future.getLast().shown().origin().name() + ".");
+}
     tail = Optional.empty();
     newest.clear();
+future.clear();
     if (isDocument()) {
       printLine("]}");
     }
@@ -214,9 +222,9 @@ final class JournalShow extends AdnCommand {
     if (tail.isEmpty()) {
       return printEvent(line);
     }
-    newest.add(line);
-    if (newest.size() > tail.get()) {
-      newest.remove();
+    boolean isFuture = line.shown().occurredMillis() > System.currentTimeMillis() + LATE_MILLIS;
+Deque<Line> kept = isMerged() && isFuture ? future : newest;
+kept.add(line); if (kept.size() > tail.get()) { kept.remove();
     }
     return true;
   }
