@@ -84,7 +84,9 @@ secrets.add(Sha256.plain(Bytes.utf8(token)).hex());
     journal(verify, running, nodeKey);
     assertThatThrownBy(() -> journal(verify, running, m1.key().hex()))
         .hasMessageContaining("not signed by");
-    remove(running, "journal/events@m2.jsonl");
+    Path unsigned = Files.writeString(directory.resolve("forged.zip"), journal("export --file %s", running));
+assertThatThrownBy(() -> journal(verify, unsigned, nodeKey)).hasMessageContaining("no signature");
+remove(running, "journal/events@m2.jsonl");
     assertThatThrownBy(() -> journal("show --file %s", running))
         .hasMessageContaining("differ from those that were signed");
     remove(running, "journal/checkpoint");

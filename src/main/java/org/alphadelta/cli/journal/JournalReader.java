@@ -34,7 +34,7 @@ final class JournalReader {
   @Option(
       names = "--file",
       paramLabel = "FILE",
-      description = "File written by 'adn journal export'.")
+      description = "File written by 'adn journal export' or 'adn debug dump'.")
   private Optional<Path> file = Optional.empty();
 
   Journal read(CliContext context) throws IOException {

@@ -1,5 +1,6 @@
 package org.alphadelta.cli.journal;
 
+import org.alphadelta.core.OperatorError;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -128,7 +129,7 @@ final class JournalVerify extends AdnCommand {
             + " events in "
             + report.streams()
             + " streams"
-            + (isPartial ? "; this home cannot confirm those marked 'unchecked'" : ""));
+            + (isPartial ? "; those marked 'unchecked' cannot be confirmed here" : ""));
     limits.forEach(limit -> lines.add("not checked: " + limit));
     print(lines, json);
     return report.verdict().exitCode();
@@ -156,8 +157,9 @@ final class JournalVerify extends AdnCommand {
     if (opened.source() instanceof DumpedJournal dump) {
       dump.checkSignature(nodeKey.map(any -> CheckpointFile.key(nodeKey, Optional.empty())))
           .filter(one -> !journal.findings().contains(one))
-          .ifPresent(known::add);
-    }
+          .ifPresent(known::add); } else if (nodeKey.isPresent() && checkpoint.isEmpty()) {
+throw OperatorError.no("This journal is not a dump, so it has no signature for --node-key. Give --checkpoint too.");
+}
     if (checkpoint.isPresent()) {
       known.addAll(
           CheckpointFile.compare(

@@ -46,7 +46,7 @@ public final class CompletenessCheck implements SemanticCheck {
                     ? " before the dump, because there is no earlier"
                     : ", because there is no")
                 + " checkpoint to compare with (--checkpoint)",
-        "the anchor, the blocks and the signing state, which need --home");
+        "the anchor, the blocks and the signing state, which need --home" + (isDump ? "; the validators' names and the dump's other files, which are not signed" : ""));
   }
 
   @Override
@@ -81,7 +81,9 @@ public final class CompletenessCheck implements SemanticCheck {
   public void end(Findings findings) {
     // Without its database, or before its first holder, a cluster has only its machines' streams.
     boolean hasOnlyMachines = source.streams().isEmpty() && !source.allStreams().isEmpty();
-    if (lacks(Streams.NODE) && !hasOnlyMachines) {
+    if (hasOnlyMachines) {
+findings.unchecked(new EventId(Streams.NODE, 1), "the validator's streams are absent; a cluster keeps them in its database");
+} else if (lacks(Streams.NODE)) {
       findings.add(missing(Finding.Kind.ROLLED_BACK, Streams.NODE, "every journal has it"));
     }
     if (lacks(Streams.GENESIS)
