@@ -1,5 +1,6 @@
 package org.alphadelta.cli.journal;
 
+import org.alphadelta.inspect.read.RecordSource;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,7 +105,7 @@ final class JournalExplain extends JournalVerb {
               + topic.label()
               + id.map(text -> " " + text).orElse("")
               + ". "
-              + whereElse());
+              + whereElse(journal.source()));
     }
     List<Story.Sentence> cited =
         Json.list(
@@ -118,7 +119,10 @@ final class JournalExplain extends JournalVerb {
     return ExitCode.DONE;
   }
 
-  private String whereElse() {
+  private String whereElse(RecordSource source) {
+if (source.hasOnlyMachines() && machine.isEmpty()) {
+return "It has only the streams " + String.join(", ", source.allStreams()) + ". Give the name after the @ as --machine.";
+}
     Optional<HomeLayout> archive =
         home().map(HomeLayout::archive).filter(old -> Files.isDirectory(old.journal()));
     if (archive.isPresent()) {
@@ -145,7 +149,9 @@ final class JournalExplain extends JournalVerb {
     if (from > to) {
       throw OperatorError.usage("--since is later than --until. Swap them.");
     }
-    EventFilterOptions.require(journal, Streams.NODE);
+    if (!journal.source().hasOnlyMachines()) {
+EventFilterOptions.require(journal, Streams.NODE);
+}
     MissedStory story =
         MissedStory.of(journal.source(), codecs(), Long.MAX_VALUE).between(from, to);
     print(

@@ -31,7 +31,12 @@ public interface RecordSource {
     return streams();
   }
 
-  /** Returns the own streams of one machine of a cluster, as a journal by itself. */
+  /** Without its database, or before its first holder, a cluster has only its machines' streams. */
+default boolean hasOnlyMachines() {
+return streams().isEmpty() && !allStreams().isEmpty();
+}
+
+/** Returns the own streams of one machine of a cluster, as a journal by itself. */
   default RecordSource ofMachine(String machine) {
     RecordSource whole = this;
     return new RecordSource() {

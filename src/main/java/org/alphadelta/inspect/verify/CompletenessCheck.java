@@ -79,9 +79,7 @@ public final class CompletenessCheck implements SemanticCheck {
 
   @Override
   public void end(Findings findings) {
-    // Without its database, or before its first holder, a cluster has only its machines' streams.
-    boolean hasOnlyMachines = source.streams().isEmpty() && !source.allStreams().isEmpty();
-    if (hasOnlyMachines) {
+    if (source.hasOnlyMachines()) {
 findings.unchecked(new EventId(Streams.NODE, 1), "the validator's streams are absent; a cluster keeps them in its database");
 } else if (lacks(Streams.NODE)) {
       findings.add(missing(Finding.Kind.ROLLED_BACK, Streams.NODE, "every journal has it"));
