@@ -1,9 +1,9 @@
 package org.alphadelta.cli;
 
-import java.io.UncheckedIOException;
 import com.google.common.primitives.Ints;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -79,7 +79,8 @@ public final class AdminAccess {
    * not change anything.
    */
   public static String caller(HomeLayout home, Shell shell) {
-return token(shell).filter(token -> !isOfOwner(home, token))
+    return token(shell)
+        .filter(token -> !isOfOwner(home, token))
         .map(
             token ->
                 new AdminTokens(AdminTokens.draw(), "", home.adminTokens())
@@ -94,14 +95,14 @@ return token(shell).filter(token -> !isOfOwner(home, token))
   }
 
   private static boolean isOfOwner(HomeLayout home, String token) {
-try {
-return AdminFile.of(home).filter(admin -> admin.token().equals(token)).isPresent();
-} catch (IOException e) {
-throw new UncheckedIOException(e);
-}
-}
+    try {
+      return AdminFile.of(home).filter(admin -> admin.token().equals(token)).isPresent();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 
-/** An empty variable is an error, or a script's mistake would make it act as the owner. */
+  /** An empty variable is an error, or a script's mistake would make it act as the owner. */
   private static Optional<String> token(Shell shell) {
     Optional<String> value = Optional.ofNullable(shell.environment().get(TOKEN));
     Optional<String> file = Optional.ofNullable(shell.environment().get(TOKEN_FILE));

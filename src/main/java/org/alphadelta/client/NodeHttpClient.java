@@ -1,6 +1,5 @@
 package org.alphadelta.client;
 
-import org.alphadelta.api.json.AccessApi;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Throwables;
 import java.io.IOException;
@@ -21,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
+import org.alphadelta.api.json.AccessApi;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.RequestApi.AcceptedJson;
 import org.alphadelta.api.json.RequestApi.ProblemJson;
@@ -257,9 +257,11 @@ public final class NodeHttpClient {
       throw OperatorError.no(REFUSED + detail);
     }
     if (status == 401 && token.filter(own -> own.startsWith(AccessApi.TOKEN_PREFIX)).isPresent()) {
-throw OperatorError.no(REFUSED + "no-token: The token is revoked, or is not of this machine. Get another with 'adn token create'.");
-}
-throw switch (status) {
+      throw OperatorError.no(
+          REFUSED
+              + "no-token: The token is revoked, or is not of this machine. Get another with 'adn token create'.");
+    }
+    throw switch (status) {
       case 401, 403 ->
           unreachable(
               token.isPresent()

@@ -134,7 +134,7 @@ final class NodeCodecs {
   /** A condition's sentence names only the first validators, so this adds a longer list. */
   private static String describe(
       NodeEvent.OfCondition event, String sentence, List<PublicKey> validators, Names names) {
-    String text = event.code() + ": " + sentence + ".";
+    String text = event.code() + ": " + sentence + (sentence.endsWith(".") ? "" : ".");
     return validators.size() <= Condition.MAX_NAMED
         ? text
         : text

@@ -67,7 +67,7 @@ class AdminServerTest {
             .header("Content-Type", "application/json")
             .POST(HttpRequest.BodyPublishers.ofString("{\"name\":\"eve\"}"));
     LoopbackServers.problem(servers.send(asBob), 403, "owner-only");
-LoopbackServers.problem(servers.send(asBob.copy().GET()), 403, "owner-only");
+    LoopbackServers.problem(servers.send(asBob.copy().GET()), 403, "owner-only");
     servers.postAdmin("/v1/admin/tokens/bob/revoke", "");
     LoopbackServers.problem(servers.send(asBob), 401, "no-token");
     assertThat(servers.node.audited)

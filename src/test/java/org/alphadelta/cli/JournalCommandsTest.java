@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.ValidatorApi;
 import org.alphadelta.core.chain.Address;
@@ -273,5 +276,19 @@ class JournalCommandsTest {
 
   private Cli.Outcome typed(int exitCode, String words) {
     return journal(exitCode, (Object[]) words.split(" "));
+  }
+
+  @Test
+  void readsADumpThatWasRepackedWithoutCompression() throws IOException {
+    Path dump = directory.resolve("stored.zip");
+    try (FileSystem zip =
+        FileSystems.newFileSystem(dump, Map.of("create", true, "noCompression", true))) {
+      Files.writeString(
+          Files.createDirectory(zip.getPath("journal")).resolve("events.jsonl"),
+          journal(OK, "export", "--home", home).out());
+    }
+    Cli.Outcome shown = journal(OK, "show", "--file", dump);
+    assertThat(shown.out().lines()).hasSameSizeAs(Histories.records());
+    assertThat(shown.errLines()).singleElement().asString().contains("not signed");
   }
 }

@@ -1,8 +1,7 @@
 package org.alphadelta.cli;
 
-import org.alphadelta.core.OperatorError;
-import org.alphadelta.client.NodeHttpClient;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -40,11 +39,13 @@ import org.alphadelta.api.json.ValidatorApi.NameJson;
 import org.alphadelta.api.json.ValidatorApi.NamesJson;
 import org.alphadelta.cli.proposal.SentryAdvice;
 import org.alphadelta.client.AdminFile;
+import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.ConfigLoader;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
@@ -638,11 +639,12 @@ class NodeCommandsTest {
     assertThat(outcome.out()).isEmpty();
   }
 
-@Test
-void aRevokedTokenIsRefused() {
-node.on("GET /v1/admin/status", 401, "");
-NodeHttpClient client = NodeHttpClient.admin(node.port(), "adn_revoked");
-assertThatThrownBy(() -> client.get("/v1/admin/status")).isInstanceOfSatisfying(OperatorError.class, e -> assertThat(e.exitCode()).isEqualTo(3));
-client.shutdown();
-}
+  @Test
+  void aRevokedTokenIsRefused() {
+    node.on("GET /v1/admin/status", 401, "");
+    NodeHttpClient client = NodeHttpClient.admin(node.port(), "adn_revoked");
+    assertThatThrownBy(() -> client.get("/v1/admin/status"))
+        .isInstanceOfSatisfying(OperatorError.class, e -> assertThat(e.exitCode()).isEqualTo(3));
+    client.shutdown();
+  }
 }

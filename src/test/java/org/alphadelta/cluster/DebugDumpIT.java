@@ -1,7 +1,5 @@
 package org.alphadelta.cluster;
 
-import org.alphadelta.api.json.AccessApi;
-import org.alphadelta.core.Sha256;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,10 +23,12 @@ import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.api.json.AccessApi;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.client.AdminFile;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Sha256;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.harness.OperatorCommands;
@@ -51,9 +51,10 @@ class DebugDumpIT extends OnSimulatedCluster {
     HomeLayout home = new HomeLayout(m1.home());
     HomeFiles.write(home.keys().resolve("database-password"), "the-password-of-the-database", true);
     List<String> secrets = secrets(home);
-String token = OperatorCommands.run(Terminal.words("token create alice --home %s", m1.home())).strip();
-secrets.add(token.substring(AccessApi.TOKEN_PREFIX.length()));
-secrets.add(Sha256.plain(Bytes.utf8(token)).hex());
+    String token =
+        OperatorCommands.run(Terminal.words("token create alice --home %s", m1.home())).strip();
+    secrets.add(token.substring(AccessApi.TOKEN_PREFIX.length()));
+    secrets.add(Sha256.plain(Bytes.utf8(token)).hex());
     Path running = dump("running");
     freeze(m1, true);
     Path frozen = dump("frozen");
@@ -84,9 +85,11 @@ secrets.add(Sha256.plain(Bytes.utf8(token)).hex());
     journal(verify, running, nodeKey);
     assertThatThrownBy(() -> journal(verify, running, m1.key().hex()))
         .hasMessageContaining("not signed by");
-    Path unsigned = Files.writeString(directory.resolve("forged.zip"), journal("export --file %s", running));
-assertThatThrownBy(() -> journal(verify, unsigned, nodeKey)).hasMessageContaining("no signature");
-remove(running, "journal/events@m2.jsonl");
+    Path unsigned =
+        Files.writeString(directory.resolve("forged.zip"), journal("export --file %s", running));
+    assertThatThrownBy(() -> journal(verify, unsigned, nodeKey))
+        .hasMessageContaining("no signature");
+    remove(running, "journal/events@m2.jsonl");
     assertThatThrownBy(() -> journal("show --file %s", running))
         .hasMessageContaining("differ from those that were signed");
     remove(running, "journal/checkpoint");

@@ -6,8 +6,8 @@ import org.alphadelta.core.Hash;
 
 /** The named tokens of the admin port, and what their users cannot read in the home. */
 public interface AccessApi {
-/** Every named token begins with this, and the owner's does not. */
-public static final String TOKEN_PREFIX = "adn_";
+  /** Every named token begins with this, and the owner's does not. */
+  public static final String TOKEN_PREFIX = "adn_";
 
   record TokenRequestJson(String name, Optional<Boolean> readOnly) {}
 

@@ -55,11 +55,11 @@ public record AccessRoutes(AdminTokens tokens, HomeFactsJson home) {
   }
 
   private Answer list(Call call) {
-requireOwner(call);
-return Answer.ok(tokens.list());
-}
+    requireOwner(call);
+    return Answer.ok(tokens.list());
+  }
 
-private Answer create(Call call) {
+  private Answer create(Call call) {
     requireOwner(call);
     TokenRequestJson wanted = call.json(TokenRequestJson.class);
     return Answer.accepted(tokens.create(wanted.name(), wanted.readOnly().orElse(false)));

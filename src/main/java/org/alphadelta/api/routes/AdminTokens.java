@@ -1,6 +1,5 @@
 package org.alphadelta.api.routes;
 
-import org.alphadelta.api.json.AccessApi;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
@@ -14,6 +13,7 @@ import org.alphadelta.api.http.HttpGateway;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.ProblemException;
 import org.alphadelta.api.http.Status;
+import org.alphadelta.api.json.AccessApi;
 import org.alphadelta.api.json.AccessApi.AdminTokenJson;
 import org.alphadelta.api.json.AccessApi.AdminTokensJson;
 import org.alphadelta.api.json.AccessApi.NewTokenJson;

@@ -71,7 +71,7 @@ final class BackupCreate extends AdnCommand {
   protected int run() throws IOException, ConfigException {
     HomeLayout existing = home.existing();
     AdminAccess.caller(existing, shell()); // or the journal would call a finished backup refused
-Volumes.requireLinksResolve(existing);
+    Volumes.requireLinksResolve(existing);
     SigningHold.of(existing).requireWhole();
     requireNewDirectory();
     NodeConfig config = HomeFiles.config(existing, context());

@@ -105,7 +105,9 @@ public final class DumpedJournal implements RecordSource {
 
   Journal journal() throws IOException {
     List<Finding> all = new ArrayList<>(findings);
-    checkSignature(Optional.empty()).filter(one -> one.kind() != Finding.Kind.UNCHECKED).ifPresent(all::add);
+    checkSignature(Optional.empty())
+        .filter(one -> one.kind() != Finding.Kind.UNCHECKED)
+        .ifPresent(all::add);
     return new Journal(this, all, Optional.empty(), false, Suppliers.ofInstance(names()));
   }
 

@@ -1,13 +1,13 @@
 package org.alphadelta.cli.journal;
 
-import java.time.Duration;
+import com.google.common.base.Stopwatch;
 import com.google.common.base.Throwables;
+import com.google.common.base.Ticker;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
-import com.google.common.base.Stopwatch;
-import com.google.common.base.Ticker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -50,17 +50,17 @@ final class FollowedJournal {
   private static final int BACKOFF = 10;
 
   /** How long one reading of a node may keep the other journals waiting. It may never end. */
-static final Duration PATIENCE = Duration.ofMinutes(1);
+  static final Duration PATIENCE = Duration.ofMinutes(1);
 
-private record Opened(Journal journal, ContinuityCheck records, Origin origin) {}
+  private record Opened(Journal journal, ContinuityCheck records, Origin origin) {}
 
   private final JournalSources.Source source;
   private final EventCodecs codecs;
   private final boolean isAlone;
   private final Consumer<String> notes;
 
-/** Runs while this journal is being read, and begins again with each poll. */
-private final Stopwatch spent;
+  /** Runs while this journal is being read, and begins again with each poll. */
+  private final Stopwatch spent;
 
   /** The last sequence number that has been read in each stream. */
   private final Map<String, Long> position = new TreeMap<>();
@@ -81,11 +81,16 @@ private final Stopwatch spent;
 
   FollowedJournal(
       JournalSources.Source source, EventCodecs codecs, boolean isAlone, Consumer<String> notes) {
-this(source, codecs, isAlone, notes, Ticker.systemTicker());
-}
+    this(source, codecs, isAlone, notes, Ticker.systemTicker());
+  }
 
-FollowedJournal(JournalSources.Source source, EventCodecs codecs, boolean isAlone, Consumer<String> notes, Ticker ticker) {
-this.spent = Stopwatch.createUnstarted(ticker);
+  FollowedJournal(
+      JournalSources.Source source,
+      EventCodecs codecs,
+      boolean isAlone,
+      Consumer<String> notes,
+      Ticker ticker) {
+    this.spent = Stopwatch.createUnstarted(ticker);
     this.source = source;
     this.codecs = codecs;
     this.isAlone = isAlone;
@@ -130,17 +135,21 @@ this.spent = Stopwatch.createUnstarted(ticker);
   }
 
   private Journal limited(Journal journal) {
-return !isAlone && journal.source() instanceof RemoteRecords remote && !remote.isAdminPort()
-? journal.through(remote.limitedBy(this::requirePatience)) : journal;
-}
+    return !isAlone && journal.source() instanceof RemoteRecords remote && !remote.isAdminPort()
+        ? journal.through(remote.limitedBy(this::requirePatience))
+        : journal;
+  }
 
-private void requirePatience() {
-if (spent.isRunning() && spent.elapsed().compareTo(PATIENCE) > 0) {
-throw OperatorError.cannotTell("The node has not sent its whole journal within " + PATIENCE.toSeconds() + " s. Use -n, or merge an export of it.");
-}
-}
+  private void requirePatience() {
+    if (spent.isRunning() && spent.elapsed().compareTo(PATIENCE) > 0) {
+      throw OperatorError.cannotTell(
+          "The node has not sent its whole journal within "
+              + PATIENCE.toSeconds()
+              + " s. Use -n, or merge an export of it.");
+    }
+  }
 
-private static boolean isStopped(Journal journal) {
+  private static boolean isStopped(Journal journal) {
     try {
       return journal.home().isPresent()
           ? AdminFile.ofRunning(journal.home().get()).isEmpty()
@@ -224,7 +233,7 @@ private static boolean isStopped(Journal journal) {
     }
     lastError = hasFailed ? lastError : "";
     hasFailed = false;
-spent.reset();
+    spent.reset();
     if (attempt(() -> journal().filter(known -> !known.running() && isStopped(known)).isPresent())
         .orElse(true)) {
       return List.of();
@@ -268,9 +277,10 @@ spent.reset();
       hasFailed = true;
       exitCode = isPolled ? exitCode : failure.exitCode();
       retryNanos = System.nanoTime() + (isAlone ? 0 : BACKOFF * spent.elapsed().toNanos());
-return Optional.empty(); } finally {
-spent.stop();
-}
+      return Optional.empty();
+    } finally {
+      spent.stop();
+    }
   }
 
   /** Reports the damage that the reading has revealed, and returns this journal's exit code. */

@@ -1,6 +1,5 @@
 package org.alphadelta.cli.journal;
 
-import org.alphadelta.inspect.read.RecordSource;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +15,7 @@ import org.alphadelta.inspect.explain.BlockTimes;
 import org.alphadelta.inspect.explain.MissedStory;
 import org.alphadelta.inspect.explain.Question;
 import org.alphadelta.inspect.explain.Story;
+import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.store.disk.HomeLayout;
@@ -120,9 +120,11 @@ final class JournalExplain extends JournalVerb {
   }
 
   private String whereElse(RecordSource source) {
-if (source.hasOnlyMachines() && machine.isEmpty()) {
-return "It has only the streams " + String.join(", ", source.allStreams()) + ". Give the name after the @ as --machine.";
-}
+    if (source.hasOnlyMachines() && machine.isEmpty()) {
+      return "It has only the streams "
+          + String.join(", ", source.allStreams())
+          + ". Give the name after the @ as --machine.";
+    }
     Optional<HomeLayout> archive =
         home().map(HomeLayout::archive).filter(old -> Files.isDirectory(old.journal()));
     if (archive.isPresent()) {
@@ -150,8 +152,8 @@ return "It has only the streams " + String.join(", ", source.allStreams()) + ". 
       throw OperatorError.usage("--since is later than --until. Swap them.");
     }
     if (!journal.source().hasOnlyMachines()) {
-EventFilterOptions.require(journal, Streams.NODE);
-}
+      EventFilterOptions.require(journal, Streams.NODE);
+    }
     MissedStory story =
         MissedStory.of(journal.source(), codecs(), Long.MAX_VALUE).between(from, to);
     print(

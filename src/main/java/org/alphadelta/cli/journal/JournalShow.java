@@ -1,6 +1,5 @@
 package org.alphadelta.cli.journal;
 
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Strings;
 import com.google.common.collect.Iterators;
@@ -17,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.core.Durations;
@@ -97,8 +97,8 @@ final class JournalShow extends AdnCommand {
   /** The newest matches, which wait until the existing events have been read. */
   private final Deque<Line> newest = new ArrayDeque<>();
 
-/** The same for matches that are dated in the future, which must not displace the others. */
-private final Deque<Line> future = new ArrayDeque<>();
+  /** The same for matches that are dated in the future, which must not displace the others. */
+  private final Deque<Line> future = new ArrayDeque<>();
 
   private final Map<String, String> namesByKey = new HashMap<>();
   private List<ValidatorNames> claimedNames = List.of();
@@ -168,12 +168,15 @@ private final Deque<Line> future = new ArrayDeque<>();
         read(journal -> journal.read(filter::includes, start, progress()), merged, filter)
             && merged.release(merged.lines())
             && Stream.concat(newest.stream(), future.stream()).allMatch(this::printEvent);
-if (!newest.isEmpty() && !future.isEmpty()) {
-say("note: events that are dated in the future are counted separately. Check the clock of " + future.getLast().shown().origin().name() + ".");
-}
+    if (!newest.isEmpty() && !future.isEmpty()) {
+      say(
+          "note: events that are dated in the future are counted separately. Check the clock of "
+              + future.getLast().shown().origin().name()
+              + ".");
+    }
     tail = Optional.empty();
     newest.clear();
-future.clear();
+    future.clear();
     if (isDocument()) {
       printLine("]}");
     }
@@ -223,8 +226,10 @@ future.clear();
       return printEvent(line);
     }
     boolean isFuture = line.shown().occurredMillis() > System.currentTimeMillis() + LATE_MILLIS;
-Deque<Line> kept = isMerged() && isFuture ? future : newest;
-kept.add(line); if (kept.size() > tail.get()) { kept.remove();
+    Deque<Line> kept = isMerged() && isFuture ? future : newest;
+    kept.add(line);
+    if (kept.size() > tail.get()) {
+      kept.remove();
     }
     return true;
   }

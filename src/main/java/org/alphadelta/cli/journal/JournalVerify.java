@@ -1,6 +1,5 @@
 package org.alphadelta.cli.journal;
 
-import org.alphadelta.core.OperatorError;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +15,7 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.inspect.read.Finding;
@@ -157,9 +157,11 @@ final class JournalVerify extends AdnCommand {
     if (opened.source() instanceof DumpedJournal dump) {
       dump.checkSignature(nodeKey.map(any -> CheckpointFile.key(nodeKey, Optional.empty())))
           .filter(one -> !journal.findings().contains(one))
-          .ifPresent(known::add); } else if (nodeKey.isPresent() && checkpoint.isEmpty()) {
-throw OperatorError.no("This journal is not a dump, so it has no signature for --node-key. Give --checkpoint too.");
-}
+          .ifPresent(known::add);
+    } else if (nodeKey.isPresent() && checkpoint.isEmpty()) {
+      throw OperatorError.no(
+          "This journal is not a dump, so it has no signature for --node-key. Give --checkpoint too.");
+    }
     if (checkpoint.isPresent()) {
       known.addAll(
           CheckpointFile.compare(

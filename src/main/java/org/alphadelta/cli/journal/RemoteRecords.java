@@ -19,7 +19,8 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Streams;
 
 /** Reads the journal of a running node over HTTP, one page at a time. It verifies no hash. */
-record RemoteRecords(NodeHttpClient node, boolean isAdminPort, List<String> allStreams, Runnable beforeRequest)
+record RemoteRecords(
+    NodeHttpClient node, boolean isAdminPort, List<String> allStreams, Runnable beforeRequest)
     implements RecordSource {
   private static final String PUBLIC = "/v1/journal/streams";
   private static final String ADMIN = "/v1/admin/journal/streams";
@@ -29,13 +30,14 @@ record RemoteRecords(NodeHttpClient node, boolean isAdminPort, List<String> allS
     StreamsJson listed = node.get(isAdminPort ? ADMIN : PUBLIC, StreamsJson.class);
     List<String> streams = new ArrayList<>(listed.streams());
     listed.machineStreams().ifPresent(streams::addAll);
-    return new RemoteRecords(node, isAdminPort, streams.stream().distinct().sorted().toList(), () -> {});
-}
+    return new RemoteRecords(
+        node, isAdminPort, streams.stream().distinct().sorted().toList(), () -> {});
+  }
 
-/** Returns a copy that runs {@code check} before it asks for a page. */
-RemoteRecords limitedBy(Runnable check) {
-return new RemoteRecords(node, isAdminPort, allStreams, check);
-}
+  /** Returns a copy that runs {@code check} before it asks for a page. */
+  RemoteRecords limitedBy(Runnable check) {
+    return new RemoteRecords(node, isAdminPort, allStreams, check);
+  }
 
   @Override
   public List<String> streams() {
@@ -46,11 +48,12 @@ return new RemoteRecords(node, isAdminPort, allStreams, check);
   public void read(String stream, long from, Visitor visitor) {
     List<JournalRecord> some = allStreams.contains(stream) ? fetch(stream, from) : List.of();
     long last = from - 1;
-while (!some.isEmpty()) { for (JournalRecord record : some) {
-if (record.sequence() <= last) {
-throw OperatorError.no(node + " sent the records of " + stream + " out of order.");
-}
-last = record.sequence();
+    while (!some.isEmpty()) {
+      for (JournalRecord record : some) {
+        if (record.sequence() <= last) {
+          throw OperatorError.no(node + " sent the records of " + stream + " out of order.");
+        }
+        last = record.sequence();
         if (!visitor.take(new StoredEntry.Recorded(record.sequence(), record))) {
           return;
         }
@@ -61,7 +64,7 @@ last = record.sequence();
 
   private List<JournalRecord> fetch(String stream, long from) {
     beforeRequest.run();
-String query = "?from=" + from + "&limit=" + Timeline.PAGE;
+    String query = "?from=" + from + "&limit=" + Timeline.PAGE;
     if (isAdminPort) {
       RecordsJson page = node.get(ADMIN + "/" + stream + "/records" + query, RecordsJson.class);
       return Json.list(page.records(), bytes -> RemoteGenesis.decoded(bytes, JournalRecord.CODEC));

@@ -85,9 +85,9 @@ final class IncidentReader {
     }
     joinDuties();
     joinStalls();
-if (source.hasOnlyMachines()) {
-addMachinesAlone();
-}
+    if (source.hasOnlyMachines()) {
+      addMachinesAlone();
+    }
     incidents.sort(Comparator.comparingLong(Incident::fromMillis));
     return new MissedStory(validator, beginsMillis, endsMillis, related());
   }
@@ -107,8 +107,8 @@ addMachinesAlone();
     /** Release 0.2.0 cannot replay an informational event, so no later run is of that release. */
     private boolean hasInformational;
 
-/** Whether a restore or recovery has followed the last start. */
-private boolean hasLostState;
+    /** Whether a restore or recovery has followed the last start. */
+    private boolean hasLostState;
 
     private NodeStream(String name) {
       this.name = name;
@@ -176,7 +176,7 @@ private boolean hasLostState;
                 "the node had another journal, which this one replaced.",
                 note.id);
         case HomeEvent home -> {
-hasLostState |= home.mayHaveLostEvents() || home instanceof HomeEvent.Recovered;
+          hasLostState |= home.mayHaveLostEvents() || home instanceof HomeEvent.Recovered;
           notes.add(note);
           if (home instanceof HomeEvent.Restored restored) {
             note.until = recordedMillis;
@@ -248,14 +248,17 @@ hasLostState |= home.mayHaveLostEvents() || home instanceof HomeEvent.Recovered;
             note.from,
             (note.event instanceof NodeEvent.SeatTaken ? "a takeover" : "a restart")
                 + (stop.isEmpty() ? " after a gap of unknown length" : "")
-                + ", for which no missed height is recorded. " + (hasLostState ? "After a restore or recovery, the node may not know what it missed." : "The chains may have made no block meanwhile."),
+                + ", for which no missed height is recorded. "
+                + (hasLostState
+                    ? "After a restore or recovery, the node may not know what it missed."
+                    : "The chains may have made no block meanwhile."),
             note.id);
       }
       endConditions(lastMillis);
       stop.ifPresent(at -> at.until = note.from);
       stop = Optional.empty();
       start = Optional.of(note);
-hasLostState = false;
+      hasLostState = false;
       notes.add(note);
     }
 
@@ -324,14 +327,26 @@ hasLostState = false;
   }
 
   /** Tells what the machines have seen, because the validator's stream is absent. */
-private void addMachinesAlone() {
-incidents.add(Incident.of(Kind.UNRECORDED, beginsMillis, Incident.OPEN, "a cluster records missed heights in its database, whose streams this journal lacks.", List.of()));
-for (List<Note> group : groups(notes)) {
-incidents.add(Incident.of(Kind.INTERRUPTED, group.getFirst().from, until(group), "events of a machine. Whether the validator missed heights then is unknown.", cited(group)));
-}
-}
+  private void addMachinesAlone() {
+    incidents.add(
+        Incident.of(
+            Kind.UNRECORDED,
+            beginsMillis,
+            Incident.OPEN,
+            "a cluster records missed heights in its database, whose streams this journal lacks.",
+            List.of()));
+    for (List<Note> group : groups(notes)) {
+      incidents.add(
+          Incident.of(
+              Kind.INTERRUPTED,
+              group.getFirst().from,
+              until(group),
+              "events of a machine. Whether the validator missed heights then is unknown.",
+              cited(group)));
+    }
+  }
 
-private static boolean isRoutine(NodeEvent.ConditionStarted started) {
+  private static boolean isRoutine(NodeEvent.ConditionStarted started) {
     return Labeled.of(ConditionCode.class, started.code())
         .filter(code -> code.severity() == Severity.INFO)
         .isPresent();

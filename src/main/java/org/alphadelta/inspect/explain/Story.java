@@ -48,7 +48,8 @@ public record Story(List<Sentence> sentences) {
     List<String> without =
         List.of(Streams.GOVERNOR, Streams.RATIFIER, Streams.VALIDATORS, Streams.NODE);
     List<String> streams =
-        (source.hasOnlyMachines() ? source.allStreams() : source.streams()).stream().filter(stream -> !without.contains(Streams.stored(stream))).toList();
+        (source.hasOnlyMachines() ? source.allStreams() : source.streams())
+            .stream().filter(stream -> !without.contains(Streams.stored(stream))).toList();
     Timeline.of(source, streams)
         .forEachEvent(
             codecs,

@@ -151,7 +151,10 @@ public final class ExportFile implements RecordSource {
 
   private void lines(long from, Lines lines) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
-      in.skipNBytes(from);
+      // The JDK loses its place in an uncompressed ZIP entry if a skip precedes the first read.
+      if (from > 0 && in.read() >= 0) {
+        in.skipNBytes(from - 1);
+      }
       ByteArrayOutputStream line = new ByteArrayOutputStream();
       long begin = from;
       long at = from;

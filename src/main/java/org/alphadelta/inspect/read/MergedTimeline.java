@@ -41,8 +41,8 @@ public final class MergedTimeline {
   /** About what a copy takes in memory, besides its payload. */
   static final int COPY_BYTES = 1024;
 
-/** Later copies are compared with only this many of one journal's lines about a subject. */
-private static final int MAX_REPEATS = 8;
+  /** Later copies are compared with only this many of one journal's lines about a subject. */
+  private static final int MAX_REPEATS = 8;
 
   /**
    * One of the merged journals.
@@ -236,9 +236,10 @@ private static final int MAX_REPEATS = 8;
         fresh.line().isDisputed = true;
       }
     }
-    if (related.stream().filter(one -> one.line().origins().contains(copy.origin().name())).count() < MAX_REPEATS) {
-related.add(fresh);
-}
+    if (related.stream().filter(one -> one.line().origins().contains(copy.origin().name())).count()
+        < MAX_REPEATS) {
+      related.add(fresh);
+    }
     window.add(fresh);
   }
 

@@ -32,11 +32,11 @@ public interface RecordSource {
   }
 
   /** Without its database, or before its first holder, a cluster has only its machines' streams. */
-default boolean hasOnlyMachines() {
-return streams().isEmpty() && !allStreams().isEmpty();
-}
+  default boolean hasOnlyMachines() {
+    return streams().isEmpty() && !allStreams().isEmpty();
+  }
 
-/** Returns the own streams of one machine of a cluster, as a journal by itself. */
+  /** Returns the own streams of one machine of a cluster, as a journal by itself. */
   default RecordSource ofMachine(String machine) {
     RecordSource whole = this;
     return new RecordSource() {

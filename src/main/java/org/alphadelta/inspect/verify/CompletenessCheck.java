@@ -46,7 +46,10 @@ public final class CompletenessCheck implements SemanticCheck {
                     ? " before the dump, because there is no earlier"
                     : ", because there is no")
                 + " checkpoint to compare with (--checkpoint)",
-        "the anchor, the blocks and the signing state, which need --home" + (isDump ? "; the validators' names and the dump's other files, which are not signed" : ""));
+        "the anchor, the blocks and the signing state, which need --home"
+            + (isDump
+                ? "; the validators' names and the dump's other files, which are not signed"
+                : ""));
   }
 
   @Override
@@ -80,8 +83,10 @@ public final class CompletenessCheck implements SemanticCheck {
   @Override
   public void end(Findings findings) {
     if (source.hasOnlyMachines()) {
-findings.unchecked(new EventId(Streams.NODE, 1), "the validator's streams are absent; a cluster keeps them in its database");
-} else if (lacks(Streams.NODE)) {
+      findings.unchecked(
+          new EventId(Streams.NODE, 1),
+          "the validator's streams are absent; a cluster keeps them in its database");
+    } else if (lacks(Streams.NODE)) {
       findings.add(missing(Finding.Kind.ROLLED_BACK, Streams.NODE, "every journal has it"));
     }
     if (lacks(Streams.GENESIS)

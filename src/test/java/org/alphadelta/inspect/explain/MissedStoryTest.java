@@ -114,25 +114,34 @@ class MissedStoryTest {
     assertThat(related(incidents.getFirst())).containsExactly("node@m1 2", "node 3");
   }
 
-@Test
-void aMachineWithoutItsDatabaseTellsItsOwnEvents() {
-RecordSource own = RecordSource.of(new BadNight().starts(5, "0.3.0").records());
-RecordSource machine = new RecordSource() {
-@Override
-public List<String> streams() { return List.of(); }
+  @Test
+  void aMachineWithoutItsDatabaseTellsItsOwnEvents() {
+    RecordSource own = RecordSource.of(new BadNight().starts(5, "0.3.0").records());
+    RecordSource machine =
+        new RecordSource() {
+          @Override
+          public List<String> streams() {
+            return List.of();
+          }
 
-@Override
-public List<String> allStreams() { return List.of("node@m1"); }
+          @Override
+          public List<String> allStreams() {
+            return List.of("node@m1");
+          }
 
-@Override
-public void read(String stream, long from, Visitor visitor) { own.read("node", from, visitor); }
-};
+          @Override
+          public void read(String stream, long from, Visitor visitor) {
+            own.read("node", from, visitor);
+          }
+        };
 
-assertThat(MissedStory.of(machine, Histories.CODECS, Long.MAX_VALUE).story().toString()).contains("Started version", "in its database");
-}
+    assertThat(MissedStory.of(machine, Histories.CODECS, Long.MAX_VALUE).story().toString())
+        .contains("Started version", "in its database");
+  }
 
-@Test
-void aRestoreIsNotTakenForAStalledChain() {
-assertThat(told(BadNight.sample("")).only(Kind.INTERRUPTED).getFirst().sentence().text()).contains("may not know what it missed");
-}
+  @Test
+  void aRestoreIsNotTakenForAStalledChain() {
+    assertThat(told(BadNight.sample("")).only(Kind.INTERRUPTED).getFirst().sentence().text())
+        .contains("may not know what it missed");
+  }
 }
