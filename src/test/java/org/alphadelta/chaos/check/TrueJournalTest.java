@@ -18,8 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class TrueJournalTest {
-  private static final Claim FIRST = new Claim.Started("nothing is recorded");
-  private static final Claim AGAIN = new Claim.Started("unknown, because no stop is recorded");
+  private static final Claim FIRST = new Claim.Started("dev", "nothing is recorded");
+  private static final Claim AGAIN =
+      new Claim.Started("dev", "unknown, because no stop is recorded");
   private static final Claim STOP = new Claim.Stopped(0, "told to stop");
 
   private HandMadeRun run = new HandMadeRun(Mode.SIM);
@@ -95,6 +96,15 @@ class TrueJournalTest {
     expect(verdict);
   }
 
+  @ParameterizedTest
+  @CsvSource({"mainnet, VALID", "dev, INVALID"})
+  void onlyAnotherBuildBeginsAnotherJournal(String build, Verdict verdict) {
+    exit("v4", StopCause.PLANNED, FIRST, STOP);
+    start();
+    exit("v4", StopCause.KILLED, new Claim.Started(build, "nothing is recorded"));
+    expect(verdict);
+  }
+
   @Test
   void anUnreadJournalLacksNothing() {
     outage();
@@ -141,7 +151,7 @@ class TrueJournalTest {
     blocks(2, true);
     exit("v4", cause, Stream.of(FIRST, STOP).limit(journaled ? 2 : 1).toArray(Claim[]::new));
     start();
-    exit("v4", StopCause.KILLED, new Claim.Started(lastEnd));
+    exit("v4", StopCause.KILLED, new Claim.Started("dev", lastEnd));
     expect(verdict);
   }
 

@@ -23,7 +23,6 @@ import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.FromBlock;
-import org.alphadelta.core.chain.NetworkId;
 
 /** The rules of {@link TrueJournal} for starts, stops, seats, commands and block times. */
 record JournalRules(RunFacts run, JournalTruth truth, PropertyFindings findings) {
@@ -87,9 +86,7 @@ record JournalRules(RunFacts run, JournalTruth truth, PropertyFindings findings)
           .ifPresent(
               start ->
                   checkStart(
-                      process,
-                      start.lastEnd(),
-                      Optional.ofNullable(last.put(process.machine(), process))));
+                      process, start, Optional.ofNullable(last.put(process.machine(), process))));
     }
     truth.claims(Claim.BlockTime.class).forEach(one -> checkTime(one.node(), one.claim()));
     if (run.isSimulated()) {
@@ -166,7 +163,8 @@ record JournalRules(RunFacts run, JournalTruth truth, PropertyFindings findings)
   }
 
   /** {@code before} is the last process that got far enough to journal its start. */
-  private void checkStart(Lifetime process, String said, Optional<Lifetime> before) {
+  private void checkStart(Lifetime process, Claim.Started start, Optional<Lifetime> before) {
+    String said = start.lastEnd();
     String node = process.machine();
     long since = before.map(Lifetime::untilMillis).orElse(0L);
     Optional<String> known =
@@ -177,14 +175,11 @@ record JournalRules(RunFacts run, JournalTruth truth, PropertyFindings findings)
         truth.wasWiped(node, since, process.fromMillis())
             || truth.typed(
                 node, "backup restore|cluster leave|journal .*", since, process.fromMillis())
-            || truth
-                .lifetimes(node)
-                .anyMatch(
-                    one ->
-                        one.exitCode() == ExitCode.OTHER_BUILD
-                            && one.untilMillis() >= since
-                            && one.untilMillis() <= process.fromMillis())
-            || mayHaveHandedOver(node, before);
+            // The mainnet build archives the journal, however the previous process has ended.
+            || before
+                .flatMap(one -> one.first(Claim.Started.class))
+                .filter(last -> !last.build().equals(start.build()))
+                .isPresent();
     boolean isTrue;
     if (said.startsWith("unknown")) {
       isTrue = known.isEmpty() || hasOtherJournal;
@@ -203,14 +198,6 @@ record JournalRules(RunFacts run, JournalTruth truth, PropertyFindings findings)
         Diagnosis.moment(process.fromMillis()),
         said,
         known.map(end -> "it ended with " + end).orElse("no such end was journaled"));
-  }
-
-  /** The mainnet build begins a new journal, even if a kill came before the exit for it. */
-  private boolean mayHaveHandedOver(String node, Optional<Lifetime> before) {
-    return run.life().stage().network(run.life().place(node)) == NetworkId.MAINNET
-        && before
-            .filter(one -> one.exitCode() != ExitCode.DONE && one.exitCode() != TERMINATED)
-            .isPresent();
   }
 
   private void checkTime(String node, Claim.BlockTime claim) {
