@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.cli.AdnCommand;
@@ -104,6 +105,7 @@ final class JournalShow extends AdnCommand {
   private List<ValidatorNames> claimedNames = List.of();
   private ValidatorNames agreedNames = ValidatorNames.NONE;
   private Optional<Integer> tail = Optional.empty();
+  private Consumer<String> notes = this::say;
   private long shown;
 
   @Override
@@ -119,8 +121,11 @@ final class JournalShow extends AdnCommand {
     given.forEach(
         source ->
             journals.add(
-                new FollowedJournal(source, context().codecs(), given.size() == 1, this::say)));
-    journals.forEach(FollowedJournal::open);
+                new FollowedJournal(
+                    source, context().codecs(), given.size() == 1, line -> notes.accept(line))));
+    if (!open()) {
+      return journals.stream().mapToInt(FollowedJournal::report).max().orElseThrow();
+    }
     EventFilter filter;
     MergedTimeline merged;
     boolean goesOn;
@@ -143,6 +148,20 @@ final class JournalShow extends AdnCommand {
       return exitCode == ExitCode.DONE && !filter.text().isEmpty() ? ExitCode.NO : exitCode;
     }
     return exitCode;
+  }
+
+  /** Returns false, with all reasons in one line, if there is no journal to read or wait for. */
+  private boolean open() {
+    List<String> failures = new ArrayList<>();
+    notes = failures::add;
+    journals.forEach(FollowedJournal::open);
+    notes = this::say;
+    if (!follow && journals.stream().allMatch(one -> one.journal().isEmpty())) {
+      say(String.join(" ", failures));
+      return false;
+    }
+    failures.forEach(notes);
+    return true;
   }
 
   private boolean isDocument() {
