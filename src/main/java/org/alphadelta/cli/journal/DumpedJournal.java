@@ -272,11 +272,13 @@ public final class DumpedJournal implements RecordSource {
     }
 
     public void writeNames(Path folder) throws IOException {
-      Files.write(
+      Files.writeString(
           folder.resolve(NAMES),
-          Json.list(
-              KnownNames.stored(home).names().entrySet(),
-              one -> one.getKey().hex() + " " + one.getValue()));
+          String.join(
+              "",
+              Json.list(
+                  KnownNames.stored(home).names().entrySet(),
+                  one -> one.getKey().hex() + " " + one.getValue() + "\n")));
     }
   }
 }
