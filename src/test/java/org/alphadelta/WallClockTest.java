@@ -50,6 +50,10 @@ class WallClockTest {
           Map.entry("org.alphadelta.chaos.nodes.StatusAudit", "and those of simulated conditions"),
           Map.entry(
               "org.alphadelta.bench.ClusteredNetwork", "compares with the times of log lines"),
+          Map.entry("org.alphadelta.chaos.nodes.EventLoop", "places journaled times in a run"),
+          Map.entry("org.alphadelta.node.DutyWatch", "compares a start with the times of blocks"),
+          Map.entry(
+              "org.alphadelta.cli.journal.JournalShow", "whether an event is dated in the future"),
           Map.entry("org.alphadelta.bench.AgeBench", "the time of a block"),
           Map.entry("org.alphadelta.harness.SimulatedDatabase", "the clock of a simulated server"),
           Map.entry("org.alphadelta.harness.played.PlayedChain", "the time of a block"),
