@@ -108,6 +108,12 @@ public final class DumpedJournal implements RecordSource {
     checkSignature(Optional.empty())
         .filter(one -> one.kind() != Finding.Kind.UNCHECKED)
         .ifPresent(all::add);
+    if (hasOnlyMachines()) {
+      finding(
+              Finding.Kind.UNCHECKED,
+              "the validator's streams are absent; a cluster keeps them in its database")
+          .ifPresent(all::add);
+    }
     return new Journal(this, all, Optional.empty(), false, Suppliers.ofInstance(names()));
   }
 

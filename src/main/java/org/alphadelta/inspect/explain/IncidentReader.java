@@ -104,6 +104,9 @@ final class IncidentReader {
     /** The time of the last event, apart from those that a new run writes before its start. */
     private long lastMillis;
 
+    /** The time of the last record. After a wrong clock, an earlier record may have a later one. */
+    private long newestMillis;
+
     /** Release 0.2.0 cannot replay an informational event, so no later run is of that release. */
     private boolean hasInformational;
 
@@ -124,6 +127,7 @@ final class IncidentReader {
                     List.of(new EventId(name, skipped))));
       }
       Timeline.after(source, Map.of(name, skipped), Map.of()).forEachRemaining(this::take);
+      endsMillis = Math.max(endsMillis, newestMillis);
       endUnread(Incident.OPEN);
       endOldRelease(Incident.OPEN);
       stop.ifPresent(
@@ -154,7 +158,7 @@ final class IncidentReader {
         followRelease(note);
         interpret(note, record.timeMillis());
         beginsMillis = beginsMillis == 0 ? record.timeMillis() : beginsMillis;
-        endsMillis = Math.max(endsMillis, record.timeMillis());
+        newestMillis = record.timeMillis();
       }
     }
 

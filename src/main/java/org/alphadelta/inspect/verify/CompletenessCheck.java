@@ -82,11 +82,7 @@ public final class CompletenessCheck implements SemanticCheck {
 
   @Override
   public void end(Findings findings) {
-    if (source.hasOnlyMachines()) {
-      findings.unchecked(
-          new EventId(Streams.NODE, 1),
-          "the validator's streams are absent; a cluster keeps them in its database");
-    } else if (lacks(Streams.NODE)) {
+    if (lacks(Streams.NODE) && !source.hasOnlyMachines()) {
       findings.add(missing(Finding.Kind.ROLLED_BACK, Streams.NODE, "every journal has it"));
     }
     if (lacks(Streams.GENESIS)

@@ -57,6 +57,13 @@ class MissedStoryTest {
   }
 
   @Test
+  void theJournalEndsWithItsLastEventEvenAfterAWrongClock() {
+    assertThat(
+            told(new BadNight().starts(3_600, "0.3.0").starts(50, "0.3.0").records()).endsMillis())
+        .isEqualTo(millis(50));
+  }
+
+  @Test
   void saysWhatTheJournalCannotKnow() {
     List<JournalRecord> night = BadNight.sample("");
     assertUnrecorded(told(night), millis(25_000), millis(27_990));
