@@ -70,17 +70,19 @@ public final class Forgery {
     }
   }
 
-  /** Writes a stream of any length, which is linked already, into a new journal. */
+  /** Writes streams of any length, which are linked already, into a new journal. */
   public static void write(Path journal, Iterator<JournalRecord> records) {
+    Map<String, Integer> numbers = new TreeMap<>();
     try (DB db = LevelEngine.NATIVE.open(journal)) {
       while (records.hasNext()) {
         try (WriteBatch batch = db.createWriteBatch()) {
           for (int i = 0; i < 1_000 && records.hasNext(); i++) {
             JournalRecord record = records.next();
-            batch.put(key(1, 0, FIRST), record.stream().getBytes(StandardCharsets.UTF_8));
-            batch.put(key(FIRST, record.sequence(), 0), AkkaEnvelope.of(record));
+            int number = numbers.computeIfAbsent(record.stream(), name -> numbers.size() + FIRST);
+            batch.put(key(1, 0, number), record.stream().getBytes(StandardCharsets.UTF_8));
+            batch.put(key(number, record.sequence(), 0), AkkaEnvelope.of(record));
             batch.put(
-                key(FIRST, 0, 0),
+                key(number, 0, 0),
                 ByteBuffer.allocate(Long.BYTES).putLong(record.sequence()).array());
           }
           db.write(batch);
