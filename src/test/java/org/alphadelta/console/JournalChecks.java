@@ -3,6 +3,8 @@ package org.alphadelta.console;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import java.io.IOException;
 import java.net.URI;
@@ -136,7 +138,14 @@ final class JournalChecks implements PageChecks {
     Path home =
         JournalHome.of(directory.resolve("night"), BadNight.sample(ConsoleScene.HOSTILE_MEMO));
     try (ServedHome served = new ServedHome(home, directory.resolve("night.log"))) {
-      link(tab.open(served.url()), "Missed").click();
+      tab.open(served.url());
+      // The first answer comes before the server has read the journal.
+      tab.page()
+          .route(
+              Pattern.compile("/v1/journal/missed"),
+              route -> route.fulfill(new Route.FulfillOptions().setBody("{\"state\":\"running\"}")),
+              new Page.RouteOptions().setTimes(1));
+      link(tab, "Missed").click();
       Locator marks = tab.main().locator("button[data-kind=missed]");
       assertThat(marks).hasText(new String[] {"down", "signer"});
       assertThat(tab.main().locator(".missed-track")).hasCount(3);

@@ -32,10 +32,12 @@ export function openMissed(view) {
   const waiting = frame('Missed', loading('the journal'));
   view.show(waiting);
   const askAgain = view.live(['journal'], async () => {
-    const period = choosePeriod(view.query, await read({ until_millis: 0 }));
+    const bounds = await read({ until_millis: 0 });
+    const period = choosePeriod(view.query, bounds);
     const answers = await read({ since_millis: period.since, until_millis: period.until });
-    if (answers.some(({ state }) => state === 'running')) askAgain();
-    if (answers.some(({ report }) => !report)) return waiting;
+    const all = [...bounds, ...answers];
+    if (all.some(({ state }) => state === 'running')) askAgain();
+    if (all.some(({ report }) => !report)) return waiting;
     const reports = answers.map(({ origin, report }) => ({ origin, ...report }));
     return frame('Missed', page(period, reports, await committee()));
   });
