@@ -47,6 +47,7 @@ import org.alphadelta.log.LogCode;
 import org.alphadelta.metrics.DiskMetrics;
 import org.alphadelta.metrics.NodeMetrics;
 import org.alphadelta.runtime.LocalMessage;
+import org.alphadelta.runtime.OpenStores;
 import org.alphadelta.runtime.Stop;
 import org.alphadelta.runtime.WithTimers;
 import org.alphadelta.store.genesis.TrustStore;
@@ -191,6 +192,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   private final Function<Committee, Optional<PublicKey>> selfIn;
   private final Optional<BlockPin> pin;
   private final TrustStore trust;
+  private final OpenStores stores;
   private final Predicate<ChainHead> isUnproven;
   private final BlockExecutor executor;
   private final OwnSignatures own;
@@ -232,6 +234,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     this.selfIn = environment::selfIn;
     this.pin = environment.node().pins().block(head.chain());
     this.trust = environment.node().trust();
+    this.stores = environment.node().stores();
     this.isUnproven = environment::isUnproven;
     this.executor = new BlockExecutor(alpha, verifier);
     this.own = new OwnSignatures(environment::holds);
@@ -427,6 +430,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     List<PublicKey> signers = LivenessTracker.signers(batch, head.committee());
     share(batch);
     store(applied);
+    batch.blocks().forEach(block -> stores.stored(head.chain(), block.header()));
     if (batch.last().block().header().endsEpoch() || batch.height() == 1) {
       recordHistory();
     }

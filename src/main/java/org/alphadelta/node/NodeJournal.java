@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chain.ChainPair;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.core.chain.Header;
 import org.alphadelta.health.DutyLog;
 import org.alphadelta.health.DutyTracker;
 import org.alphadelta.journal.AdminEvent;
@@ -158,12 +157,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
   }
 
   private long blockMillis(ChainId chain, long height) {
-    return setup
-        .environment()
-        .stores()
-        .read(chain, store -> store.header(height))
-        .map(Header::timeMillis)
-        .orElse(0L);
+    return setup.environment().stores().blockMillis(chain, height).orElse(0L);
   }
 
   /**

@@ -1,9 +1,11 @@
 package org.alphadelta.runtime;
 
+import com.google.common.collect.EvictingQueue;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -22,6 +24,12 @@ import org.alphadelta.store.disk.StoreDamage;
  * prove heights to its signer, and date journal events. Thread-safe.
  */
 public final class OpenStores {
+  /** An hour of both chains at a block a second. An unreported absence is no older. */
+  private static final int RECENT_BLOCKS = 7_200;
+
+  private record Dated(ChainId chain, long height, long millis) {}
+
+  private final Queue<Dated> recent = EvictingQueue.create(RECENT_BLOCKS);
   private final Map<ChainId, BlockStore> stores = new ConcurrentHashMap<>();
   private final Map<Hash, List<Runnable>> onRequest = new ConcurrentHashMap<>();
   private final ReadWriteLock lock = new ReentrantReadWriteLock();
@@ -46,6 +54,27 @@ public final class OpenStores {
                     .filter(header -> place.matches(alphaOf(header.chain()), header))
                     .map(Header::timeMillis)
                     .findFirst());
+  }
+
+  /** Remembers a new block's time, which the journal still needs if the store fails. */
+  public void stored(ChainId chain, Header header) {
+    synchronized (recent) {
+      recent.add(new Dated(chain, header.height(), header.timeMillis()));
+    }
+  }
+
+  /** Returns a block's time, or empty if this node lacks it. Only an old one is read from disk. */
+  public Optional<Long> blockMillis(ChainId chain, long height) {
+    Optional<Dated> known;
+    synchronized (recent) {
+      known =
+          recent.stream()
+              .filter(one -> one.height() == height && one.chain().equals(chain))
+              .findAny();
+    }
+    return known
+        .map(Dated::millis)
+        .or(() -> read(chain, store -> store.header(height)).map(Header::timeMillis));
   }
 
   /** A node has one pair for each network and generation. */
