@@ -105,6 +105,27 @@ class TrueJournalTest {
     expect(verdict);
   }
 
+  @ParameterizedTest
+  @CsvSource({"v4, VALID", "v4b, INVALID"})
+  void theSeatIsLackingOnlyIfItsHolderCannotVote(String dead, Verdict verdict) {
+    run.clustered = List.of("v4");
+    for (int i = 1; i <= 30; i++) {
+      run.add(new Event.SeatRead("v4", Optional.of("v4"), false, 0, 0, List.of()));
+      blocks(1, i <= 25);
+      if (i == 25) {
+        exit(dead, StopCause.POWER_LOSS, FIRST);
+      }
+    }
+    run.add(
+        new Event.JournalRead(
+            "v4",
+            true,
+            List.of(
+                new Claim.Seat(0, "v4", true, "the seat was free"),
+                missed("v4", 26, 27, "no-seat"))));
+    expect(verdict);
+  }
+
   @Test
   void anUnreadJournalLacksNothing() {
     outage();

@@ -232,10 +232,7 @@ record MissRules(RunFacts run, JournalTruth truth, PropertyFindings findings) {
         run.scenario().isInCluster(node)
             && (strikes.onValidator(node, from, until, Part.DATABASE)
                 || truth.tenures(node).stream()
-                    .noneMatch(
-                        one ->
-                            one.fromMillis() <= from
-                                && one.untilMillis() >= until - 2 * LAG_MILLIS));
+                    .noneMatch(one -> couldVote(one, from, decided(chain, claim.last()))));
     // New chains and committees need new connections, and an operator may have to approve them.
     boolean isNew =
         truth.voted(chain.name(), node).lowerKey(claim.first()) == null
@@ -267,6 +264,24 @@ record MissRules(RunFacts run, JournalTruth truth, PropertyFindings findings) {
               || strikes.onValidator(node, from, until, Part.STATE);
       case BEHIND, LATE, UNKNOWN -> true;
     };
+  }
+
+  /** The seat goes on naming a holder that is dead, frozen or idle, until a standby takes it. */
+  private boolean couldVote(JournalTruth.Tenure holder, long from, long until) {
+    String machine = holder.machine();
+    return holder.fromMillis() <= from
+        && holder.untilMillis() >= until + LAG_MILLIS / 2
+        && !run.strikes().onMachine(machine, from, until + LAG_MILLIS / 2, Part.PROCESS, Part.PAUSE)
+        // JournalRules judges whether such a complaint is true.
+        && truth
+            .claims(truth.validator(machine), Claim.Seat.class)
+            .map(Written::claim)
+            .noneMatch(
+                next ->
+                    next.taken()
+                        && next.reason().startsWith(machine + " ")
+                        && next.millis() >= until
+                        && next.millis() <= until + AFTERMATH_MILLIS);
   }
 
   private long decided(ObservedChain chain, long height) {
