@@ -35,17 +35,23 @@ public final class DutyLog {
    * What preceded the term.
    *
    * @param cause why nothing was signed just before it
+   * @param wasDeposed whether the previous holder kept the seat while it could not vote
    * @param conditions the codes of the conditions that still lasted when the previous term ended
    * @param recorded the last missed height that the journal has for each chain
    */
   public record Before(
-      MissCause cause, String detail, List<String> conditions, Map<ChainId, Long> recorded) {}
+      MissCause cause,
+      String detail,
+      boolean wasDeposed,
+      List<String> conditions,
+      Map<ChainId, Long> recorded) {}
 
   /**
    * When the term began.
    *
    * @param chainMillis that moment by the committee's clocks, in milliseconds since 1970
-   * @param stored the heights that an earlier run of a single machine had stored
+   * @param stored the heights that an earlier run of a single machine had stored, or that a standby
+   *     stored while another machine held the seat
    */
   public record Start(long monotonicMillis, long chainMillis, Map<ChainId, Long> stored) {}
 
@@ -146,12 +152,19 @@ public final class DutyLog {
     List<DutyEvent> events = new ArrayList<>();
     long first = Math.max(missed.first(), before.recorded().getOrDefault(missed.chain(), 0L) + 1);
     long stored = Math.min(missed.last(), start.stored().getOrDefault(missed.chain(), 0L));
-    // A run that stored these blocks was not down. A snapshot brings no such blocks.
-    if (first <= stored && time(missed.chain(), first) > 0) {
+    // These blocks were not missed for want of a process or a holder. A snapshot brings none.
+    if (first <= stored
+        && !before.wasDeposed()
+        && missed.episode().find(MissCause.DATABASE).isEmpty()
+        && time(missed.chain(), first) > 0) {
       boolean lackedSigner =
           Stream.of(ConditionCode.SIGNER_AWAY, ConditionCode.SIGNER_REFUSES)
               .anyMatch(code -> before.conditions().contains(code.label()));
-      String detail = "an earlier run stored these blocks" + conditions();
+      String detail =
+          (before.cause() == MissCause.NO_SEAT
+                  ? "another machine held the seat, until " + before.detail()
+                  : "an earlier run stored these blocks")
+              + conditions();
       events.add(
           event(
               missed,

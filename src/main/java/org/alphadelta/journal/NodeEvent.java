@@ -140,8 +140,19 @@ public sealed interface NodeEvent extends Canonical {
   record SeatTaken(@Field(1) String machine, @Field(2) long epoch, @Field(3) String reason)
       implements NodeEvent {
 
+    private static final String SESSION = "the session of ";
+
     public SeatTaken {
       reason = cut(reason);
+    }
+
+    /** Returns the reason for taking the seat from a holder whose database session has ended. */
+    public static String sessionEnded(String holder) {
+      return SESSION + holder + " had ended";
+    }
+
+    public boolean followsEndedSession() {
+      return reason.startsWith(SESSION);
     }
   }
 

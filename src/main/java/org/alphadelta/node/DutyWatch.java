@@ -59,6 +59,7 @@ final class DutyWatch {
   private long clockAheadMillis;
   private long ticks;
   private boolean canWrite = true;
+  private boolean isHeldElsewhere;
 
   DutyWatch(NodeSetup setup) {
     this.setup = setup;
@@ -92,6 +93,9 @@ final class DutyWatch {
         stored.put(chain, next.view().height());
       }
     }
+    if (isHeldElsewhere && keys.isEmpty()) {
+      stored.put(chain, next.view().height());
+    }
     clockAheadMillis = next.clockAheadMillis();
   }
 
@@ -110,6 +114,11 @@ final class DutyWatch {
     long millis = Math.min(now - sampledMillis, ConditionWatch.INTERVAL.toMillis());
     sampledMillis = now;
     canWrite = isWritable;
+    isHeldElsewhere =
+        facts
+            .seat()
+            .filter(seat -> seat.held() && !seat.heldHere() && seat.trouble().isEmpty())
+            .isPresent();
     Optional<String> isolation =
         keys.filter(any -> !chains.isEmpty() && now > connectingMillis)
             .flatMap(own -> setup.chains().heights().isolation(own));

@@ -127,17 +127,20 @@ record NodeHistory(
             && stop.exitCode() == ExitCode.NO_ROOM;
     MissCause cause = wasFull ? MissCause.DISK : MissCause.DOWN;
     String detail = "";
+    boolean wasDeposed = false;
     for (NodeEvent event : opening) {
       if (event instanceof NodeEvent.NodeStarted start) {
         detail = "previous run: " + start.lastEnd();
       } else if (event instanceof NodeEvent.SeatTaken taken) {
         cause = MissCause.NO_SEAT;
+        wasDeposed =
+            !(last.orElse(null) instanceof NodeEvent.SeatLost) && !taken.followsEndedSession();
         detail = "machine " + taken.machine() + " took it: " + taken.reason();
       }
     }
     List<String> codes =
         conditions.values().stream().map(NodeEvent.ConditionStarted::code).distinct().toList();
-    return new DutyLog.Before(cause, detail, isComplete ? codes : List.of(), missed);
+    return new DutyLog.Before(cause, detail, wasDeposed, isComplete ? codes : List.of(), missed);
   }
 
   boolean records(NodeEvent.AccountsInherited event) {

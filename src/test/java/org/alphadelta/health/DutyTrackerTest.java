@@ -42,9 +42,9 @@ class DutyTrackerTest {
       new DutyLog.Start(100_000, 100_000, Map.of(CHAIN, 20L));
 
   private final DutyTracker tracker = new DutyTracker(v(1)::equals);
-  private final DutyLog log =
+  private DutyLog log =
       new DutyLog(
-          new DutyLog.Before(MissCause.DOWN, "", List.of(), Map.of(CHAIN, 10L)),
+          new DutyLog.Before(MissCause.DOWN, "", false, List.of(), Map.of(CHAIN, 10L)),
           (chain, height) -> 1_000 * height);
   private final List<DutyEvent> events = new ArrayList<>();
 
@@ -79,6 +79,16 @@ class DutyTrackerTest {
     assertThat(String.join(" ", events.stream().map(DutyTrackerTest::text).toList()))
         .as(name)
         .isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, unknown:19:20 no-seat:21:22", "true, no-seat:19:22"})
+  void aNewHolderDoesNotKnowWhyAWorkingOneMissedHeights(boolean wasDeposed, String expected) {
+    log =
+        new DutyLog(
+            new DutyLog.Before(MissCause.NO_SEAT, "", wasDeposed, List.of(), Map.of()),
+            (chain, height) -> 1_000 * height);
+    recordsEachStretchOnce("a takeover", "first:19:22", expected);
   }
 
   @Test
