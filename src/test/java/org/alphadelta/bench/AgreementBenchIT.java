@@ -26,6 +26,22 @@ class AgreementBenchIT {
   }
 
   @Test
+  void aLaterPhaseWaitsForItsSlowSyncs() throws IOException {
+    JsonNode figures =
+        run(
+            "agreement -o json --validators 1 --floor-seconds 0 --warm-up 0 --seconds 1"
+                + " --then window=1,sync-delay-ms=100,warm-up=0,seconds=3");
+    assertThat(figures.at("/then/1/p50_ms").asDouble()).isGreaterThan(100);
+  }
+
+  @Test
+  void measuresAnIdleValidatorAndItsStatus() throws IOException {
+    JsonNode figures = run("idle -o json --warm-up 0 --seconds 2");
+    assertThat(figures.path("wake_ups_per_second").asDouble()).isPositive();
+    assertThat(figures.path("status_cpu_seconds").asDouble()).isPositive();
+  }
+
+  @Test
   void aMemberCommitsTheTransfersOfThePlayedCommittee() throws IOException {
     JsonNode figures = run("member -o json --committee 5 --rate 100 --warm-up 2 --seconds 10");
     assertThat(figures.path("tx_per_second").asDouble()).isPositive();

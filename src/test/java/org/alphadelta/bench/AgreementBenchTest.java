@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.core.Bytes;
@@ -25,6 +26,9 @@ class AgreementBenchTest {
         "agreement --window 0 | --window: found 0, expected 1 to 50000",
         "agreement --window 50 --accounts 49 | --accounts: found 49, expected 50",
         "agreement --stopped 2 | --stopped: found 2, expected 0 to 1",
+        "agreement --then via=batch,window=1001 | --accounts: found 1000, expected 1001",
+        "agreement --then validators=2 | --then: found validators=2, expected values of",
+        "agreement --then window=1 --rate 5 | --then does not work with --rate",
         "member --committee 1 | --committee: found 1, expected 2 to 100",
         "agreement --seconds 0 | --seconds: found 0, expected 1 to 3600",
         "agreement --validators 101 | --validators: found 101, expected 1 to 100",
@@ -66,22 +70,27 @@ class AgreementBenchTest {
             List.of(3),
             List.of(2),
             List.of(1),
+            List.of(),
+            List.of(),
             0,
             1);
-    var report = new AgreementBench.Report(measured, 5, Via.P2P, Optional.empty());
+    var phase = new AgreementBench.PhaseReport(measured, 5, Via.P2P, 2);
+    var report = new AgreementBench.Report(phase, Optional.empty(), Map.of());
     assertThat(Json.write(report).utf8())
         .isEqualToIgnoringWhitespace(
             """
             {"tx_per_second":100.0,"blocks_per_second":2.0,"p50_ms":5.00,"p99_ms":9.00,
              "cpu_us_per_tx":0,"cores_per_validator":0.000,
-             "syncs_per_block":2.00,"checks_per_tx":1.00,"written_bytes_per_tx":700,"others_busy":null,
+             "syncs_per_block":1.00,"checks_per_tx":1.00,"written_bytes_per_tx":700,
+             "validators_busy":0.00,"client_busy":0.00,"others_busy":null,
              "delta_blocks_per_second":2.0,"refused":1,"unsent":0,
              "blocks":2,"second_round_blocks":1,
              "traffic":{"received_bytes_per_tx":410.0,"proposal_bytes_per_tx":10.0,
               "gossip_bytes_per_tx":400.0,"gossip_copies":1.56,"received_kbit":328,"sent_kbit":0,
               "frames_received_per_block":{},"frames_sent_per_block":{"vote":6.00}},
              "resident_mb":[3],"resident_mb_each_30_s":[2],"anonymous_mb_each_30_s":[1],
-             "warm_up_s":0,"measured_s":1,"window":5,"via":"p2p"}
+             "warm_up_tx_per_second_each_30_s":[],"warm_up_written_bytes_per_tx_each_30_s":[],
+             "warm_up_s":0,"measured_s":1,"window":5,"via":"p2p","sync_delay_ms":2}
             """);
   }
 

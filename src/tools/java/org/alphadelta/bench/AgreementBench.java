@@ -3,8 +3,13 @@ package org.alphadelta.bench;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.harness.LiveNetwork;
 import picocli.CommandLine.Command;
@@ -23,12 +28,11 @@ import picocli.CommandLine.Option;
             + "A baseline is measured first: a bare Tendermint round without a ledger or mempool. Between machines, compare only the ratios to that baseline.",
     footer = {
       "  adn bench agreement --window 50",
-      "  adn bench agreement --window 1000 --via p2p -o json",
+      "  adn bench agreement --window 1000 --via p2p --then window=1,sync-delay-ms=2",
       "  adn bench agreement --timing default --delay-ms 50 --uplink-kbit 2000 --rate 100"
     })
 final class AgreementBench extends Benchmark {
   private static final int MAX_RATE = 100_000;
-  private static final int MAX_WINDOW = 50_000;
 
   /** The transactions in a typical block of four validators under heavy load. */
   private static final int MAX_FLOOR_TRANSACTIONS = 500;
@@ -38,7 +42,7 @@ final class AgreementBench extends Benchmark {
   /** More keys would take long to derive, and a run of minutes would not reach them. */
   private static final int MAX_SENDERS = 200_000;
 
-  @Mixin private final RunOptions run = new RunOptions();
+  @Mixin private final Phase first = new Phase();
   @Mixin private final NetworkOptions shape = new NetworkOptions();
 
   @Option(
@@ -47,21 +51,17 @@ final class AgreementBench extends Benchmark {
   private int validators = 4;
 
   @Option(
-      names = "--window",
-      description = "Number of transfers in flight at once (default: ${DEFAULT-VALUE}).")
-  private int window = 50;
-
-  @Option(
       names = "--accounts",
       description = "Number of accounts; up to 200,000 of them send (default: ${DEFAULT-VALUE}).")
   private int accounts = 1_000;
 
   @Option(
-      names = "--via",
+      names = "--then",
+      paramLabel = "PHASE",
       description =
-          "How transfers reach the validators: ${COMPLETION-CANDIDATES} (default:"
-              + " ${DEFAULT-VALUE}).")
-  private Via via = Via.REST;
+          "Afterwards, measure another load on the same validators, such as window=1,warm-up=5. "
+              + "A phase may set window, via, sync-delay-ms, warm-up and seconds; the others have their defaults. May be repeated.")
+  private List<String> then = new ArrayList<>();
 
   @Option(
       names = "--rate",
@@ -76,45 +76,74 @@ final class AgreementBench extends Benchmark {
           "Maximum seconds for the warm-up and for the measurement of the baseline; 0 skips it (default: as for the validators).")
   private int floorSeconds = RunOptions.MAX_SECONDS;
 
-  @JsonInclude(JsonInclude.Include.NON_ABSENT)
+  record PhaseReport(
+      @JsonUnwrapped LoadedNetwork.Measured measured, int window, Via via, int syncDelayMs) {}
+
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
   record Report(
-      @JsonUnwrapped LoadedNetwork.Measured measured,
-      int window,
-      Via via,
-      Optional<Floor.Report> floor) {}
+      @JsonUnwrapped PhaseReport first,
+      Optional<Floor.Report> floor,
+      Map<Integer, PhaseReport> then) {}
 
   @Override
   void checkOptions() {
-    run.checkOptions();
     requireWithin("--validators", validators, 1, MAX_VALIDATORS);
     shape.checkOptions(validators);
-    requireWithin("--window", window, 1, MAX_WINDOW);
-    requireWithin("--accounts", accounts, Math.max(2, window), MAX_ACCOUNTS);
+    for (Phase phase : phases()) {
+      phase.checkOptions();
+      requireWithin("--accounts", accounts, Math.max(2, phase.window), MAX_ACCOUNTS);
+    }
     requireWithin("--rate", rate, 0, MAX_RATE);
     requireWithin("--floor-seconds", floorSeconds, 0, RunOptions.MAX_SECONDS);
+    if (rate > 0 && !then.isEmpty()) {
+      throw OperatorError.usage("--then does not work with --rate. Leave out one of them.");
+    }
+  }
+
+  private List<Phase> phases() {
+    return Stream.concat(Stream.of(first), then.stream().map(Phase::parse)).toList();
   }
 
   @Override
   Report measure() throws IOException {
     new Training(this::say).beforeBenchmark();
+    List<String> java = first.run.java();
     Optional<Floor.Report> floor =
-        floorSeconds > 0 ? Optional.of(floor().measure(run.java())) : Optional.empty();
+        floorSeconds > 0 ? Optional.of(floor().measure(java)) : Optional.empty();
     List<KeyPair> keys = Senders.accounts(Math.min(accounts, MAX_SENDERS));
     try (TemporaryFolder folder = TemporaryFolder.create();
         LiveNetwork network =
-            shape.found(folder.path(), validators, Senders.padded(keys, accounts))) {
-      LoadedNetwork.Measured measured =
-          shape.start(network, keys, run.java()).measure(new Load(window, via), rate, run);
+            shape.foundOrCopy(
+                folder.path().resolve("network"),
+                validators,
+                Senders.padded(keys, accounts),
+                java)) {
+      LoadedNetwork loaded = shape.start(network, keys, java);
+      Report report = new Report(measure(loaded, first), floor, new TreeMap<>());
+      for (int i = 0; i < then.size(); i++) {
+        report.then().put(i + 1, measure(loaded, Phase.parse(then.get(i))));
+      }
       network.members().forEach(network::kill); // Their homes are not needed again.
-      return new Report(measured, window, via, floor);
+      return report;
     }
+  }
+
+  private PhaseReport measure(LoadedNetwork loaded, Phase phase) throws IOException {
+    say(
+        "Warming up for "
+            + phase.run.warmUp
+            + " s, and measuring for "
+            + phase.run.seconds
+            + " s.");
+    return new PhaseReport(
+        loaded.measure(phase, rate), phase.window, phase.via, phase.syncDelayMillis);
   }
 
   private Floor floor() {
     return new Floor(
         validators,
-        Math.min(window, MAX_FLOOR_TRANSACTIONS),
-        Math.min(run.warmUp, floorSeconds),
-        Math.min(run.seconds, floorSeconds));
+        Math.min(first.window, MAX_FLOOR_TRANSACTIONS),
+        Math.min(first.run.warmUp, floorSeconds),
+        Math.min(first.run.seconds, floorSeconds));
   }
 }

@@ -19,6 +19,7 @@ import picocli.CommandLine.Command;
     subcommands = {
       AgreementBench.class,
       MemberBench.class,
+      IdleBench.class,
       UpgradeBench.class,
       FailoverBench.class,
       AgeBench.class,

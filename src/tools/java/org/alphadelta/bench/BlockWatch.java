@@ -49,8 +49,13 @@ final class BlockWatch implements AutoCloseable {
       while (height < newest) {
         height++;
         String path =
-            "/%s/%s/block/%s?canonical=true"
-                .formatted(chain.network().label(), kind.label(), height);
+            "/"
+                + chain.network().label()
+                + "/"
+                + kind.label()
+                + "/block/"
+                + height
+                + "?canonical=true";
         Optional<CertifiedBlock> block = known.apply(height);
         reader.accept(
             block.isPresent()

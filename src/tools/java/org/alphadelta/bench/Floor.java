@@ -13,6 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.harness.JvmOptionsFile;
 import org.alphadelta.harness.Ports;
 
 /**
@@ -80,6 +81,7 @@ record Floor(int validators, int transactions, int warmUpSeconds, int seconds) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home", ""), "bin", "java").toString());
     command.add("-XX:+UseSerialGC");
+    command.addAll(JvmOptionsFile.options(Runtime.version().feature(), "all"));
     command.addAll(options);
     command.addAll(List.of("-cp", System.getProperty("java.class.path", "")));
     command.add(FloorValidator.class.getName());

@@ -27,8 +27,7 @@ import org.alphadelta.store.disk.FileDisk;
  *
  * <p>Each vote is signed and synced before it is sent. Votes are verified until there is a quorum,
  * and each transaction is verified once. There are no timeouts, no ledger state and no mempool. If
- * one validator fails, all validators stall. Signatures use BouncyCastle alone, so that results
- * stay comparable between versions of adn.
+ * one validator fails, all validators stall. Signatures use the same code as in a node.
  */
 final class FloorRound {
   private static final int VOTE_BYTES = 64;
@@ -42,7 +41,7 @@ final class FloorRound {
   private final DiskFile votes;
   private final DiskFile blocks;
   private final Consumer<FloorMessage> broadcast;
-  private final SignatureVerifier verifier = Ed25519.javaVerifier();
+  private final SignatureVerifier verifier = Ed25519.verifier();
   private final MonotonicClock clock = MonotonicClock.system();
   private final Map<Step, Set<Integer>> voters = new EnumMap<>(Step.class);
   private final Latencies latencies = new Latencies();
@@ -71,7 +70,7 @@ final class FloorRound {
       Consumer<FloorMessage> broadcast) {
     this.self = self;
     this.validators = List.copyOf(validators);
-    this.signer = validators.get(self).javaSigner();
+    this.signer = validators.get(self);
     this.block = block;
 
     this.votes = new FileDisk().create(directory.resolve("votes" + self));

@@ -11,7 +11,9 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.store.leveldb.NativeLibrary;
 
 /**
  * The process of one validator in the baseline benchmark ({@link Floor}). The process prints its
@@ -33,6 +35,7 @@ record FloorValidator(FloorRound round, BlockingQueue<FloorMessage> inbox) {
    * seconds, measured seconds and a directory.
    */
   public static void main(String[] arguments) throws IOException, InterruptedException {
+    NativeLibrary.unpack(Ed25519::loadNative);
     int self = Digits.toInt(arguments[0]);
     List<Integer> ports = Arrays.stream(arguments[1].split(",")).map(Digits::toInt).toList();
     List<KeyPair> keys = Senders.accounts(ports.size());

@@ -9,7 +9,9 @@ import org.alphadelta.api.json.Json.Numeric;
  *
  * @param checksPerTx the signatures that each validator verified per transfer
  * @param writtenBytesPerTx what each validator wrote to its disk per transfer
- * @param othersBusy the fraction of the machine's CPU that unrelated processes used, if known
+ * @param validatorsBusy the fraction of the machine's CPU that the validators used
+ * @param clientBusy the same for this process, which makes the load
+ * @param othersBusy the same for unrelated processes, if known
  * @param secondRoundBlocks how many of the {@code blocks} of the loaded chain needed more than one
  *     round
  */
@@ -20,9 +22,11 @@ record LoadResult(
     BigDecimal p99Ms,
     BigDecimal cpuUsPerTx,
     BigDecimal coresPerValidator,
-    BigDecimal syncsPerBlock,
+    Optional<BigDecimal> syncsPerBlock,
     BigDecimal checksPerTx,
     BigDecimal writtenBytesPerTx,
+    BigDecimal validatorsBusy,
+    BigDecimal clientBusy,
     Optional<BigDecimal> othersBusy,
     BigDecimal deltaBlocksPerSecond,
     @Numeric long refused,
@@ -41,9 +45,11 @@ record LoadResult(
         Rounded.to(2, progress.p99Millis()),
         Rounded.ratio(0, micros, done),
         Rounded.to(3, micros / 1e6 / seconds / validators),
-        Rounded.to(2, to.syncsPerBlock(from, validators)),
+        to.syncsPerBlock(from, validators).map(syncs -> Rounded.to(2, syncs)),
         Rounded.ratio(2, (double) (to.checks() - from.checks()), done * validators),
         Rounded.ratio(0, (double) (to.diskBytes() - from.diskBytes()), done * validators),
+        Rounded.to(2, to.processor().share(from.processor(), ProcessorTime::measured)),
+        Rounded.to(2, to.processor().share(from.processor(), ProcessorTime::own)),
         to.processor().others(from.processor()).map(share -> Rounded.to(2, share)),
         Rounded.to(1, (to.delta() - from.delta()) / seconds),
         progress.refused(),

@@ -2,14 +2,18 @@ package org.alphadelta.bench;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.google.common.util.concurrent.Futures;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.function.LongFunction;
+import java.util.stream.IntStream;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.KeyPair;
@@ -52,6 +56,8 @@ record LoadedNetwork(
       List<Integer> residentMb,
       @JsonProperty("resident_mb_each_30_s") List<Integer> residentSamples,
       @JsonProperty("anonymous_mb_each_30_s") List<Integer> anonymousSamples,
+      @JsonProperty("warm_up_tx_per_second_each_30_s") List<BigDecimal> warmUpRates,
+      @JsonProperty("warm_up_written_bytes_per_tx_each_30_s") List<BigDecimal> warmUpBytes,
       int warmUpS,
       int measuredS) {}
 
@@ -61,7 +67,7 @@ record LoadedNetwork(
     for (LiveMember member : nodes) {
       List<String> options = new ArrayList<>(java);
       options.add(MeteredNode.option(NetworkSample.counts(member)));
-      network.start(member, MeteredNode.class, options);
+      network.start(member, MeteredNode.class, options, new SyncMeter(member).install());
     }
     awaitBlocks(network, nodes, TIMEOUT);
     PeerTraffic.of(nodes); // The first scrape is slow, and must not fall into a measurement.
@@ -88,15 +94,21 @@ record LoadedNetwork(
   }
 
   /** Measures the network with a fixed number of transfers in flight, or at a positive rate. */
-  Measured measure(Load load, int perSecond, RunOptions run) throws IOException {
+  Measured measure(Phase phase, int perSecond) throws IOException {
+    for (LiveMember member : validators) {
+      new SyncMeter(member).delay(phase.syncDelayMillis);
+    }
+    Load load = new Load(phase.window, phase.via);
     try (BlockWatch watch = watch(height -> Optional.empty());
         LoadGenerator clients = clients(load)) {
       if (perSecond > 0) {
         clients.offer(perSecond);
-      } else {
-        clients.keep(load.window());
+        return measure(watch, clients, phase.run);
       }
-      return measure(watch, clients, run);
+      clients.keep(load.window());
+      Measured measured = measure(watch, clients, phase.run);
+      drain(watch, clients);
+      return measured;
     }
   }
 
@@ -106,20 +118,30 @@ record LoadedNetwork(
         LoadGenerator clients = clients(load)) {
       clients.keep(load.window());
       follow(watch, clients, seconds);
-      for (long waited = 0; !clients.drain(); waited++) {
-        if (waited > TIMEOUT.toSeconds()) {
-          throw new IOException("some transfers were never included in a block");
-        }
-        follow(watch, clients, 1);
+      drain(watch, clients);
+    }
+  }
+
+  private static void drain(BlockWatch watch, LoadGenerator clients) throws IOException {
+    MonotonicClock clock = MonotonicClock.system();
+    long begun = clock.nanos();
+    while (!clients.drain()) {
+      if (clock.nanos() - begun > TIMEOUT.toNanos()) {
+        throw new IOException("some transfers were never included in a block");
       }
+      watch.next(clients::included);
     }
   }
 
   /** Measures the network under clients that have been started. */
   Measured measure(BlockWatch watch, LoadGenerator clients, RunOptions run) throws IOException {
-    follow(watch, clients, run.warmUp);
-    clients.take();
-    NetworkSample from = NetworkSample.of(network, validators);
+    List<Future<NetworkSample>> samples = new ArrayList<>(List.of(sample()));
+    List<LoadGenerator.Progress> stretches = new ArrayList<>();
+    for (int left = run.warmUp; left > 0; left -= SAMPLE_SECONDS) {
+      follow(watch, clients, Math.min(left, SAMPLE_SECONDS));
+      stretches.add(clients.take());
+      samples.add(sample());
+    }
     List<Integer> largest = new ArrayList<>();
     List<Integer> anonymous = new ArrayList<>();
     for (int left = run.seconds; left > 0; left -= SAMPLE_SECONDS) {
@@ -129,14 +151,35 @@ record LoadedNetwork(
     }
     LoadGenerator.Progress progress = clients.take();
     NetworkSample to = NetworkSample.of(network, validators);
+    List<NetworkSample> taken = samples.stream().map(Futures::getUnchecked).toList();
+    List<LoadResult> warmUp =
+        IntStream.range(0, stretches.size())
+            .mapToObj(
+                i ->
+                    LoadResult.of(
+                        taken.get(i), taken.get(i + 1), stretches.get(i), validators.size()))
+            .toList();
+    NetworkSample from = taken.getLast();
     return new Measured(
         LoadResult.of(from, to, progress, validators.size()),
         PeerTraffic.between(from, to, validators.size(), progress.done()),
         resident(),
         largest,
         anonymous,
+        warmUp.stream().map(LoadResult::txPerSecond).toList(),
+        warmUp.stream().map(LoadResult::writtenBytesPerTx).toList(),
         run.warmUp,
         run.seconds);
+  }
+
+  /**
+   * Takes a sample on another thread, because the load would pause while this one waits for the
+   * nodes.
+   */
+  private Future<NetworkSample> sample() {
+    return Futures.submit(
+        () -> NetworkSample.of(network, validators),
+        task -> Thread.ofPlatform().daemon().start(task));
   }
 
   private long mostAnonymous() throws IOException {

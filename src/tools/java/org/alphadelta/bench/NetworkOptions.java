@@ -1,11 +1,15 @@
 package org.alphadelta.bench;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.core.Labeled;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.ChainKind;
@@ -15,6 +19,12 @@ import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.SlowLinks;
+import org.alphadelta.harness.SystemCommand;
+import org.alphadelta.harness.Terminal;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FileTree;
+import org.alphadelta.store.disk.HomeLayout;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
@@ -76,15 +86,53 @@ final class NetworkOptions {
               + "no limit).")
   private int uplinkKbit;
 
+  @Option(
+      names = "--keep",
+      paramLabel = "DIR",
+      description =
+          "Keep the new network in this folder, before its load. Later runs start from a copy, which saves time with many accounts.")
+  private @Nullable Path keep;
+
+  @Option(
+      names = "--set",
+      paramLabel = "KEY=VALUE",
+      description = "A line to add to each validator's adn.conf. May be repeated.")
+  private List<String> settings = new ArrayList<>();
+
   /** Throws a usage error for the first invalid option, if there is one. */
   void checkOptions(int validators) {
     Benchmark.requireWithin("--delay-ms", delayMillis, 0, MAX_DELAY_MILLIS);
     Benchmark.requireWithin("--uplink-kbit", uplinkKbit, 0, MAX_KBIT);
     Benchmark.requireWithin(
         "--stopped", stopped, 0, validators - (int) Quorum.agreementNeeded(validators));
+    if (keep != null && delayMillis + uplinkKbit > 0) {
+      throw OperatorError.usage("--keep does not work with slow links. Leave it out.");
+    }
   }
 
-  LiveNetwork found(Path folder, int validators, List<PublicKey> accounts) throws IOException {
+  /** Creates a network in a new folder, as a copy of the kept one if there is {@code --keep}. */
+  LiveNetwork foundOrCopy(Path folder, int validators, List<PublicKey> accounts, List<String> java)
+      throws IOException {
+    if (keep == null) {
+      return found(folder, validators, accounts);
+    }
+    Path kept =
+        keep.toAbsolutePath().resolve(validators + "-" + accounts.size() + "-" + timing.label());
+    if (!Files.exists(kept)) {
+      Path draft = Path.of(kept + ".new");
+      new FileTree(new FileDisk(), draft).delete();
+      try (LiveNetwork network = found(draft, validators, accounts)) {
+        LoadedNetwork.start(network, network.members(), java); // The first start writes the state.
+      }
+      Files.move(draft, kept);
+    }
+    SystemCommand.run(Terminal.words("cp -Rp %s %s", kept, folder));
+    SystemCommand.run(List.of("sync"));
+    return LiveNetwork.open(folder);
+  }
+
+  private LiveNetwork found(Path folder, int validators, List<PublicKey> accounts)
+      throws IOException {
     return LiveNetwork.found(
         folder,
         NetworkId.DEVNET,
@@ -101,6 +149,9 @@ final class NetworkOptions {
   LoadedNetwork start(LiveNetwork network, List<KeyPair> accounts, List<String> java)
       throws IOException {
     List<LiveMember> all = network.members();
+    for (LiveMember member : all) {
+      Files.write(new HomeLayout(member.home()).config(), settings, StandardOpenOption.APPEND);
+    }
     List<LiveMember> running = all.subList(0, all.size() - stopped);
     List<LiveMember> entries = entry == Entry.OBSERVER ? List.of(observer(network)) : running;
     LoadedNetwork.start(

@@ -2,8 +2,8 @@ package org.alphadelta.bench;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
@@ -11,7 +11,7 @@ import org.alphadelta.harness.LiveNetwork;
 /**
  * A snapshot of a benchmark network's CPU time, chain heights and work counters.
  *
- * @param syncs the disk syncs of all nodes, excluding LevelDB's
+ * @param syncs the disk syncs of all nodes; 0 if {@link SyncMeter} cannot count them
  * @param checks the signatures that all nodes have verified
  * @param diskBytes what all nodes have written to devices; 0 on other systems than Linux
  */
@@ -25,18 +25,21 @@ record NetworkSample(
     PeerTraffic traffic) {
   static NetworkSample of(LiveNetwork network, List<LiveMember> members) throws IOException {
     LiveMember first = members.getFirst();
-    List<MeteredNode.Counts> counts = new ArrayList<>();
+    ProcessorTime processor = ProcessorTime.of(members.stream().map(network::pid).toList());
+    long syncs = 0;
+    long checks = 0;
     long diskBytes = 0;
     for (LiveMember member : members) {
-      counts.add(MeteredNode.read(counts(member)));
+      syncs += new SyncMeter(member).syncs();
+      checks += MeteredNode.checks(counts(member));
       diskBytes += Consumption.isAvailable() ? Consumption.of(network.pid(member)).diskBytes() : 0;
     }
     return new NetworkSample(
-        ProcessorTime.of(members.stream().map(network::pid).toList()),
+        processor,
         first.height(ChainKind.ALPHA),
         first.height(ChainKind.DELTA),
-        counts.stream().mapToLong(MeteredNode.Counts::syncs).sum(),
-        counts.stream().mapToLong(MeteredNode.Counts::checks).sum(),
+        syncs,
+        checks,
         diskBytes,
         PeerTraffic.of(members));
   }
@@ -46,20 +49,19 @@ record NetworkSample(
     return (double) Math.max(1, alpha - before.alpha + delta - before.delta);
   }
 
-  /**
-   * Returns the file in which a node publishes its numbers of disk syncs and signature
-   * verifications.
-   */
+  /** Returns the file in which a node publishes its number of signature verifications. */
   static Path counts(LiveMember member) {
     return member.home().resolveSibling(member.name() + ".counts");
   }
 
   /**
-   * Returns the mean number of disk syncs per node and block since the sample {@code before}. The
-   * result includes one sync per block by LevelDB, which the nodes' counters miss.
+   * Returns the mean number of disk syncs per node and block since the sample {@code before}, if
+   * they are counted.
    */
-  double syncsPerBlock(NetworkSample before, int nodes) {
+  Optional<Double> syncsPerBlock(NetworkSample before, int nodes) {
 
-    return 1 + (syncs - before.syncs) / blocks(before) / nodes;
+    return syncs == 0
+        ? Optional.empty()
+        : Optional.of((syncs - before.syncs) / blocks(before) / nodes);
   }
 }

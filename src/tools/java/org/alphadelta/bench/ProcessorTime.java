@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.MonotonicClock;
 
@@ -75,8 +76,12 @@ record ProcessorTime(long measured, long own, long machine, long at) {
     if (machine < 0) {
       return Optional.empty();
     }
-    long others = machine - before.machine - (measured - before.measured) - (own - before.own);
+    return Optional.of(Math.max(0, share(before, time -> time.machine - time.measured - time.own)));
+  }
+
+  /** Returns the fraction of the machine's CPU that one part has used since an earlier reading. */
+  double share(ProcessorTime before, ToLongFunction<ProcessorTime> part) {
     double capacity = (double) (at - before.at) * Runtime.getRuntime().availableProcessors();
-    return Optional.of(Math.max(0, others / capacity));
+    return (part.applyAsLong(this) - part.applyAsLong(before)) / capacity;
   }
 }

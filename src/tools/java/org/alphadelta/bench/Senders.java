@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
@@ -38,6 +39,9 @@ final class Senders {
    * the nodes.
    */
   private final Map<Integer, SignedTransaction> refused = new HashMap<>();
+
+  /** The size of the memo, by the number of leading zeros of the sequence, whose encoding grows. */
+  private final Map<Integer, Integer> memos = new ConcurrentHashMap<>();
 
   private int cursor;
 
@@ -105,11 +109,17 @@ final class Senders {
   }
 
   private SignedTransaction sign(int account, long sequence) {
-    int memo = BYTES - size(transfer(account, sequence, 0));
-    while (size(transfer(account, sequence, memo)) > BYTES) {
+    int memo =
+        memos.computeIfAbsent(Long.numberOfLeadingZeros(sequence), zeros -> memoBytes(sequence));
+    return SignedTransaction.sign(transfer(account, sequence, memo), accounts.get(account));
+  }
+
+  private int memoBytes(long sequence) {
+    int memo = BYTES - size(transfer(0, sequence, 0));
+    while (size(transfer(0, sequence, memo)) > BYTES) {
       memo--;
     }
-    return SignedTransaction.sign(transfer(account, sequence, memo), accounts.get(account));
+    return memo;
   }
 
   private static int size(Transaction transaction) {

@@ -363,7 +363,13 @@ public final class LiveNetwork implements AutoCloseable {
    * additional JVM options.
    */
   public synchronized void start(LiveMember member, Class<?> main, List<String> options) {
-    start(member, launch.node(member.home(), main, options), Map.of());
+    start(member, main, options, Map.of());
+  }
+
+  /** Starts such a node with additional environment variables. */
+  public synchronized void start(
+      LiveMember member, Class<?> main, List<String> options, Map<String, String> more) {
+    start(member, launch.node(member.home(), main, options), more);
   }
 
   /** Starts a node with the heap and the collector that the launcher gives it by default. */
