@@ -35,9 +35,9 @@
  *       consensus/engine/Engine} adds the write-ahead log. Only the {@code
  *       consensus/signing/SigningOwner} signs. It refuses any message that conflicts with an
  *       earlier signature.
- *   <li><b>Commit.</b> {@code store/chain/LevelBlockStore} syncs the new pages of the accounts tree
- *       to a LevelDB of their own. It then writes the block, its commit certificate and the new
- *       roots in one synced batch.
+ *   <li><b>Commit.</b> {@code store/chain/LevelBlockStore} writes the block, its commit certificate
+ *       and the new roots in one synced batch. The new pages of the accounts tree follow within a
+ *       few blocks ({@code store/chain/PageReplay}).
  *   <li><b>Feed.</b> On an observer, that batch also extends {@code store/chain/LevelAccountIndex}.
  *       {@code api/feed/FeedPage} lists an account's transfers from it, with one cursor for both
  *       chains and all generations.

@@ -42,6 +42,14 @@ public interface BlockStore {
    */
   ChainState append(BlockBatch batch, Committee next, ChainState state);
 
+  /**
+   * Appends blocks whose execution has led to {@code after}. A store may write that state later,
+   * because it can {@linkplain Execution#repeat repeat} the execution.
+   */
+  default ChainState append(BlockBatch batch, ChainHead after) {
+    return append(batch, after.committee(), after.state());
+  }
+
   /** Appends a batch of one block. */
   default ChainState append(CertifiedBlock block, Committee next, ChainState state) {
     return append(BlockBatch.of(block), next, state);

@@ -26,10 +26,10 @@ public final class AccountEstimate {
 
   private AccountEstimate() {}
 
-  /** Returns the estimate for the newest state, or 0 if the directory holds no store. */
+  /** Returns the estimate for the newest state on disk, or 0 if the directory holds no store. */
   public static long of(Path directory) {
     StoreFiles files = new StoreFiles(directory);
-    List<Stored> level = references(files.root(StoredBlocks.height(directory)).stream());
+    List<Stored> level = references(files.root(files.savedHeight()).stream());
     double weight = 1;
     double accounts = 0;
     while (!level.isEmpty()) {

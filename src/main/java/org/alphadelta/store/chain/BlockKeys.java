@@ -29,6 +29,9 @@ final class BlockKeys {
   /** The key of the proof with which a store began, if it holds inherited accounts at height 0. */
   static final byte[] INHERITANCE = {'m', 'i'};
 
+  /** The key of the {@link PageReplay.Mark}. A store that was closed has none. */
+  static final byte[] UNSAVED = {'m', 'u'};
+
   static final byte[] PRUNED = {'m', 'p'};
 
   static final byte[] PRUNED_HEADERS = {'m', 'e'};

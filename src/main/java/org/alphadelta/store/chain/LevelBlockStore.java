@@ -21,6 +21,7 @@ import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.Header;
@@ -33,6 +34,7 @@ import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.CommittedBlock;
@@ -43,15 +45,17 @@ import org.alphadelta.ledger.TransactionLocation;
 import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateTree;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.StoreDamage;
 import org.iq80.leveldb.WriteBatch;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePSet;
 
 /**
- * Stores one chain's blocks and recent states in LevelDB. New blocks and their state changes are
- * synced before {@link #append} returns, and a crash keeps all or none ({@link StoreFiles}). Any
- * thread may read, but only one may append. Blocks must be validated before they are appended.
+ * Stores one chain's blocks and recent states in LevelDB. New blocks are synced before {@link
+ * #append} returns, and a crash keeps all or none. Opening restores their states ({@link
+ * PageReplay}). Any thread may read, but only one may append. Blocks must be validated before they
+ * are appended.
  *
  * <p>Every read is verified ({@link CheckedRecords}) and throws {@link StoreDamage} rather than
  * return wrong data. An empty result means that the data was never stored or has been pruned.
@@ -61,6 +65,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   private final AccountPages pages;
   private final Retention retention;
   private final LevelState state;
+  private final PageReplay replay;
   private final BlockRecords blocks;
   private final BlockPruning pruning;
   private final LevelAccountIndex index;
@@ -86,6 +91,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     this.retention = retention;
     this.swept = Optional.of(AccountPages.Sweep.of(pages.records().get(AccountPages.SWEEP)));
     this.state = new LevelState(database::get, database::damaged, pages, retention);
+    this.replay = new PageReplay(database, pages, state, retention);
     this.blocks = new BlockRecords(database::get, database::damaged);
     this.pruning = new BlockPruning(database::get, blocks, retention);
     this.index = new LevelAccountIndex(database::get, database::damaged);
@@ -109,8 +115,14 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
         () -> {
           CheckedRecords pages = CheckedRecords.open(new StoreFiles(directory).pages(), found);
           return closingAtFailure(
-              pages, () -> new LevelBlockStore(database, new AccountPages(pages), retention));
+              pages,
+              () -> new LevelBlockStore(database, new AccountPages(pages), retention).recovered());
         });
+  }
+
+  private LevelBlockStore recovered() {
+    replay.recover(this);
+    return this;
   }
 
   private static LevelBlockStore closingAtFailure(
@@ -262,12 +274,22 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   private WriteBatch found(WriteBatch batch, ChainOrigin origin) {
     batch.put(BlockKeys.ORIGIN, origin.genesis().hash().bytes().toArray());
     putCommittee(batch, origin.founders());
-    state.put(batch, 0, 0, origin.state());
+    state.put(batch, 0, 0, origin.state(), pages::commit);
     return batch.put(BlockKeys.HEAD, BlockKeys.number(0));
   }
 
   @Override
   public ChainState append(BlockBatch added, Committee next, ChainState after) {
+    return append(added, next, after, Optional.empty());
+  }
+
+  @Override
+  public ChainState append(BlockBatch added, ChainHead after) {
+    return append(added, after.committee(), after.state(), Optional.of(after.parameters()));
+  }
+
+  private ChainState append(
+      BlockBatch added, Committee next, ChainState after, Optional<ChainParameters> parameters) {
     CertifiedBlock block = added.last();
     Header header = block.block().header();
     if (header.height() == height && isStored(header)) {
@@ -286,7 +308,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
           }
           SplitProof.of(block, next, after).ifPresent(split -> putSplit(batch, split));
           CommitteeChange.of(block, next).ifPresent(change -> putChanges(batch, List.of(change)));
-          state.put(batch, height, header.height(), after);
+          replay.put(batch, added, after, parameters);
           pruning.put(batch, indexed, height, header.height());
           return batch.put(BlockKeys.HEAD, BlockKeys.number(header.height()));
         });
@@ -618,14 +640,22 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
             });
   }
 
-  /** Waits for running reads and closes the store. Later calls are refused. */
+  /**
+   * Syncs the waiting pages, waits for running reads and closes the store. Later calls are refused.
+   */
   @Override
   public void close() {
     isClosed = true;
     try {
-      pages.records().close();
+      replay.save();
+    } catch (UnsafeState | DiskFailure unwritable) {
+      // Nothing is lost: the next opening restores the pages, as after a crash.
     } finally {
-      database.close();
+      try {
+        pages.records().close();
+      } finally {
+        database.close();
+      }
     }
   }
 

@@ -24,6 +24,7 @@ import org.alphadelta.ledger.tree.StateNode.Stored;
 import org.alphadelta.ledger.tree.StateOutline;
 import org.alphadelta.ledger.tree.StatePart;
 import org.alphadelta.ledger.tree.StateReader;
+import org.alphadelta.ledger.tree.StateReader.Descent;
 import org.alphadelta.ledger.tree.StateTree;
 import org.alphadelta.store.disk.StoreDamage;
 import org.iq80.leveldb.WriteBatch;
@@ -132,7 +133,7 @@ final class LevelState {
   private StateNode read(int mapping, Stored stored, long height) {
     byte[] key = BlockKeys.stateNode(mapping, stored.number());
     boolean isAccounts = mapping == ACCOUNTS;
-    Optional<byte[]> bytes = isAccounts ? pages.records().get(key) : database.apply(key);
+    Optional<byte[]> bytes = isAccounts ? pages.get(key) : database.apply(key);
     BiFunction<byte[], String, StoreDamage> damage =
         isAccounts ? pages.records()::damaged : damaged;
     if (bytes.isEmpty()) {
@@ -200,24 +201,22 @@ final class LevelState {
 
   /**
    * Adds the state after the block at {@code height} to the block's write batch. The batch also
-   * deletes tree nodes that belong only to states too old to keep. New account pages are synced
-   * before this method returns, and so before the batch that refers to them.
+   * deletes tree nodes that belong only to states too old to keep.
    *
    * @param previous the height of the newest stored state. The heights in between get no state.
+   * @param toPages takes the new pages of the accounts
    */
-  void put(WriteBatch batch, long previous, long height, ChainState state) {
+  void put(WriteBatch batch, long previous, long height, ChainState state, To toPages) {
     evictObsolete(state);
     List<StateNode> roots = new ArrayList<>();
     List<StateTree> before = height == 0 ? List.of() : trees(previous);
     for (int mapping = 0; mapping < state.trees().size(); mapping++) {
       long last = before.isEmpty() ? 0 : number(before.get(mapping).root());
-      Writing writing = new Writing(mapping, last, Optional.of(cache));
       StateNode root = state.trees().get(mapping).root();
-      boolean hasPages = mapping == ACCOUNTS && (root instanceof Branch || root instanceof Leaf);
       roots.add(
-          hasPages
-              ? pages.records().commit(own -> writing.put(own, root, 0))
-              : writing.put(batch, root, 0));
+          mapping == ACCOUNTS
+              ? putAccounts(root, last, toPages)
+              : new Writing(mapping, last, Optional.of(cache)).put(batch, root, 0));
     }
     batch.put(BlockKeys.stateRoots(height), StateNodes.roots(roots));
     byte[] replaced = replaced(state);
@@ -225,6 +224,16 @@ final class LevelState {
       batch.put(BlockKeys.replacedNodes(height), replaced);
     }
     drop(batch, height - kept);
+  }
+
+  /**
+   * Writes the new pages of an accounts tree after the page {@code last}, and returns its root.
+   * {@link PageReplay} needs the same numbers for the same tree, also from a later release.
+   */
+  StateNode putAccounts(StateNode root, long last, To to) {
+    return root instanceof Branch || root instanceof Leaf
+        ? to.write(batch -> new Writing(ACCOUNTS, last, Optional.of(cache)).put(batch, root, 0))
+        : root;
   }
 
   /**

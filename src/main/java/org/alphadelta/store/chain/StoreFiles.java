@@ -14,8 +14,8 @@ import org.alphadelta.store.leveldb.LevelFiles;
 
 /**
  * The files of a {@link LevelBlockStore}: one LevelDB in {@code directory}, and a second one, for
- * the accounts, in its folder {@code pages}. A block's pages are synced before the block. A crash
- * in between leaves pages to which nothing refers, and the next block overwrites them.
+ * the accounts, in its folder {@code pages}. After a crash or in a copy, the pages may be behind
+ * the blocks ({@link PageReplay}). They may also be ahead, and the next blocks then overwrite them.
  */
 public record StoreFiles(Path directory) {
   /** The name of an empty file that marks a store that {@link InheritedStores} is building. */
@@ -90,7 +90,7 @@ public record StoreFiles(Path directory) {
     if (LevelCopy.isDatabase(pages()) && !LevelCopy.isDatabase(directory)) {
       return Optional.of("the blocks of these accounts are missing");
     }
-    long height = StoredBlocks.height(directory);
+    long height = savedHeight();
     long newest = root(height).map(LevelState::number).orElse(0L);
     if (newest == 0) {
       return Optional.empty();
@@ -100,8 +100,20 @@ public record StoreFiles(Path directory) {
     }
     long swept = AccountPages.Sweep.of(StoredBlocks.newest(pages(), AccountPages.SWEEP)).limit();
     return swept > 0 && swept > oldestNumber()
-        ? Optional.of("the accounts are newer than the blocks, which end at height " + height)
+        ? Optional.of(
+            "the accounts are newer than the blocks, which end at height "
+                + StoredBlocks.height(directory))
         : Optional.empty();
+  }
+
+  /** Returns the newest height whose pages must be on disk. The node may be running. */
+  long savedHeight() {
+    // Read before the mark, which a new block may set.
+    long height = StoredBlocks.height(directory);
+    return StoredBlocks.newest(directory, BlockKeys.UNSAVED)
+        .map(mark -> PageReplay.Mark.of(mark).saved())
+        .filter(saved -> height - saved <= PageReplay.MAX_BLOCKS)
+        .orElse(height);
   }
 
   private long oldestNumber() {

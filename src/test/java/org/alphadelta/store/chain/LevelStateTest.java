@@ -56,7 +56,7 @@ class LevelStateTest {
   private static ChainState store(OpenState open, long height, ChainState state) {
     open.database.commit(
         batch -> {
-          open.level.put(batch, height - 1, height, state);
+          open.level.put(batch, height - 1, height, state, open.pages::commit);
           return batch;
         });
     return state.in(open.level.trees(height));
