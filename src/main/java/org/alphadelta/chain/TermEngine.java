@@ -108,6 +108,7 @@ final class TermEngine {
     this.answers = context.messageAdapter(ChainLedger.Answer.class, Answered::new);
     ActorRef<Command> self = context.getSelf();
     signer.ifPresent(channel -> channel.onAnswer(() -> self.tell(new SignerDue())));
+    engine.sendOwnThrough(this::perform);
   }
 
   void handle(Consensus.Input input) {

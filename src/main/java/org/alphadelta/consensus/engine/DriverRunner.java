@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.ConsensusMessage;
@@ -46,6 +47,8 @@ final class DriverRunner {
   private final boolean signsRemotely;
   private final SilentMembers silent;
   private final List<Effect> effects = new ArrayList<>();
+  private Consumer<Effect.Broadcast> outlet = effects::add;
+  private boolean sendsAtOnce;
   private boolean unsynced;
   private boolean unsyncedOwn;
   private boolean unsyncedBody;
@@ -69,7 +72,17 @@ final class DriverRunner {
     this.signer = signer;
   }
 
-  void begin() {
+  void sendOwnThrough(Consumer<Effect.Broadcast> sender) {
+    outlet = sender;
+  }
+
+  void begin(EngineInput input) {
+    // What comes from a peer or a remote signer may go on to show a foreign use of this validator's
+    // key.
+    sendsAtOnce =
+        !signsRemotely
+            && (input instanceof EngineInput.ValueBuilt
+                || input instanceof EngineInput.ValueValidated);
     effects.clear();
     leaving = false;
   }
@@ -328,7 +341,12 @@ final class DriverRunner {
   void broadcast(HeightState height, OwnMessage signed) {
     // No log sync is needed: the signing state holds this message durably, and a restart
     // restores it from there (consensus rule 24).
-    effects.add(new Effect.Broadcast(OwnMessages.message(height, signed)));
+    Effect.Broadcast send = new Effect.Broadcast(OwnMessages.message(height, signed));
+    if (sendsAtOnce && !leaving) {
+      outlet.accept(send);
+    } else {
+      effects.add(send);
+    }
   }
 
   /**

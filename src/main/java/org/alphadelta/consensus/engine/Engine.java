@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.PolkaCertificate;
@@ -98,7 +99,7 @@ public final class Engine {
     if (stopped) {
       return List.of();
     }
-    runner.begin();
+    runner.begin(input);
     try {
       take(input);
       collect();
@@ -116,6 +117,15 @@ public final class Engine {
           "cannot read or write the consensus log or the signing state; check the disk: "
               + e.getMessage());
     }
+  }
+
+  /**
+   * Lets the engine pass a message that it has signed to {@code sender} as soon as it is durable,
+   * instead of returning it. One input can cause several signatures, and a proposal need not wait
+   * for the syncs of its prevote. {@code sender} must give the engine no input.
+   */
+  public void sendOwnThrough(Consumer<Effect.Broadcast> sender) {
+    runner.sendOwnThrough(sender);
   }
 
   public ChainId chain() {

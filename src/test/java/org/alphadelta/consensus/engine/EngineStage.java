@@ -142,6 +142,13 @@ public final class EngineStage {
     };
   }
 
+  /** Notes in {@link #order} when the engine hands out a message ahead of its effects. */
+  EngineStage sendingAtOnce() {
+    engine.sendOwnThrough(message -> order.add("send"));
+    order.clear();
+    return this;
+  }
+
   public EngineStage on(EngineInput input) {
     effects = engine.handle(input);
     return this;

@@ -44,6 +44,24 @@ public class EngineStories {
   }
 
   @Test
+  void rule19_aDurableProposalDoesNotWaitForTheSyncsOfItsPrevote() {
+    EngineStage stage = new EngineStage(4, 0).ready().sendingAtOnce();
+    stage.on(new EngineInput.ValueBuilt(1, 0, A, EngineStage.BODY_A));
+    assertThat(stage.order)
+        .filteredOn(call -> !call.startsWith("append"))
+        .containsExactly("sync", "store", "send", "sync", "store", "send");
+    assertThat(stage.broadcasts()).isEmpty();
+  }
+
+  @Test
+  void rule25_nothingLeavesBeforeAPeersMessageIsCheckedToItsEnd() {
+    EngineStage stage =
+        new EngineStage(4, 3).ready().hearsProposal(0, EngineStage.BODY_A).sendingAtOnce();
+    stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0, 1);
+    assertThat(stage.order).contains("store").doesNotContain("send");
+  }
+
+  @Test
   void rule25_anAnswerMayHoldTheVoteOfAKeyThatHasJustLeft() {
     EngineStage stage = new EngineStage(4, 3).start(1);
     int before = logged(stage);
