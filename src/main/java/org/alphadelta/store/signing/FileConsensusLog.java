@@ -5,6 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.consensus.engine.ConsensusLog;
@@ -38,6 +39,9 @@ public final class FileConsensusLog implements ConsensusLog {
    */
   public static final long COMPACT_BYTES = 256L * 1024;
 
+  /** Records wait in memory for a common write until they have this many bytes. */
+  private static final int BUFFER_BYTES = 16 * 1024;
+
   private static final byte START = 1;
   private static final byte ENTRY = 2;
 
@@ -45,6 +49,8 @@ public final class FileConsensusLog implements ConsensusLog {
   private final Path path;
   private final Optional<TornTail> torn;
   private final FailureLatch use;
+  private final List<Bytes> buffer = new ArrayList<>();
+  private int bufferedBytes;
   private DiskFile file;
   private LogRecords records;
   private long end;
@@ -151,6 +157,7 @@ public final class FileConsensusLog implements ConsensusLog {
       public Optional<LogEntry> next() throws IOException {
         return use.guarded(
             () -> {
+              flush();
               if (at >= end) {
                 return Optional.empty();
               }
@@ -191,7 +198,14 @@ public final class FileConsensusLog implements ConsensusLog {
 
   @Override
   public void append(LogEntry entry) throws IOException {
-    use.run(() -> write(ENTRY, entry.canonical()));
+    use.run(
+        () -> {
+          write(ENTRY, entry.canonical());
+          // A killed process keeps all that has led to its messages, such as a prevoted block.
+          if (entry instanceof LogEntry.Own || bufferedBytes >= BUFFER_BYTES) {
+            flush();
+          }
+        });
   }
 
   @Override
@@ -199,12 +213,14 @@ public final class FileConsensusLog implements ConsensusLog {
     use.run(
         () -> {
           if (synced < end) {
+            flush();
             file.sync();
             synced = end;
           }
         });
   }
 
+  /** Closes the file. Like a crash, this may lose entries that were not synced. */
   public void close() {
     file.close();
   }
@@ -212,8 +228,22 @@ public final class FileConsensusLog implements ConsensusLog {
   private void write(byte kind, Bytes content) {
     Bytes record = records.form(synced, kind, content);
 
-    file.write(end, record);
+    buffer.add(record);
+    bufferedBytes += record.length();
     end += record.length();
+  }
+
+  /** Writes the buffered records, without a sync. */
+  void flush() {
+    if (!buffer.isEmpty()) {
+      file.write(end - bufferedBytes, Bytes.join(buffer));
+      clearBuffer();
+    }
+  }
+
+  private void clearBuffer() {
+    buffer.clear();
+    bufferedBytes = 0;
   }
 
   private void startNewFile(long next, List<LogEntry> entries) {
@@ -229,6 +259,7 @@ public final class FileConsensusLog implements ConsensusLog {
               entries.forEach(
                   entry -> fresh.append(salted.form(fresh.size(), ENTRY, entry.canonical())));
             });
+    clearBuffer();
     file.close();
     file = disk.open(path);
     records = LogRecords.unsalted(path, file).salted(salt);

@@ -90,7 +90,7 @@ class FileConsensusLogTest {
               tell(told, tried, 1, 6);
               tried.add("2/0");
               log.startHeight(2);
-              for (int i = 0; i < 3; i++) {
+              for (int i = 0; i < 5; i++) {
                 tried.add("2/" + (i + 1));
                 log.append(entry(2, i));
                 log.sync();
@@ -140,10 +140,33 @@ class FileConsensusLogTest {
   }
 
   @Test
+  void writesEntriesTogetherWithTheNextOwnMessage() throws IOException {
+    FileConsensusLog log = withOneEntry(disk);
+    LogEntry own = naturalHeight().getLast();
+    long before = disk.operations();
+    log.append(entry(1, 1));
+    log.append(entry(1, 2));
+    log.append(own);
+    assertThat(disk.operations() - before).isEqualTo(1);
+    assertThat(entries(open(disk))).containsExactly(entry(1, 0), entry(1, 1), entry(1, 2), own);
+  }
+
+  @Test
+  void aNewFileGetsNoBufferedEntryOfTheOldOne() throws IOException {
+    FileConsensusLog log = withOneEntry(disk);
+    log.append(entry(1, 1));
+    log.replace(List.of(entry(1, 2)));
+    log.append(entry(1, 3));
+    log.sync();
+    assertThat(entries(open(disk))).containsExactly(entry(1, 2), entry(1, 3));
+  }
+
+  @Test
   void cutsAndReportsATornTail() throws IOException {
     FileConsensusLog log = withOneEntry(disk);
     long end = disk.open(LOG).size();
     log.append(entry(1, 1));
+    log.flush();
     try (DiskFile file = disk.open(LOG)) {
       file.truncate(file.size() - 3);
     }
@@ -207,6 +230,7 @@ class FileConsensusLogTest {
     FileConsensusLog log = withOneEntry(disk);
     long end = disk.open(LOG).size();
     log.append(body(Bytes.of(filled(3_000, 7))));
+    log.flush();
     disk.open(LOG).write(end + 1_000, Bytes.of(new byte[512]));
     tornAfterTheFirstEntry(disk, end);
   }
@@ -226,6 +250,7 @@ class FileConsensusLogTest {
     byte[] sent = filled(2_000, 0);
     System.arraycopy(forged.toArray(), 0, sent, 1_000, forged.length());
     log.append(body(Bytes.of(sent)));
+    log.flush();
     disk.open(LOG).write(end, Bytes.of(new byte[512]));
     tornAfterTheFirstEntry(disk, end);
   }
@@ -267,6 +292,7 @@ class FileConsensusLogTest {
     FileConsensusLog log = open(disk);
     log.startHeight(9);
     log.append(entry(9, 0));
+    log.flush();
     long first = disk.open(LOG).size();
     log.append(entry(9, 1));
     log.sync();
@@ -350,6 +376,7 @@ class FileConsensusLogTest {
     FileConsensusLog log = open(disk);
     log.startHeight(1);
     log.append(entry(1, 0));
+    log.flush();
     disk.strike(disk.operations() + 1, FaultyDisk.Fault.IO_ERROR);
     assertThatThrownBy(log::sync).isInstanceOf(IOException.class);
     assertThatThrownBy(log::sync)
