@@ -42,6 +42,7 @@ public final class PeerClassification {
   private final Optional<AddressRange> range;
   private final Silence silence = new Silence();
   private final RoundTrip roundTrip = new RoundTrip();
+  private final HandledDeliveries handled = new HandledDeliveries();
   private volatile boolean unclaimed;
   private volatile boolean replacement;
   private final Set<ChainKind> awaitedOn = ConcurrentHashMap.newKeySet();
@@ -80,6 +81,10 @@ public final class PeerClassification {
 
   public RoundTrip roundTrip() {
     return roundTrip;
+  }
+
+  HandledDeliveries handled() {
+    return handled;
   }
 
   boolean isUnclaimed() {

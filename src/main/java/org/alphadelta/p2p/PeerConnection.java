@@ -10,6 +10,7 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.p2p.socket.RoundTrip;
 import org.alphadelta.p2p.socket.SharedFrame;
+import org.alphadelta.p2p.socket.SocketLoop;
 import org.alphadelta.p2p.tunnel.Neighbor;
 import org.alphadelta.runtime.LocalMessage;
 import org.alphadelta.wire.Cost;
@@ -152,7 +153,8 @@ public record PeerConnection(
   }
 
   public static void broadcast(Collection<PeerConnection> to, SharedFrame frame) {
-    to.forEach(connection -> connection.peer().tell(new Peer.Send(frame, Optional.empty())));
+    Peer.Send send = new Peer.Send(frame, Optional.empty());
+    SocketLoop.wakeAfter(() -> to.forEach(connection -> connection.peer().tell(send)));
   }
 
   @Override
@@ -273,7 +275,9 @@ public record PeerConnection(
     }
 
     public void done() {
-      connection.peer().tell(new Peer.Handled(delivery));
+      if (!connection.standing().handled().add(delivery)) {
+        connection.peer().tell(new Peer.Handled(delivery));
+      }
     }
   }
 }

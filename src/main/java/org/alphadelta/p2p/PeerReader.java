@@ -21,6 +21,7 @@ import org.alphadelta.wire.FrameRead;
 import org.alphadelta.wire.Frames;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.HandshakeMessage;
+import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.TunnelMessage;
 import org.alphadelta.wire.WireMessage;
@@ -142,6 +143,7 @@ final class PeerReader {
 
   /** Routes a message that did not come from the socket. */
   void deliver(PeerMessage message) {
+    takeHandled();
     if (!stopped) {
       router.route(
           other.connection().orElseThrow(),
@@ -203,6 +205,7 @@ final class PeerReader {
   /** Stops reading permanently. */
   void stop() {
     stopped = true;
+    takeHandled();
   }
 
   /** Returns whether the receiving actors have handled all messages from this connection. */
@@ -241,7 +244,12 @@ final class PeerReader {
         && (other.connection().isEmpty() || router.isReady());
   }
 
+  private void takeHandled() {
+    other.connection().ifPresent(open -> open.standing().handled().stop().forEach(gate::handled));
+  }
+
   private void read() {
+    takeHandled();
     if (!stopped) {
       other.connection().ifPresent(router::routeWaiting);
     }
@@ -254,6 +262,9 @@ final class PeerReader {
           if (!receiver.waits()) {
             unread.ifPresent(Runnable::run);
             unread = Optional.empty();
+            if (other.peerClass() == PeerClass.MEMBER && gate.holdsNothingUp()) {
+              other.connection().orElseThrow().standing().handled().start();
+            }
           }
           return;
         }

@@ -32,6 +32,11 @@ final class ReadGate {
   /** The window while memory is short. It has room for a few votes and requests. */
   static final int TIGHT_WINDOW_BYTES = 2 * 1024;
 
+  /**
+   * The most memory that stays charged for {@link HandledDeliveries} until the peer's next bytes.
+   */
+  private static final int LIGHT_WEIGHT_BYTES = 8 * 1024;
+
   /** {@code weight} is the memory, in bytes, that the message takes outside a lease. */
   private record Delivery(
       ActorRef<?> recipient,
@@ -135,6 +140,21 @@ final class ReadGate {
         && unhandled.size() <= WINDOW_MESSAGES
         && !memory.isClosed()
         && (bytes <= TIGHT_WINDOW_BYTES || !memory.isTight());
+  }
+
+  /**
+   * Returns whether the unhandled messages fit any window, and no request or lease waits for them.
+   */
+  boolean holdsNothingUp() {
+    if (bytes > TIGHT_WINDOW_BYTES || weight > LIGHT_WEIGHT_BYTES) {
+      return false;
+    }
+    for (Delivery one : unhandled.values()) {
+      if (one.lease().isPresent() || one.kind().answerBytes() > 0) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Returns whether the receiving actors have handled all delivered messages. */

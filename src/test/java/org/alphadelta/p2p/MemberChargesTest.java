@@ -51,6 +51,8 @@ class MemberChargesTest {
   private static final PeerMessage UNSIGNED = unsignedCertificates();
   private static final byte[] FRAME = Frames.encode(UNSIGNED).toArray();
 
+  private static final PeerMessage STATUS = new Samples(1).of(PeerMessage.ChainStatus.class);
+
   private long memoryNanos;
   private final PeerMemory memory = new HeapShare(752L << 20, 40, 64).budget(() -> memoryNanos);
   private final WorkBudget work = new WorkBudget();
@@ -71,6 +73,7 @@ class MemberChargesTest {
     final TestInbox<PeerConnection.Event> inbox = TestInbox.create();
     final Deque<Supplier<Runnable>> offloaded = new ArrayDeque<>();
     final List<GoodbyeReason> goodbyes = new ArrayList<>();
+    final TestInbox<Peer.Command> actor = TestInbox.create();
     final PeerReader reader;
     Duration pause = Duration.ZERO;
 
@@ -79,7 +82,7 @@ class MemberChargesTest {
           new RemotePeer(
               new ConnectionOrigin.Listened(
                   "v1", AddressRange.of(InetAddress.getLoopbackAddress())),
-              TestInbox.<Peer.Command>create().getRef());
+              actor.getRef());
       List<PublicKey> keys = List.of(Actors.v(1));
       other
           .proven(Records.with(new Samples(1).of(HandshakeResult.class), "scope", Scope.FULL))
@@ -212,6 +215,31 @@ class MemberChargesTest {
     assertThat(link.decodes().reader.isIdle()).isTrue();
     assertThat(memory.usedBytes()).isLessThan(FRAME.length);
     assertThat(spentNanos()).isGreaterThan(FRAME.length * Cost.BYTE.toNanos() * 99 / 100);
+  }
+
+  @Test
+  void aSmallMessageIsSettledWithTheNextOneOrWhenTheConnectionEnds() {
+    Link link = new Link();
+    for (int i = 0; i < 2 * ReadGate.WINDOW_MESSAGES; i++) {
+      link.sends(STATUS).received().done();
+    }
+    assertThat(link.actor.hasMessages()).isFalse();
+    link.reader.stop();
+    assertThat(link.reader.isIdle()).isTrue();
+  }
+
+  @Test
+  void aConnectionThatWaitsForAHandledMessageIsToldAtOnce() {
+    Link full = new Link();
+    for (int i = 0; i <= ReadGate.WINDOW_MESSAGES; i++) {
+      full.sends(STATUS);
+    }
+    Link ended = new Link().sends(STATUS);
+    ended.reader.stop();
+    for (Link link : List.of(full, ended, new Link().sends(ASK))) {
+      link.received().done();
+      assertThat(link.actor.receiveMessage()).isInstanceOf(Peer.Handled.class);
+    }
   }
 
   @Test

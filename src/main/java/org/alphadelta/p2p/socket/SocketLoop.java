@@ -12,6 +12,7 @@ import java.nio.channels.SelectableChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
@@ -50,6 +51,9 @@ public final class SocketLoop extends AbstractExecutorService {
   private static final int MAX_TASKS = 32;
 
   private static final ThreadLocal<SocketLoop> OF_THREAD = new ThreadLocal<>();
+
+  /** The loops that a thread will wake at the end of {@link #wakeAfter}. */
+  private static final ThreadLocal<List<SocketLoop>> TO_WAKE = new ThreadLocal<>();
 
   private final Selector selector;
   private final Thread thread;
@@ -96,6 +100,31 @@ public final class SocketLoop extends AbstractExecutorService {
       throw new RejectedExecutionException(thread.getName() + " has been shut down");
     }
     tasks.add(task);
+    List<SocketLoop> later = TO_WAKE.get();
+    if (later == null) {
+      wake();
+    } else if (!later.contains(this)) {
+      later.add(this);
+    }
+  }
+
+  /**
+   * Runs {@code sending}, which only sends messages to actors, and wakes their loops afterwards. On
+   * a busy machine, a woken loop takes the sender's core, and would go back to sleep after each
+   * message.
+   */
+  public static void wakeAfter(Runnable sending) {
+    List<SocketLoop> loops = new ArrayList<>();
+    TO_WAKE.set(loops);
+    try {
+      sending.run();
+    } finally {
+      TO_WAKE.remove();
+      loops.forEach(SocketLoop::wake);
+    }
+  }
+
+  private void wake() {
     if (sleeping.compareAndSet(true, false)) {
       selector.wakeup();
     }
