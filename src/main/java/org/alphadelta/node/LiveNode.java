@@ -122,7 +122,7 @@ public final class LiveNode implements NodePort {
   @Override
   public CompletionStage<Optional<LedgerView>> view(PairSelector pair, ChainKind kind) {
     CompletionStage<Optional<LedgerView>> view =
-        ask(replyTo -> new NodeQueries.AskView(pair, kind, replyTo));
+        askToAwait(system, replyTo -> new Node.Asked(new NodeQueries.AskView(pair, kind, replyTo)));
     return pair.network().filter(network()::isLaterThan).isPresent()
         ? view.thenApplyAsync(found -> found.or(() -> archive.view(pair, kind)), blocking())
         : view;
@@ -171,7 +171,8 @@ public final class LiveNode implements NodePort {
     Optional<ActorRef<TransactionRelay.Command>> relay =
         services.relays().of(transaction.transaction().chain());
     return relay.isPresent()
-        ? ask(relay.get(), replyTo -> new TransactionRelay.Submit(transaction, isLocal, replyTo))
+        ? askToAwait(
+            relay.get(), replyTo -> new TransactionRelay.Submit(transaction, isLocal, replyTo))
         : ask(replyTo -> new NodeQueries.Broadcast(transaction, isLocal, replyTo));
   }
 
@@ -182,7 +183,7 @@ public final class LiveNode implements NodePort {
         transactions.stream().takeWhile(one -> one.transaction().chain().equals(chain)).toList();
     Optional<ActorRef<TransactionRelay.Command>> relay = services.relays().of(chain);
     return relay.isPresent()
-        ? ask(relay.get(), replyTo -> new TransactionRelay.SubmitLocal(ofChain, replyTo))
+        ? askToAwait(relay.get(), replyTo -> new TransactionRelay.SubmitLocal(ofChain, replyTo))
         : broadcast(transactions.getFirst(), true).thenApply(List::of);
   }
 
@@ -268,6 +269,13 @@ public final class LiveNode implements NodePort {
     return isTerminated()
         ? CompletableFuture.failedFuture(new IllegalStateException("the node is stopping"))
         : Replies.ask(actor, message, ASK_TIMEOUT, system.scheduler());
+  }
+
+  private <M, T> CompletionStage<T> askToAwait(
+      RecipientRef<M> actor, Function<ActorRef<T>, M> message) {
+    return isTerminated()
+        ? ask(actor, message)
+        : Replies.askToAwait(actor, message, ASK_TIMEOUT, system.scheduler());
   }
 
   private boolean isTerminated() {

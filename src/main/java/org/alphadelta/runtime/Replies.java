@@ -43,4 +43,17 @@ public final class Replies {
     return AskPattern.ask(actor, message, timeout, scheduler)
         .whenCompleteAsync((reply, failure) -> {}, THREADS.get());
   }
+
+  /**
+   * Like {@link #ask}, but continues inside the replying actor. The caller must only wait for the
+   * stage.
+   */
+  public static <M, T> CompletionStage<T> askToAwait(
+      RecipientRef<M> actor,
+      Function<ActorRef<T>, M> message,
+      Duration timeout,
+      Scheduler scheduler) {
+    return AskPattern.ask(actor, message, timeout, scheduler)
+        .whenCompleteAsync((reply, failure) -> {}, Runnable::run);
+  }
 }
