@@ -58,7 +58,7 @@ record OpenChain(
     PeerSide peerSide) {
 
   /**
-   * The actors that exchange blocks and transactions with peers. They share no thread with
+   * The actors that exchange blocks and transactions with peers. Only the relay shares threads with
    * consensus.
    */
   record PeerSide(
@@ -233,7 +233,7 @@ record OpenChain(
                   TransactionRelay.Timer.PRECISE),
               "relay",
               kind,
-              "adn-serving-dispatcher"));
+              "adn-agreement-dispatcher"));
     }
 
     private <T> ActorRef<T> spawn(

@@ -279,7 +279,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   }
 
   /**
-   * Passes the valid transactions to the mempool. This runs on a signature verification thread
+   * Passes the valid transactions to the mempool. This may run on a signature verification thread
    * instead of in the actor, which saves a thread switch.
    */
   private void add(

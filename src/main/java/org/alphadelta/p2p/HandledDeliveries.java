@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Collects the numbers of handled messages while a connection waits only for its socket. A {@link Peer.Handled}
- * would wake the socket's thread a second time for each vote. Thread-safe.
+ * Collects the numbers of handled messages while a connection waits only for its socket. A {@link
+ * Peer.Handled} would wake the socket's thread a second time for each vote. Thread-safe.
  */
 final class HandledDeliveries {
   private final List<Long> numbers = new ArrayList<>();

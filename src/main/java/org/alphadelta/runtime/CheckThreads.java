@@ -40,6 +40,25 @@ final class CheckThreads {
     }
   }
 
+  /**
+   * Runs brief work on the calling thread, unless it would overtake others or exceed the budget.
+   */
+  void runOrAdd(PeerClass from, String peer, BooleanSupplier step) {
+    if (isFree(from)) {
+      long before = cpuNanos.getAsLong();
+      boolean more = step.getAsBoolean();
+      done(new FairQueue.Turn<>(from, peer, step), false, cpuNanos.getAsLong() - before);
+      if (!more) {
+        return;
+      }
+    }
+    add(from, peer, step);
+  }
+
+  private synchronized boolean isFree(PeerClass from) {
+    return queue.isFree(from, clock.nanos());
+  }
+
   private void start() {
     running++;
     Thread.ofPlatform().name(name).daemon().start(this::run);

@@ -78,6 +78,11 @@ public final class FairQueue<T> {
         .addFirst(turn.work());
   }
 
+  /** Returns whether a class has no queued work, and some of its budget left. */
+  boolean isFree(PeerClass from, long nowNanos) {
+    return queue(from).peers.isEmpty() && queue(from).bucket.owedNanos(nowNanos) <= 0;
+  }
+
   /** Drops queued work. */
   public void forget(Predicate<T> unwanted) {
     for (ClassQueue<T> queue : queues.values()) {

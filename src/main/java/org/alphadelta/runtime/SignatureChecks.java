@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.alphadelta.core.MonotonicClock;
@@ -48,6 +49,9 @@ public final class SignatureChecks {
   /** The number of signatures that are worth waking another thread: about 2 ms of work. */
   static final int SLICE = 32;
 
+  /** So few signatures are not worth a switch of threads. */
+  private static final int FEW = 16;
+
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
   private final SignatureVerifier verifier;
@@ -88,7 +92,7 @@ public final class SignatureChecks {
   /**
    * Like {@link #check}, but verifies slices of the items side by side. Use it only for members and
    * local clients, because items after a forged one may be verified in vain. {@code rule} must be
-   * thread-safe.
+   * thread-safe. A few items may be verified on the calling thread.
    */
   public <T> void checkOnAllCores(
       String peer,
@@ -101,9 +105,7 @@ public final class SignatureChecks {
     for (int slice = 0; slice < slices; slice++) {
       int from = slice * claims.size() / slices;
       int to = (slice + 1) * claims.size() / slices;
-      allCores.add(
-          PeerClass.MEMBER,
-          peer,
+      BooleanSupplier step =
           () -> {
             for (int i = from; i < Math.min(to, valid.get()); i++) {
               if (!rule.test(claims.get(i), verifier)) {
@@ -117,7 +119,12 @@ public final class SignatureChecks {
                       claims.stream().skip(valid.get()).findFirst()));
             }
             return false;
-          });
+          };
+      if (claims.size() <= FEW) {
+        allCores.runOrAdd(PeerClass.MEMBER, peer, step);
+      } else {
+        allCores.add(PeerClass.MEMBER, peer, step);
+      }
     }
   }
 

@@ -131,6 +131,27 @@ class SignatureChecksTest {
   }
 
   @Test
+  void theCallerVerifiesAFewSignaturesWhileTheBudgetLasts() {
+    AtomicLong now = new AtomicLong();
+    AtomicLong worked = new AtomicLong();
+    SignatureChecks timed = new SignatureChecks(verifier, now::get, worked::get);
+    long costNanos = FairQueue.BURST_NANOS * Runtime.getRuntime().availableProcessors();
+    List<CompletableFuture<Thread>> threads =
+        List.of(new CompletableFuture<>(), new CompletableFuture<>());
+    for (CompletableFuture<Thread> thread : threads) {
+      timed.checkOnAllCores(
+          "member",
+          List.of(1),
+          (claim, with) -> worked.addAndGet(costNanos) > 0,
+          result -> thread.complete(Thread.currentThread()));
+    }
+    assertThat(threads.getFirst()).isCompletedWithValue(Thread.currentThread());
+    assertThat(threads.getLast()).isNotDone();
+    now.set(TimeUnit.SECONDS.toNanos(1));
+    assertThat(threads.getLast()).succeedsWithin(ActorSystemRun.PATIENCE);
+  }
+
+  @Test
   void slicesRunSideBySideAndTheFirstForgeryCounts() {
     int threads = Math.min(2, Runtime.getRuntime().availableProcessors());
     CountDownLatch together = new CountDownLatch(threads);

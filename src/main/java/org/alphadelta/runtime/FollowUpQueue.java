@@ -1,0 +1,156 @@
+package org.alphadelta.runtime;
+
+import akka.dispatch.DispatcherPrerequisites;
+import akka.dispatch.ExecutorServiceConfigurator;
+import akka.dispatch.ExecutorServiceFactory;
+import akka.dispatch.MonitorableThreadFactory;
+import com.google.common.util.concurrent.ForwardingBlockingQueue;
+import com.typesafe.config.Config;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * The queue of a thread pool whose actors mostly answer each other. A task that one of the pool's
+ * own threads submits is a follow-up. It wakes nobody, because that thread is about to be free. One
+ * thread therefore takes a small block through the relay, the mempool, the ledger and consensus.
+ *
+ * <p>A large block, a disk or the database may hold that thread up. Other threads then take the
+ * follow-ups within {@link #PATIENCE_MILLIS}. A task from outside wakes a thread at once.
+ */
+public final class FollowUpQueue extends ForwardingBlockingQueue<Runnable> {
+  private static final long PATIENCE_MILLIS = 5;
+
+  /** The factory that {@code adn-akka.conf} names as a dispatcher's {@code executor}. */
+  public static final class Configurator extends ExecutorServiceConfigurator {
+    private final int size;
+
+    public Configurator(Config config, DispatcherPrerequisites prerequisites) {
+      super(config, prerequisites);
+      this.size = config.getInt("threads");
+    }
+
+    @Override
+    public ExecutorServiceFactory createExecutorServiceFactory(String id, ThreadFactory threads) {
+      ThreadFactory named =
+          threads instanceof MonitorableThreadFactory own
+              ? own.withName(own.name() + "-" + id)
+              : threads;
+      return () ->
+          pool(
+              size,
+              named,
+              CompletableFuture.delayedExecutor(
+                  PATIENCE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run));
+    }
+  }
+
+  /** Akka submits at most one task per actor at a time, so this queue needs no size limit. */
+  private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+
+  private final Lock lock = new ReentrantLock();
+  private final Set<Thread> ownThreads = new HashSet<>();
+
+  /** The sleeping threads. The one that has worked last, and has the warmest caches, is first. */
+  private final Deque<Condition> idle = new ArrayDeque<>();
+
+  private final Executor timer;
+  private boolean timerRuns;
+
+  /** Whether a follow-up has come while the timer ran. An idle pool has no timer. */
+  private boolean isActive;
+
+  private FollowUpQueue(Executor timer) {
+    this.timer = timer;
+  }
+
+  static ExecutorService pool(int size, ThreadFactory threads, Executor timer) {
+    var pool =
+        new ThreadPoolExecutor(size, size, 0, TimeUnit.SECONDS, new FollowUpQueue(timer), threads);
+    pool.prestartAllCoreThreads();
+    return pool;
+  }
+
+  @Override
+  protected BlockingQueue<Runnable> delegate() {
+    return tasks;
+  }
+
+  @Override
+  public boolean offer(Runnable task) {
+    lock.lock();
+    try {
+      tasks.add(task);
+      if (!ownThreads.contains(Thread.currentThread())) {
+        wake(1);
+      } else if (timerRuns) {
+        isActive = true;
+      } else {
+        startTimer();
+      }
+      return true;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  public Runnable take() throws InterruptedException {
+    lock.lock();
+    try {
+      ownThreads.add(Thread.currentThread());
+      while (true) {
+        Runnable task = tasks.poll();
+        if (task != null) {
+          return task;
+        }
+        Condition woken = lock.newCondition();
+        idle.push(woken);
+        try {
+          woken.await();
+        } finally {
+          idle.remove(woken);
+        }
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void wake(int threads) {
+    for (int i = 0; i < threads && !idle.isEmpty(); i++) {
+      idle.pop().signal();
+    }
+  }
+
+  private void startTimer() {
+    timerRuns = true;
+    isActive = false;
+    timer.execute(this::patienceEnded);
+  }
+
+  private void patienceEnded() {
+    lock.lock();
+    try {
+      wake(tasks.size());
+      timerRuns = false;
+      if (isActive) {
+        startTimer(); // from any other thread, this would have to wake the timer's
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+}
