@@ -16,6 +16,7 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.leveldb.LevelDatabase;
+import org.alphadelta.store.leveldb.LevelEngine;
 
 /**
  * The lasting size of an idle node's block store. It is taken from a compacted copy, because
@@ -53,7 +54,7 @@ record StoreSize(long bytes, long height) {
     try (TemporaryFolder folder = TemporaryFolder.create()) {
       Path copy = folder.path().resolve("blocks");
       new FileTree(new FileDisk(), store).copyTo(copy);
-      try (LevelDatabase database = LevelDatabase.open(copy)) {
+      try (LevelDatabase database = LevelDatabase.open(copy, LevelEngine.Tuning.BLOCKS)) {
         database.compact(new byte[] {0}, LAST_KEY);
       }
       long bytes = tableBytes(copy);

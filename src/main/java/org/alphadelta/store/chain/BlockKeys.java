@@ -84,6 +84,16 @@ final class BlockKeys {
     return key[0] != 's';
   }
 
+  /** Returns whether a store has only one record of this kind, such as {@link #HEAD}. */
+  static boolean isSingle(byte[] key) {
+    return key[0] == 'm';
+  }
+
+  /** Returns whether this is a key of {@link #stateRoots} or of {@link #replacedNodes}. */
+  static boolean isOfState(byte[] key) {
+    return key[0] == 'r' || key[0] == 'x';
+  }
+
   /** Names a record for an error message. The key may be damaged. */
   static String describe(byte[] key) {
     if (key.length == 1 + Long.BYTES && (key[0] == 'b' || key[0] == 'h')) {

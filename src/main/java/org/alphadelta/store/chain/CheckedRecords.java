@@ -4,14 +4,18 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.zip.CRC32C;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.leveldb.LevelDatabase;
+import org.alphadelta.store.leveldb.LevelEngine;
 import org.iq80.leveldb.WriteBatch;
 
 /**
@@ -33,6 +37,7 @@ final class CheckedRecords implements AutoCloseable {
 
   private final LevelDatabase database;
   private final Consumer<StoreDamage> found;
+  private final RecordCache cache = new RecordCache();
 
   /** A value with its checksum, and its witness, as LevelDB returned them. */
   private record Reading(Optional<byte[]> value, Optional<byte[]> witness) {
@@ -57,7 +62,12 @@ final class CheckedRecords implements AutoCloseable {
    * @param found receives each damage that a read finds, on the reading thread, before it is thrown
    */
   static CheckedRecords open(Path directory, Consumer<StoreDamage> found) {
-    return new CheckedRecords(LevelDatabase.open(directory), found);
+    return open(directory, LevelEngine.Tuning.PLAIN, found);
+  }
+
+  static CheckedRecords open(
+      Path directory, LevelEngine.Tuning tuning, Consumer<StoreDamage> found) {
+    return new CheckedRecords(LevelDatabase.open(directory, tuning), found);
   }
 
   Path directory() {
@@ -70,6 +80,10 @@ final class CheckedRecords implements AutoCloseable {
    * @throws StoreDamage if the record or its witness is damaged
    */
   Optional<byte[]> get(byte[] key) {
+    return cache.get(key, this::read);
+  }
+
+  private Optional<byte[]> read(byte[] key) {
     try {
       if (!BlockKeys.hasWitness(key)) {
         return database
@@ -108,7 +122,22 @@ final class CheckedRecords implements AutoCloseable {
 
   /** Like {@link LevelDatabase#commit}. The batch copies the keys and values that it is given. */
   <T> T commit(Function<WriteBatch, T> filling) {
-    return database.commit(batch -> filling.apply(new Batch(batch)));
+    Map<Bytes, Optional<Bytes>> cached = new LinkedHashMap<>();
+    AtomicLong version = new AtomicLong();
+    T result =
+        database.commit(
+            batch -> {
+              T filled = filling.apply(new Batch(batch, cached));
+              version.set(cache.beforeWrite(cached.keySet()));
+              return filled;
+            });
+    cache.remember(version.get(), cached);
+    return result;
+  }
+
+  /** Like {@link #commit}, but {@linkplain LevelDatabase#apart apart} from all other batches. */
+  <T> T commitApart(Function<WriteBatch, T> filling) {
+    return database.apart(() -> commit(filling));
   }
 
   /** Like {@link LevelDatabase#compact}, for the records in a key range and their witnesses. */
@@ -120,12 +149,17 @@ final class CheckedRecords implements AutoCloseable {
   }
 
   boolean releaseIfUnused() {
-    return database.releaseIfUnused();
+    boolean released = database.releaseIfUnused();
+    if (released) {
+      cache.clear();
+    }
+    return released;
   }
 
   @Override
   public void close() {
     database.close();
+    cache.clear();
   }
 
   /**
@@ -161,10 +195,15 @@ final class CheckedRecords implements AutoCloseable {
   /**
    * Adds checksums and witnesses to a batch. It passes on only new arrays, because the Java engine
    * keeps the arrays that it is given.
+   *
+   * @param cached receives the changes that concern the {@link RecordCache}
    */
-  private record Batch(WriteBatch batch) implements WriteBatch {
+  private record Batch(WriteBatch batch, Map<Bytes, Optional<Bytes>> cached) implements WriteBatch {
     @Override
     public WriteBatch put(byte[] key, byte[] value) {
+      if (RecordCache.holds(key, 0)) {
+        cached.put(Bytes.of(key), Optional.of(Bytes.of(value)));
+      }
       byte[] checksum = checksum(key, value);
       batch.put(
           key.clone(),
@@ -177,6 +216,9 @@ final class CheckedRecords implements AutoCloseable {
 
     @Override
     public WriteBatch delete(byte[] key) {
+      if (RecordCache.holds(key, 0)) {
+        cached.put(Bytes.of(key), Optional.empty());
+      }
       batch.delete(key.clone());
       if (BlockKeys.hasWitness(key)) {
         batch.delete(BlockKeys.witness(key));

@@ -47,6 +47,7 @@ import org.alphadelta.ledger.tree.StateTree;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.leveldb.LevelEngine;
 import org.iq80.leveldb.WriteBatch;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePSet;
@@ -109,7 +110,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
    */
   public static LevelBlockStore open(
       Path directory, Retention retention, Consumer<StoreDamage> found) {
-    CheckedRecords database = CheckedRecords.open(directory, found);
+    CheckedRecords database = CheckedRecords.open(directory, LevelEngine.Tuning.BLOCKS, found);
     return closingAtFailure(
         database,
         () -> {

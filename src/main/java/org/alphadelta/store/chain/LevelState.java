@@ -222,6 +222,9 @@ final class LevelState {
     byte[] replaced = replaced(state);
     if (replaced.length > 0) {
       batch.put(BlockKeys.replacedNodes(height), replaced);
+    } else {
+      batch.delete(
+          BlockKeys.replacedNodes(height)); // The RecordCache then knows that it is absent.
     }
     drop(batch, height - kept);
   }
@@ -444,7 +447,9 @@ final class LevelState {
         batch.delete(BlockKeys.stateNode(mapping, number));
       }
     }
-    batch.delete(key);
+    if (replaced.capacity() > 0) {
+      batch.delete(key);
+    }
   }
 
   void clearCache() {

@@ -35,8 +35,8 @@ final class PageCollector {
   private static final double MIN_GARBAGE = 0.5;
 
   /**
-   * The number of deletions after which a batch is written. Each batch makes LevelDB rewrite about
-   * 30 MB of new pages, so it is large, although a block may have to wait for it. The Java engine
+   * The number of deletions after which a batch is written. Each batch makes LevelDB rewrite the
+   * live pages before it, so it is large, although a block may have to wait for it. The Java engine
    * holds the batch on the heap.
    */
   private final int batchPages = (LevelEngine.current() == LevelEngine.NATIVE ? 256 : 64) * 1024;
@@ -138,7 +138,9 @@ final class PageCollector {
             .compact(AccountPages.key(garbage.get(0)), AccountPages.key(garbage.get(size - 1)));
       }
     }
-    delete(ImmutableLongArray.of(), sweep);
+    if (!Sweep.of(pages.records().get(AccountPages.SWEEP)).equals(sweep)) {
+      delete(ImmutableLongArray.of(), sweep);
+    }
   }
 
   /**
@@ -148,7 +150,7 @@ final class PageCollector {
   private void delete(ImmutableLongArray garbage, Sweep sweep) {
     pages
         .records()
-        .commit(
+        .commitApart(
             batch -> {
               garbage.forEach(number -> batch.delete(AccountPages.key(number)));
               return batch.put(AccountPages.SWEEP, sweep.encoded());

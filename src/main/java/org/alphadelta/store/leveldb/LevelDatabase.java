@@ -46,6 +46,7 @@ public final class LevelDatabase implements AutoCloseable {
   private static final int READ_ATTEMPTS = 5;
 
   private final Path directory;
+  private final LevelEngine.Tuning tuning;
 
   private final ReentrantReadWriteLock closing = new ReentrantReadWriteLock();
   private final StampedLock writing = new StampedLock();
@@ -58,22 +59,27 @@ public final class LevelDatabase implements AutoCloseable {
   private boolean failed;
   private boolean closed;
 
-  private LevelDatabase(Path directory) {
+  private LevelDatabase(Path directory, LevelEngine.Tuning tuning) {
+    this.tuning = tuning;
     this.directory = directory;
-    this.open = verifyAndOpen(directory);
+    this.open = verifyAndOpen(directory, tuning);
   }
 
   /** Verifies and opens a database, and creates it if it does not exist. */
   public static LevelDatabase open(Path directory) {
-    new FileDisk().mkdirs(directory);
-    return new LevelDatabase(directory);
+    return open(directory, LevelEngine.Tuning.PLAIN);
   }
 
-  private static DB verifyAndOpen(Path directory) {
+  public static LevelDatabase open(Path directory, LevelEngine.Tuning tuning) {
+    new FileDisk().mkdirs(directory);
+    return new LevelDatabase(directory, tuning);
+  }
+
+  private static DB verifyAndOpen(Path directory, LevelEngine.Tuning tuning) {
     LevelFiles.checkBeforeOpening(directory).requireUndamaged();
     LevelEngine engine = LevelEngine.current();
     try (Underway call = Underway.disk(directory)) {
-      return engine.open(directory);
+      return engine.open(directory, tuning);
     }
   }
 
@@ -202,6 +208,31 @@ public final class LevelDatabase implements AutoCloseable {
   }
 
   /**
+   * Gives the batches of {@code commits} a table of their own, while other writers wait. A table
+   * with both old and new keys would make LevelDB rewrite all records between them.
+   */
+  public <T> T apart(Supplier<T> commits) {
+    return whileOpen(
+        db -> {
+          Compaction.flush(db); // Other writers need not wait for the bulk of the buffer.
+          return holding(
+              committing,
+              () -> {
+                flush(db);
+                T result = commits.get();
+                flush(db);
+                return result;
+              });
+        });
+  }
+
+  private void flush(DB db) {
+    try (Underway call = Underway.disk(directory)) {
+      Compaction.flush(db);
+    }
+  }
+
+  /**
    * Frees the disk space of the deleted records from key {@code first} to key {@code last}. It
    * blocks until LevelDB has rewritten that range. Other threads can read and write meanwhile.
    */
@@ -260,7 +291,7 @@ public final class LevelDatabase implements AutoCloseable {
   private DB reopened() {
     DB db = open;
     if (db == null) {
-      db = verifyAndOpen(directory);
+      db = verifyAndOpen(directory, tuning);
       open = db;
     }
     return db;

@@ -23,13 +23,31 @@ public enum LevelEngine {
 
   public static final String PROPERTY = "adn.leveldb.native";
 
-  private static final int CACHE_BYTES = 8 * 1024 * 1024;
+  /** How the native engine writes a database. Both engines read the tables of every tuning. */
+  public enum Tuning {
+    /** For ascending keys, whose tables are never merged. */
+    PLAIN(8, CompressionType.NONE),
 
-  /**
-   * The size of the write buffer. Each full buffer causes a compaction of about 10 MB, so a larger
-   * buffer writes less. The Java engine gets half of it, because its buffer is on the heap.
-   */
-  private static final int WRITE_BUFFER_BYTES = 8 * 1024 * 1024;
+    /**
+     * For blocks and their indexes. Every fourth full buffer is merged with the index of
+     * transactions, so a larger buffer writes less. Each transaction repeats its chain's id.
+     */
+    BLOCKS(12, CompressionType.SNAPPY);
+
+    private final int bufferMib;
+    private final CompressionType compression;
+
+    Tuning(int bufferMib, CompressionType compression) {
+      this.bufferMib = bufferMib;
+      this.compression = compression;
+    }
+  }
+
+  /** The cache holds only blocks that were compressed. The others are read from mapped files. */
+  private static final int CACHE_BYTES = 1024 * 1024;
+
+  /** The Java engine's write buffer is small, because it is on the heap. */
+  private static final int JAVA_BUFFER_MIB = 4;
 
   /**
    * The size of a table's blocks. A lookup reads and verifies one block on every level, and most
@@ -77,17 +95,21 @@ public enum LevelEngine {
    * Opens a database, and creates it if it does not exist. LevelDB rewrites files on every opening.
    */
   public DB open(Path directory) {
+    return open(directory, Tuning.PLAIN);
+  }
+
+  DB open(Path directory, Tuning tuning) {
     prepare(directory);
     try {
       try {
-        return open(directory, true);
+        return open(directory, tuning, true);
       } catch (IOException possiblyTorn) {
         if (!LevelDatabase.isCorruption(possiblyTorn)) {
           throw possiblyTorn;
         }
         // Paranoid checks take a torn last batch for corruption. LevelFiles tells the two apart.
-        open(directory, false).close();
-        return open(directory, true);
+        open(directory, tuning, false).close();
+        return open(directory, tuning, true);
       }
     } catch (IOException e) {
       throw new DiskFailure("open LevelDB", directory, e);
@@ -98,17 +120,17 @@ public enum LevelEngine {
   }
 
   /** Only with paranoid checks does the native engine refuse to compact a damaged table. */
-  private DB open(Path directory, boolean paranoid) throws IOException {
+  private DB open(Path directory, Tuning tuning, boolean paranoid) throws IOException {
     Options options =
         new Options()
             .createIfMissing(true)
             .verifyChecksums(true)
             .paranoidChecks(paranoid)
-            .compressionType(CompressionType.NONE)
+            .compressionType(this == NATIVE ? tuning.compression : CompressionType.NONE)
             .cacheSize(CACHE_BYTES)
             .blockSize(BLOCK_BYTES)
             .maxOpenFiles(OPEN_FILES)
-            .writeBufferSize(this == NATIVE ? WRITE_BUFFER_BYTES : WRITE_BUFFER_BYTES / 2);
+            .writeBufferSize((this == NATIVE ? tuning.bufferMib : JAVA_BUFFER_MIB) << 20);
     return factory().open(new File(directory.toString()), options);
   }
 }

@@ -274,7 +274,10 @@ class DamagedRecordsTest {
   void aReaderSeesNoDamageWhileTheJavaEngineCompacts() {
     use(LevelEngine.JAVA);
     try (CheckedRecords records = CheckedRecords.open(directory, reported::add)) {
-      records.commit(batch -> batch.put(BlockKeys.HEAD, BlockKeys.number(0)));
+      byte[] uncached = BlockKeys.header(1);
+      records.commit(
+          batch ->
+              batch.put(BlockKeys.HEAD, BlockKeys.number(0)).put(uncached, BlockKeys.number(0)));
       CompletableFuture<Void> writer =
           CompletableFuture.runAsync(
               () -> {
@@ -282,7 +285,11 @@ class DamagedRecordsTest {
                   byte[] height = BlockKeys.number(i);
                   byte[] block = BlockKeys.block(i % 3);
                   records.commit(
-                      batch -> batch.put(BlockKeys.HEAD, height).put(block, new byte[1 << 20]));
+                      batch ->
+                          batch
+                              .put(BlockKeys.HEAD, height)
+                              .put(uncached, height)
+                              .put(block, new byte[1 << 20]));
                 }
               });
       long seen = 0;
@@ -290,7 +297,8 @@ class DamagedRecordsTest {
         long height = BlockKeys.number(records.get(BlockKeys.HEAD).orElseThrow());
         assertThat(height).isGreaterThanOrEqualTo(seen);
         assertThat(records.get(BlockKeys.transaction(UNKNOWN))).isEmpty();
-        seen = height;
+        seen = BlockKeys.number(records.get(uncached).orElseThrow());
+        assertThat(seen).isGreaterThanOrEqualTo(height);
       }
       writer.join();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -173,6 +174,57 @@ class LevelBlockStoreTest {
           .isEqualTo(chains.alphaHeads.get(oldest).state().account(Actors.v(2)));
       assertThat(List.of(0L, oldest - 1L, store.height() + 1))
           .allMatch(height -> store.state(height).isEmpty());
+    }
+  }
+
+  /**
+   * Each opening adds a table. LevelDB merges a small one after 100 lookups that pass through it.
+   */
+  @Test
+  void appendingBlocksMergesNoTables() {
+    for (int height : List.of(1, 2, 32)) {
+      try (LevelBlockStore store = LevelBlockStore.open(directory, new Retention(2, 0, 0))) {
+        ChainHead head = ChainHead.restore(store.initialize(chains.alpha.origin()), store);
+        while (head.height() < height) {
+          LedgerStep step =
+              Ledger.apply(head, chains.alphaBlock(), chains.view, TestChains.VERIFIER);
+          head = ((LedgerStep.Applied) step).storeIn(store);
+        }
+      }
+    }
+
+    assertThat(directory.resolve("LOG"))
+        .content(StandardCharsets.UTF_8)
+        .doesNotContain("Compacting");
+  }
+
+  @Test
+  void deletingOldPagesRewritesNoNewOnes() throws IOException {
+    byte[] old = AccountPages.key(1);
+    try (CheckedRecords pages = CheckedRecords.open(directory, damage -> {})) {
+      pages.commit(batch -> batch.put(AccountPages.key(2), new byte[1]));
+      pages.compact(old, old);
+      Path table = TestFiles.first(directory, ".sst");
+      pages.commit(batch -> batch.put(AccountPages.key(3), new byte[1]));
+      pages.commitApart(batch -> batch.delete(old));
+      pages.commit(batch -> batch.put(AccountPages.key(4), new byte[1]));
+      pages.compact(old, AccountPages.key(2));
+
+      assertThat(table).exists();
+    }
+  }
+
+  @Test
+  void theJavaEngineReadsCompressedTables() {
+    try (LevelBlockStore store = open("a")) {
+      grow(store, 8);
+    }
+    open("a").close();
+    assertThat(RecordAudit.check(directory.resolve("a")).damages()).isEmpty();
+
+    System.setProperty(LevelEngine.PROPERTY, "off");
+    try (LevelBlockStore store = open("a")) {
+      assertHolds(store, 8);
     }
   }
 
