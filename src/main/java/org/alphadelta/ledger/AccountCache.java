@@ -16,14 +16,49 @@ import org.jspecify.annotations.Nullable;
  * not see another thread's entry only reads the tree again.
  */
 final class AccountCache {
-  /** The number of slots, a power of two. An entry takes about 150 bytes. */
+  /** The number of slots, a power of two. An entry takes 64 bytes. */
   static final int SLOTS = 8_192;
 
   /** Caches nothing. It is for states that are in memory, or that answer a single query. */
   static final AccountCache NONE = new AccountCache(new Entry[0]);
 
-  /** An account, or the fact that a key has none. */
-  private record Entry(PublicKey owner, Optional<Account> account) {}
+  /**
+   * An account, or the fact that a key has none. It refers to no other object, because the garbage
+   * collector would copy five more for each slot.
+   */
+  private record Entry(
+      long key0, long key1, long key2, long key3, boolean exists, long balance, long nextSequence) {
+    static Entry of(PublicKey owner, Optional<Account> account) {
+      Account values = account.orElse(Account.EMPTY);
+      return new Entry(
+          word(owner, 0),
+          word(owner, 1),
+          word(owner, 2),
+          word(owner, 3),
+          account.isPresent(),
+          values.balance(),
+          values.nextSequence());
+    }
+
+    boolean isOf(PublicKey owner) {
+      return key0 == word(owner, 0)
+          && key1 == word(owner, 1)
+          && key2 == word(owner, 2)
+          && key3 == word(owner, 3);
+    }
+
+    Optional<Account> account() {
+      return exists ? Optional.of(new Account(balance, nextSequence)) : Optional.empty();
+    }
+
+    private static long word(PublicKey owner, int index) {
+      long word = 0;
+      for (int i = 0; i < Long.BYTES; i++) {
+        word = (word << Byte.SIZE) | (owner.bytes().at(index * Long.BYTES + i) & 0xFFL);
+      }
+      return word;
+    }
+  }
 
   private final @Nullable Entry[] slots;
 
@@ -43,8 +78,8 @@ final class AccountCache {
     }
     int slot = slot(owner);
     Entry entry = slots[slot];
-    if (entry == null || !entry.owner().equals(owner)) {
-      entry = new Entry(owner, tree.apply(owner));
+    if (entry == null || !entry.isOf(owner)) {
+      entry = Entry.of(owner, tree.apply(owner));
       slots[slot] = entry;
     }
     return entry.account();
@@ -56,7 +91,7 @@ final class AccountCache {
       return this;
     }
     @Nullable Entry[] next = slots.clone();
-    changed.forEach((owner, account) -> next[slot(owner)] = new Entry(owner, Optional.of(account)));
+    changed.forEach((owner, account) -> next[slot(owner)] = Entry.of(owner, Optional.of(account)));
     return new AccountCache(next);
   }
 

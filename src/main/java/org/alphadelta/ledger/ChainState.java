@@ -5,6 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import com.google.common.base.Suppliers;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -241,14 +242,11 @@ public final class ChainState {
 
   /** Also adds receipts, each under its {@link Receipt#treeKey}. */
   ChainState with(
-      SortedMap<PublicKey, Account> changed,
-      SortedMap<Bytes, Receipt> receipts,
-      GovernanceState next) {
-    SortedMap<Bytes, Bytes> accounts = new TreeMap<>();
+      Map<PublicKey, Account> changed, SortedMap<Bytes, Receipt> receipts, GovernanceState next) {
+    Map<Bytes, Bytes> accounts = LinkedHashMap.newLinkedHashMap(changed.size());
     receipts.forEach((key, receipt) -> accounts.put(key, receipt.canonical()));
     changed.forEach((owner, account) -> accounts.put(owner.bytes(), account.canonical()));
-    Map<String, SortedMap<Bytes, Bytes>> changes =
-        new TreeMap<>(Map.of(Mappings.ACCOUNT, accounts));
+    Map<String, Map<Bytes, Bytes>> changes = new TreeMap<>(Map.of(Mappings.ACCOUNT, accounts));
     for (Proposal proposal : next.changedSince(governance())) {
       putGovernance(proposal, next, changes);
     }
@@ -266,8 +264,7 @@ public final class ChainState {
         : new ChainState(network, kind, after, () -> next, recent.with(changed));
   }
 
-  private static void put(
-      Map<String, SortedMap<Bytes, Bytes>> changes, StateKey at, Canonical value) {
+  private static void put(Map<String, Map<Bytes, Bytes>> changes, StateKey at, Canonical value) {
     changes
         .computeIfAbsent(at.mapping(), mapping -> new TreeMap<>())
         .put(Bytes.utf8(at.key()), value.canonical());
@@ -275,7 +272,7 @@ public final class ChainState {
 
   /** Adds the changed entries of one proposal: itself, its votes, readiness reports and closure. */
   private void putGovernance(
-      Proposal proposal, GovernanceState next, Map<String, SortedMap<Bytes, Bytes>> changes) {
+      Proposal proposal, GovernanceState next, Map<String, Map<Bytes, Bytes>> changes) {
     if (kind != ChainKind.ALPHA) {
       throw new UnsafeState(
           lenientFormat("only Alpha has governance state, but it changed on %s", kind));
@@ -298,7 +295,7 @@ public final class ChainState {
       SortedMap<K, V> before,
       SortedMap<K, V> after,
       Function<K, StateKey> at,
-      Map<String, SortedMap<Bytes, Bytes>> changes) {
+      Map<String, Map<Bytes, Bytes>> changes) {
     after.forEach(
         (key, value) -> {
           if (!value.equals(before.get(key))) {

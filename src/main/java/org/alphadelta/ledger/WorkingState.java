@@ -1,5 +1,7 @@
 package org.alphadelta.ledger;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -29,7 +31,7 @@ final class WorkingState {
   private final SignatureVerifier verifier;
   private final Committee nextCommittee;
   private final Optional<Hash> upgrade;
-  private final SortedMap<PublicKey, Account> changed = new TreeMap<>();
+  private final Map<PublicKey, Account> changed = new LinkedHashMap<>();
   private final SortedMap<Bytes, Receipt> receipts = new TreeMap<>();
   private final Set<PublicKey> proposers = new TreeSet<>();
   private GovernanceState governance;
@@ -168,6 +170,7 @@ final class WorkingState {
   }
 
   private Optional<Account> existing(PublicKey owner) {
-    return Optional.ofNullable(changed.get(owner)).or(() -> before.existing(owner));
+    Account account = changed.get(owner);
+    return account != null ? Optional.of(account) : before.existing(owner);
   }
 }

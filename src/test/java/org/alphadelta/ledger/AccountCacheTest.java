@@ -64,6 +64,18 @@ class AccountCacheTest {
   }
 
   @Test
+  void keysInOneSlotAreToldApartByEveryByte() {
+    PublicKey zero = PublicKey.of(new byte[PublicKey.LENGTH]);
+    for (int at = 0; at < PublicKey.LENGTH; at += 2) {
+      byte[] other = new byte[PublicKey.LENGTH];
+      other[at] = 1;
+      other[at + 1] = -31;
+      AccountCache cache = AccountCache.NONE.enabled().with(Map.of(zero, new Account(1, 0)));
+      assertThat(cache.get(PublicKey.of(other), owner -> Optional.empty())).isEmpty();
+    }
+  }
+
+  @Test
   void theTreeIsReadOnceForAnAccountThatLaterBlocksDoNotChange() {
     List<PublicKey> read = new ArrayList<>();
     AccountCache cache = AccountCache.NONE.enabled();
