@@ -55,4 +55,13 @@ public sealed interface StateNode {
    * identifies the tree node in the store.
    */
   record Stored(long number, Hash hash) implements StateNode {}
+
+  /**
+   * A leaf or branch that has been loaded and verified, but is still encoded. An update unfolds
+   * only the nodes on its paths, and the store copies the bytes of the others.
+   */
+  non-sealed interface Folded extends StateNode {
+    /** Returns the leaf or branch. A branch's children may be folded in turn. */
+    StateNode unfold();
+  }
 }

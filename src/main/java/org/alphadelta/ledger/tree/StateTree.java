@@ -16,6 +16,7 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.core.UnsafeState;
 import org.alphadelta.ledger.tree.StateNode.Branch;
 import org.alphadelta.ledger.tree.StateNode.Empty;
+import org.alphadelta.ledger.tree.StateNode.Folded;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
 import org.alphadelta.ledger.tree.StateNode.Stored;
 
@@ -70,6 +71,8 @@ public final class StateTree {
         StateReader.Descent descent = reader.descend(stored, path, depth);
         node = descent.node();
         depth = descent.depth();
+      } else if (node instanceof Folded folded) {
+        node = folded.unfold();
       } else if (node instanceof Branch branch) {
         node = bit(path, depth++) ? branch.one() : branch.zero();
       } else {
@@ -98,20 +101,7 @@ public final class StateTree {
   }
 
   public void forEach(BiConsumer<Bytes, Bytes> action) {
-    forEach(root, action);
-  }
-
-  private void forEach(StateNode at, BiConsumer<Bytes, Bytes> action) {
-    switch (read(at)) {
-      case Leaf leaf -> action.accept(leaf.key(), leaf.value());
-      case Branch branch -> {
-        forEach(branch.zero(), action);
-        forEach(branch.one(), action);
-      }
-      case Empty empty -> {}
-      case Stored stored ->
-          throw new UnsafeState("the store returned a reference instead of a node: " + stored);
-    }
+    leaves().forEachRemaining(leaf -> action.accept(leaf.key(), leaf.value()));
   }
 
   /** Iterates over all entries, ordered by the hashes of their keys, and loads them lazily. */
@@ -163,7 +153,7 @@ public final class StateTree {
    * position in the tree.
    */
   private record Placed(Hash path, StateNode leaf) {
-    static final Comparator<Placed> ORDER = Comparator.comparing(Placed::path);
+    static final Comparator<Placed> ORDER = (one, other) -> one.path.compareTo(other.path);
   }
 
   /**
@@ -174,25 +164,31 @@ public final class StateTree {
     if (changes.isEmpty()) {
       return at;
     }
-    return switch (read(at)) {
-      case Empty empty -> join(depth, changes);
-      case Leaf leaf ->
-          changes.size() == 1 && changes.getFirst().leaf().hash().equals(leaf.hash())
-              ? at
-              : join(depth, withLeaf(at, leaf.path(), changes, gone));
-      case Branch branch -> {
-        int split = split(depth, changes);
-        StateNode zero = with(branch.zero(), depth + 1, changes.subList(0, split), gone);
-        StateNode one = with(branch.one(), depth + 1, changes.subList(split, changes.size()), gone);
-        if (zero == branch.zero() && one == branch.one()) {
-          yield at;
-        }
-        forget(at, gone);
-        yield Branch.of(zero, one);
+    StateNode node = read(at);
+    if (node instanceof Branch branch) {
+      int split = split(depth, changes);
+      StateNode zero = with(branch.zero(), depth + 1, slice(changes, 0, split), gone);
+      StateNode one = with(branch.one(), depth + 1, slice(changes, split, changes.size()), gone);
+      if (zero == branch.zero() && one == branch.one()) {
+        return at;
       }
-      case Stored stored ->
-          throw new UnsafeState("the store returned a reference instead of a node: " + stored);
-    };
+      forget(at, gone);
+      return Branch.of(zero, one);
+    }
+    if (node instanceof Leaf leaf) {
+      return changes.size() == 1 && changes.getFirst().leaf().hash().equals(leaf.hash())
+          ? at
+          : join(depth, withLeaf(at, leaf.path(), changes, gone));
+    }
+    return join(depth, changes);
+  }
+
+  /** Deep in a large tree, all changes go to one side, which needs no new list. */
+  private static List<Placed> slice(List<Placed> all, int from, int to) {
+    if (from == to) {
+      return List.of();
+    }
+    return to - from == all.size() ? all : all.subList(from, to);
   }
 
   /**
@@ -201,9 +197,11 @@ public final class StateTree {
    */
   private static List<Placed> withLeaf(
       StateNode at, Hash path, List<Placed> changes, List<Long> gone) {
-    if (changes.stream().anyMatch(change -> change.path().equals(path))) {
-      forget(at, gone);
-      return changes;
+    for (Placed change : changes) {
+      if (change.path().equals(path)) {
+        forget(at, gone);
+        return changes;
+      }
     }
     List<Placed> all = new ArrayList<>(changes);
     all.add(new Placed(path, at));
@@ -274,8 +272,15 @@ public final class StateTree {
     return (path.bytes().at(depth / Byte.SIZE) >> (Byte.SIZE - 1 - depth % Byte.SIZE) & 1) == 1;
   }
 
-  /** Loads a node of this tree if it is {@link Stored}, and returns any other node as it is. */
+  /** Returns a node of this tree as a leaf, a branch or an empty node, and loads it if needed. */
   public StateNode read(StateNode node) {
-    return node instanceof Stored stored ? reader.read(stored) : node;
+    if (node instanceof Stored stored) {
+      StateNode loaded = reader.read(stored);
+      if (loaded instanceof Branch || loaded instanceof Leaf) {
+        return loaded;
+      }
+      throw new UnsafeState("the store returned neither a leaf nor a branch for " + stored);
+    }
+    return node instanceof Folded folded ? folded.unfold() : node;
   }
 }

@@ -106,7 +106,8 @@ final class LevelState {
 
       @Override
       public Descent descend(Stored node, Hash path, int depth) {
-        return page(mapping, node, height).descend(path, depth);
+        Descent cached = cache.descend(mapping, node.number(), path, depth);
+        return cached != null ? cached : page(mapping, node, height).descend(path, depth);
       }
     };
   }
@@ -125,12 +126,18 @@ final class LevelState {
     if (cached != null) {
       return cached;
     }
-    PackedPage read = new PackedPage(read(mapping, stored, height));
+    PackedPage read = read(mapping, stored, height, PackedPage::new);
     cache.put(mapping, stored.number(), read);
     return read;
   }
 
   private StateNode read(int mapping, Stored stored, long height) {
+    return read(mapping, stored, height, (record, node) -> node);
+  }
+
+  /** Reads a record, verifies it against its parent's hash, and passes it on with its nodes. */
+  private <T> T read(
+      int mapping, Stored stored, long height, BiFunction<byte[], StateNode, T> use) {
     byte[] key = BlockKeys.stateNode(mapping, stored.number());
     boolean isAccounts = mapping == ACCOUNTS;
     Optional<byte[]> bytes = isAccounts ? pages.get(key) : database.apply(key);
@@ -143,7 +150,7 @@ final class LevelState {
           : damage.apply(key, "is missing from the state of height " + height);
     }
     try {
-      return StateNodes.decode(bytes.get(), stored);
+      return use.apply(bytes.get(), StateNodes.decode(bytes.get(), stored));
     } catch (IllegalArgumentException other) {
       throw damage.apply(key, "is not part of the state: " + other.getMessage());
     }
@@ -355,15 +362,14 @@ final class LevelState {
 
     /**
      * Writes a state tree node and its new descendants to the batch, and returns a reference to the
-     * node's record. An empty or already stored node is returned unchanged.
+     * node's record. An empty or already stored node is returned unchanged. So is a folded node,
+     * which stays inside its parent's record.
      */
     StateNode put(WriteBatch batch, StateNode node, int depth) {
-      return switch (node) {
-        case Stored stored -> stored;
-        case Empty empty -> empty;
-        case Leaf leaf -> add(batch, leaf);
-        case Branch branch -> add(batch, page(batch, branch, depth));
-      };
+      if (node instanceof Branch branch) {
+        return add(batch, page(batch, branch, depth));
+      }
+      return node instanceof Leaf ? add(batch, node) : node;
     }
 
     /**
@@ -387,8 +393,9 @@ final class LevelState {
 
     private Stored add(WriteBatch batch, StateNode node) {
       last++;
-      batch.put(BlockKeys.stateNode(mapping, last), StateNodes.encode(node));
-      cache.ifPresent(recent -> recent.put(mapping, last, new PackedPage(node)));
+      byte[] record = StateNodes.encode(node);
+      batch.put(BlockKeys.stateNode(mapping, last), record);
+      cache.ifPresent(recent -> recent.put(mapping, last, new PackedPage(record, node)));
       return new Stored(last, node.hash());
     }
   }

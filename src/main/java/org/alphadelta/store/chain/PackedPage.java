@@ -1,155 +1,236 @@
 package org.alphadelta.store.chain;
 
-import com.google.common.primitives.Ints;
+import java.nio.ByteBuffer;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.Sha256;
 import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateNode.Branch;
-import org.alphadelta.ledger.tree.StateNode.Empty;
+import org.alphadelta.ledger.tree.StateNode.Folded;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
 import org.alphadelta.ledger.tree.StateNode.Stored;
 import org.alphadelta.ledger.tree.StateReader.Descent;
 import org.alphadelta.ledger.tree.StateTree;
 
 /**
- * A verified record of the state tree, as {@link PageCache} holds it. Unlike the record on disk
- * ({@link StateNodes}), it includes the hash of every node, so reading it computes no hash. It is
- * one array, which takes a third of the memory of the nodes as objects. Immutable and thread-safe.
+ * A verified record of the state tree, as {@link PageCache} holds it: the bytes on disk ({@link
+ * StateNodes}) and an index. Immutable and thread-safe.
  *
- * <p>The nodes are in preorder. Each begins with its tag and its hash. A branch continues with the
- * offset of its second child, and a reference with its record number. A leaf continues with its
- * path, the lengths of its key and value, its key and its value.
+ * <p>The index has an entry for each leaf and branch, in preorder: its hash, and the lengths of its
+ * subtree in the record and in the index, in two bytes each. The next version of the page can thus
+ * copy an unchanged subtree without decoding or hashing it. Below, {@code at} is the offset of a
+ * node's tag, and {@code entry} that of its entry.
  */
 final class PackedPage {
-  private static final byte EMPTY = 0;
-  private static final byte BRANCH = 1;
-  private static final byte STORED = 2;
-  private static final byte LEAF = 3;
+  private static final int RECORD_LENGTH = Hash.LENGTH;
+  private static final int INDEX_LENGTH = RECORD_LENGTH + Short.BYTES;
+  private static final int ENTRY = INDEX_LENGTH + Short.BYTES;
 
-  // Offsets from the start of a node.
-  private static final int HASH = 1;
-  private static final int BODY = HASH + Hash.LENGTH;
-  private static final int FIRST_CHILD = BODY + Integer.BYTES;
-  private static final int KEY_LENGTH = BODY + Hash.LENGTH;
-  private static final int VALUE_LENGTH = KEY_LENGTH + Integer.BYTES;
-  private static final int KEY = VALUE_LENGTH + Integer.BYTES;
+  /** The array begins with the offset of the index, and the record follows. */
+  private static final int TOP = Integer.BYTES;
 
   private final byte[] bytes;
-  private final boolean hasLeaves;
+  private final int topEntry;
 
-  /** Packs a node and its descendants, down to those that are stored in other records. */
-  PackedPage(StateNode node) {
-    this.bytes = new byte[size(node)];
-    this.hasLeaves = hasLeaves(node);
-    pack(node, 0);
+  /** A leaf or branch inside a page. */
+  record Subtree(PackedPage page, int at, int entry) implements Folded {
+    @Override
+    public Hash hash() {
+      return page.hashAt(entry);
+    }
+
+    @Override
+    public StateNode unfold() {
+      return page.unfold(at, entry);
+    }
+
+    int length() {
+      return page.recordLength(at, entry);
+    }
+
+    void copyTo(ByteBuffer target) {
+      target.put(page.bytes, at, length());
+    }
+  }
+
+  /** Indexes a record, which is the encoding of {@code node}. */
+  PackedPage(byte[] record, StateNode node) {
+    this.topEntry = TOP + record.length;
+    this.bytes = new byte[topEntry + indexLengthOf(node)];
+    putShort(0, topEntry >>> Short.SIZE);
+    putShort(Short.BYTES, topEntry);
+    System.arraycopy(record, 0, bytes, TOP, record.length);
+    fillIndex(node, TOP, topEntry);
+  }
+
+  /**
+   * Wraps an array that {@link #copyTo} has filled. It must not change while the page or its folded
+   * nodes are in use.
+   */
+  PackedPage(byte[] bytes) {
+    this.bytes = bytes;
+    this.topEntry = (shortAt(0) << Short.SIZE) | shortAt(Short.BYTES);
   }
 
   int size() {
     return bytes.length;
   }
 
+  void copyTo(byte[] target) {
+    System.arraycopy(bytes, 0, target, 0, bytes.length);
+  }
+
   /** Returns whether the page holds entries, and not only references to other records. */
   boolean hasLeaves() {
-    return hasLeaves;
-  }
-
-  StateNode node() {
-    return unpack(0);
-  }
-
-  /** Follows a path to the lowest node of this page, whose top is at {@code depth} in the tree. */
-  Descent descend(Hash path, int depth) {
-    int at = 0;
-    int reached = depth;
-    while (bytes[at] == BRANCH) {
-      at = StateTree.bit(path, reached++) ? intAt(at + BODY) : at + FIRST_CHILD;
+    int at = TOP;
+    while (at < topEntry && !isLeaf(at)) {
+      at += ownLength(at);
     }
-    return new Descent(unpack(at), reached);
+    return at < topEntry;
   }
 
-  private static int size(StateNode node) {
-    return switch (node) {
-      case Branch branch -> FIRST_CHILD + size(branch.zero()) + size(branch.one());
-      case Stored stored -> BODY + Long.BYTES;
-      case Leaf leaf -> KEY + leaf.key().length() + leaf.value().length();
-      case Empty empty -> BODY;
-    };
+  /** Returns the top node, whose children are folded. */
+  StateNode node() {
+    return unfold(TOP, topEntry);
   }
 
-  private static boolean hasLeaves(StateNode node) {
-    return node instanceof Branch branch
-        ? hasLeaves(branch.zero()) || hasLeaves(branch.one())
-        : node instanceof Leaf;
+  /**
+   * Follows a path to the lowest node of this page, whose top is at {@code depth} in the tree. That
+   * node does not refer to the page.
+   */
+  Descent descend(Hash path, int depth) {
+    int at = TOP;
+    int entry = topEntry;
+    int reached = depth;
+    while (bytes[at] == StateNodes.BRANCH) {
+      at++;
+      entry += ENTRY;
+      if (StateTree.bit(path, reached++)) {
+        int skipped = recordLength(at, entry);
+        entry += indexLength(at, entry);
+        at += skipped;
+      }
+    }
+    if (bytes[at] == StateNodes.REFERENCES) {
+      int skipped = StateTree.bit(path, reached) ? StateNodes.REFERENCE : 0;
+      return new Descent(reference(at + 1 + skipped), reached + 1);
+    }
+    return new Descent(isLeaf(at) ? unfold(at, entry) : folded(at, entry), reached);
   }
 
-  /** Writes a node at an offset, and returns the offset that follows it. */
-  private int pack(StateNode node, int at) {
-    node.hash().bytes().copyTo(bytes, at + HASH);
-    return switch (node) {
-      case Branch branch -> {
-        bytes[at] = BRANCH;
-        int second = pack(branch.zero(), at + FIRST_CHILD);
-        putInt(at + BODY, second);
-        yield pack(branch.one(), second);
-      }
-      case Stored stored -> {
-        bytes[at] = STORED;
-        putLong(at + BODY, stored.number());
-        yield at + size(stored);
-      }
-      case Leaf leaf -> {
-        bytes[at] = LEAF;
-        leaf.path().bytes().copyTo(bytes, at + BODY);
-        putInt(at + KEY_LENGTH, leaf.key().length());
-        putInt(at + VALUE_LENGTH, leaf.value().length());
-        leaf.key().copyTo(bytes, at + KEY);
-        leaf.value().copyTo(bytes, at + KEY + leaf.key().length());
-        yield at + size(leaf);
-      }
-      case Empty empty -> {
-        bytes[at] = EMPTY;
-        yield at + size(empty);
-      }
-    };
+  private static int indexLengthOf(StateNode node) {
+    if (node instanceof Branch branch) {
+      return ENTRY + indexLengthOf(branch.zero()) + indexLengthOf(branch.one());
+    }
+    if (node instanceof Subtree old) {
+      return old.page.shortAt(old.entry + INDEX_LENGTH);
+    }
+    return node instanceof Leaf ? ENTRY : 0;
   }
 
-  private StateNode unpack(int at) {
+  private void fillIndex(StateNode node, int at, int entry) {
+    if (node instanceof Subtree old) {
+      System.arraycopy(old.page.bytes, old.entry, bytes, entry, indexLengthOf(old));
+    } else if (hasEntry(at)) {
+      int end = at + ownLength(at);
+      int next = entry + ENTRY;
+      if (bytes[at] == StateNodes.BRANCH && node instanceof Branch branch) {
+        for (int side = 0; side < 2; side++) {
+          fillIndex(side == 0 ? branch.zero() : branch.one(), end, next);
+          int length = recordLength(end, next);
+          next += indexLength(end, next);
+          end += length;
+        }
+      }
+      node.hash().bytes().copyTo(bytes, entry);
+      // Only a large leaf can overflow this. It is alone in its record, so nothing skips or copies
+      // it.
+      putShort(entry + RECORD_LENGTH, end - at);
+      putShort(entry + INDEX_LENGTH, next - entry);
+    }
+  }
+
+  private boolean isLeaf(int at) {
+    return bytes[at] == StateNodes.SMALL_LEAF || bytes[at] == StateNodes.LEAF;
+  }
+
+  private boolean hasEntry(int at) {
+    return bytes[at] != StateNodes.STORED && bytes[at] != StateNodes.EMPTY;
+  }
+
+  /** Returns the distance from a tag to the next tag. */
+  private int ownLength(int at) {
     return switch (bytes[at]) {
-      case BRANCH ->
-          new Branch(unpack(at + FIRST_CHILD), unpack(intAt(at + BODY)), hashAt(at + HASH));
-      case STORED -> new Stored(longAt(at + BODY), hashAt(at + HASH));
-      case LEAF -> {
-        int value = at + KEY + intAt(at + KEY_LENGTH);
-        yield new Leaf(
-            Bytes.between(bytes, at + KEY, value),
-            Bytes.between(bytes, value, value + intAt(at + VALUE_LENGTH)),
-            hashAt(at + BODY),
-            hashAt(at + HASH));
-      }
-      default -> StateTree.EMPTY.root();
+      case StateNodes.LEAF -> topEntry - at;
+      case StateNodes.SMALL_LEAF -> after(after(at + 1)) - at;
+      case StateNodes.REFERENCES -> 1 + 2 * StateNodes.REFERENCE;
+      case StateNodes.STORED -> 1 + StateNodes.REFERENCE;
+      default -> 1;
     };
+  }
+
+  /** Returns the end of a small leaf's key or value, given the offset of its length. */
+  private int after(int field) {
+    return field + 1 + Byte.toUnsignedInt(bytes[field]);
+  }
+
+  private int recordLength(int at, int entry) {
+    return hasEntry(at) ? shortAt(entry + RECORD_LENGTH) : ownLength(at);
+  }
+
+  private int indexLength(int at, int entry) {
+    return hasEntry(at) ? shortAt(entry + INDEX_LENGTH) : 0;
+  }
+
+  private StateNode folded(int at, int entry) {
+    return switch (bytes[at]) {
+      case StateNodes.STORED -> reference(at + 1);
+      case StateNodes.EMPTY -> StateTree.EMPTY.root();
+      default -> new Subtree(this, at, entry);
+    };
+  }
+
+  private StateNode unfold(int at, int entry) {
+    Hash hash = hashAt(entry);
+    int body = at + 1;
+    int next = entry + ENTRY;
+    return switch (bytes[at]) {
+      case StateNodes.BRANCH ->
+          new Branch(
+              folded(body, next),
+              folded(body + recordLength(body, next), next + indexLength(body, next)),
+              hash);
+      case StateNodes.REFERENCES ->
+          new Branch(reference(body), reference(body + StateNodes.REFERENCE), hash);
+      default -> {
+        boolean isSmall = bytes[at] == StateNodes.SMALL_LEAF;
+        int start = body + (isSmall ? 1 : Short.BYTES);
+        int end = isSmall ? after(body) : start + shortAt(body);
+        Bytes key = Bytes.between(bytes, start, end);
+        Bytes value = Bytes.between(bytes, isSmall ? end + 1 : end, at + ownLength(at));
+        yield new Leaf(key, value, Sha256.plain(key), hash);
+      }
+    };
+  }
+
+  private StateNode reference(int at) {
+    long number = 0;
+    for (int i = 0; i < Long.BYTES; i++) {
+      number = (number << Byte.SIZE) | Byte.toUnsignedLong(bytes[at + i]);
+    }
+    return number == 0 ? StateTree.EMPTY.root() : new Stored(number, hashAt(at + Long.BYTES));
   }
 
   private Hash hashAt(int at) {
     return new Hash(Bytes.between(bytes, at, at + Hash.LENGTH));
   }
 
-  private void putInt(int at, int value) {
-    for (int i = 0; i < Integer.BYTES; i++) {
-      bytes[at + i] = (byte) (value >>> Byte.SIZE * (Integer.BYTES - 1 - i));
-    }
+  private int shortAt(int at) {
+    return ((bytes[at] & 0xFF) << Byte.SIZE) | (bytes[at + 1] & 0xFF);
   }
 
-  private void putLong(int at, long value) {
-    putInt(at, (int) (value >>> Integer.SIZE));
-    putInt(at + Integer.BYTES, (int) value);
-  }
-
-  private int intAt(int at) {
-    return Ints.fromBytes(bytes[at], bytes[at + 1], bytes[at + 2], bytes[at + 3]);
-  }
-
-  private long longAt(int at) {
-    return (long) intAt(at) << Integer.SIZE | Integer.toUnsignedLong(intAt(at + Integer.BYTES));
+  private void putShort(int at, int value) {
+    bytes[at] = (byte) (value >>> Byte.SIZE);
+    bytes[at + 1] = (byte) value;
   }
 }

@@ -1,8 +1,12 @@
 package org.alphadelta.store.chain;
 
-import java.util.LinkedHashMap;
-import java.util.Objects;
-import java.util.SequencedMap;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import org.alphadelta.core.Hash;
+import org.alphadelta.ledger.tree.StateReader.Descent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The upper pages of a large tree hold only references, and each serves hundreds of accounts.
  * They have their own limit, so that the many pages with leaves do not evict them. Within each
- * limit, the least recently used page is evicted first.
+ * limit, a page that was not used lately is evicted first (the CLOCK algorithm).
+ *
+ * <p>Pages are copied into arrays that are used again and again. Otherwise, every collection of the
+ * young generation would copy most of the cache. No such array leaves the lock.
  */
 final class PageCache {
   /** The limit for pages without leaves. The tree of a million accounts has 4,369 of them. */
@@ -21,18 +28,31 @@ final class PageCache {
    * The limit for pages with leaves. It keeps the pages of about 2,000 accounts of a large tree
    * from their arrival in the mempool until their block.
    */
-  static final int MAX_LOWER_BYTES = 5 * 1024 * 1024;
+  static final int MAX_LOWER_BYTES = 4 * 1024 * 1024;
 
-  /** The memory that an entry takes besides the content of its page, in bytes. */
-  private static final int ENTRY_BYTES = 112;
+  /** By this much, arrays that wait for their next page may exceed each of the limits above. */
+  private static final int MAX_SPARE_BYTES = 512 * 1024;
 
-  private Part upper = new Part(MAX_UPPER_BYTES);
-  private Part lower = new Part(MAX_LOWER_BYTES);
+  /** The length of each array is a multiple of this. A full upper page has 1,191 bytes. */
+  private static final int GRAIN_BYTES = 120;
+
+  private final Part upper = new Part(MAX_UPPER_BYTES);
+  private final Part lower = new Part(MAX_LOWER_BYTES);
 
   synchronized @Nullable PackedPage get(int mapping, long number) {
-    Long key = key(mapping, number);
-    PackedPage page = upper.pages.get(key);
-    return page != null ? page : lower.pages.get(key);
+    byte[] page = find(key(mapping, number));
+    return page == null ? null : new PackedPage(page.clone());
+  }
+
+  /** Like {@link PackedPage#descend} on the result of {@link #get}, but without a copy. */
+  synchronized @Nullable Descent descend(int mapping, long number, Hash path, int depth) {
+    byte[] page = find(key(mapping, number));
+    return page == null ? null : new PackedPage(page).descend(path, depth);
+  }
+
+  private byte @Nullable [] find(long key) {
+    byte[] page = upper.get(key);
+    return page != null ? page : lower.get(key);
   }
 
   synchronized void put(int mapping, long number, PackedPage page) {
@@ -40,14 +60,18 @@ final class PageCache {
   }
 
   synchronized void remove(int mapping, long number) {
-    Long key = key(mapping, number);
-    upper.release(upper.pages.remove(key));
-    lower.release(lower.pages.remove(key));
+    long key = key(mapping, number);
+    upper.free(upper.find(key));
+    lower.free(lower.find(key));
   }
 
   synchronized void clear() {
-    upper = new Part(MAX_UPPER_BYTES);
-    lower = new Part(MAX_LOWER_BYTES);
+    for (int slot = 0; slot < Part.SLOTS; slot++) {
+      upper.free(slot);
+      lower.free(slot);
+    }
+    upper.dropSpares();
+    lower.dropSpares();
   }
 
   /** Joins the index of a tree and the number of a record. No tree has 2^56 records. */
@@ -55,27 +79,123 @@ final class PageCache {
     return (long) mapping << 56 ^ number;
   }
 
-  /** The pages under one limit, least recently used first. */
+  /**
+   * The pages under one limit. A key may be in any of a few adjacent slots. A linked map would cost
+   * several misses of the processor's cache for each page.
+   */
   private static final class Part {
-    private final SequencedMap<Long, PackedPage> pages = new LinkedHashMap<>(16, 0.75f, true);
+    private static final int SLOT_BITS = 13;
+    private static final int SLOTS = 1 << SLOT_BITS;
+    private static final int SLOTS_PER_KEY = 16;
+    private static final long FREE = -1;
+    private static final int ABSENT = -1;
+    private static final byte[] NO_PAGE = {};
+
+    private final long[] keys = new long[SLOTS];
+    private final byte[][] pages = new byte[SLOTS][];
+
+    /** Reading the length of an array that has not been used lately would stall the processor. */
+    private final int[] lengths = new int[SLOTS];
+
+    private final boolean[] used = new boolean[SLOTS];
+    private final Map<Integer, Deque<byte[]>> sparesByGrains = new HashMap<>();
+    private int spareBytes;
+    private int hand;
     private int freeBytes;
 
     Part(int maxBytes) {
       this.freeBytes = maxBytes;
+      Arrays.fill(keys, FREE);
     }
 
-    void put(Long key, PackedPage page) {
-      freeBytes -= ENTRY_BYTES + page.size();
-      release(pages.put(key, page));
-      while (freeBytes < 0) {
-        release(Objects.requireNonNull(pages.pollFirstEntry()).getValue());
+    byte @Nullable [] get(long key) {
+      int slot = find(key);
+      if (slot == ABSENT) {
+        return null;
       }
+      used[slot] = true;
+      return pages[slot];
     }
 
-    void release(@Nullable PackedPage removed) {
-      if (removed != null) {
-        freeBytes += ENTRY_BYTES + removed.size();
+    void put(long key, PackedPage page) {
+      free(find(key));
+      int bytes = Math.ceilDiv(page.size(), GRAIN_BYTES) * GRAIN_BYTES;
+      // Two turns of the hand evict every page.
+      for (int step = 0; freeBytes < bytes && step < 2 * SLOTS; step++) {
+        hand = (hand + 1) % SLOTS;
+        age(hand);
       }
+      int slot = search(key, FREE);
+      for (int step = 0; slot == ABSENT; step++) {
+        age(slot(key, step % SLOTS_PER_KEY));
+        slot = search(key, FREE);
+      }
+      keys[slot] = key;
+      lengths[slot] = bytes;
+      pages[slot] = array(bytes);
+      page.copyTo(pages[slot]);
+      used[slot] = true;
+      freeBytes -= bytes;
+    }
+
+    private void age(int slot) {
+      if (!used[slot]) {
+        free(slot);
+      }
+      used[slot] = false;
+    }
+
+    void free(int slot) {
+      if (slot == ABSENT || keys[slot] == FREE) {
+        return;
+      }
+      byte[] array = pages[slot];
+      keys[slot] = FREE;
+      pages[slot] = NO_PAGE;
+      freeBytes += lengths[slot];
+      spares(lengths[slot]).push(array);
+      spareBytes += lengths[slot];
+    }
+
+    private byte[] array(int length) {
+      byte[] spare = spares(length).poll();
+      if (spare != null) {
+        spareBytes -= length;
+        return spare;
+      }
+      if (spareBytes + length > freeBytes + MAX_SPARE_BYTES) {
+        dropSpares(); // They have the wrong lengths.
+      }
+      return new byte[length];
+    }
+
+    private Deque<byte[]> spares(int length) {
+      return sparesByGrains.computeIfAbsent(length / GRAIN_BYTES, grains -> new ArrayDeque<>());
+    }
+
+    void dropSpares() {
+      sparesByGrains.clear();
+      spareBytes = 0;
+    }
+
+    int find(long key) {
+      return search(key, key);
+    }
+
+    /** Returns the first of a key's slots that holds {@code wanted}. */
+    private int search(long key, long wanted) {
+      for (int step = 0; step < SLOTS_PER_KEY; step++) {
+        int slot = slot(key, step);
+        if (keys[slot] == wanted) {
+          return slot;
+        }
+      }
+      return ABSENT;
+    }
+
+    /** Fibonacci hashing spreads consecutive numbers evenly. */
+    private static int slot(long key, int step) {
+      return ((int) ((key * 0x9E3779B97F4A7C15L) >>> (Long.SIZE - SLOT_BITS)) + step) & (SLOTS - 1);
     }
   }
 }

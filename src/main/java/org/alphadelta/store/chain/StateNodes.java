@@ -29,25 +29,25 @@ final class StateNodes {
    * The tag of a leaf that is stored as its own record. It is followed by the key length (2 bytes),
    * the key and the value.
    */
-  private static final byte LEAF = 0;
+  static final byte LEAF = 0;
 
   /**
    * The tag of a branch whose two children are stored in other records. It is followed by the
    * record number and hash of each child.
    */
-  private static final byte REFERENCES = 1;
+  static final byte REFERENCES = 1;
 
   /** The tag of a branch that is followed directly by the encodings of its two children. */
-  private static final byte BRANCH = 2;
+  static final byte BRANCH = 2;
 
   /**
    * The tag of a leaf that is stored inside its parent's record. It is followed by the key and the
    * value, each prefixed by a 1-byte length.
    */
-  private static final byte SMALL_LEAF = 3;
+  static final byte SMALL_LEAF = 3;
 
-  private static final byte STORED = 4;
-  private static final byte EMPTY = 5;
+  static final byte STORED = 4;
+  static final byte EMPTY = 5;
 
   /**
    * The number of levels of the binary state tree that are stored together in one record, called a
@@ -62,7 +62,7 @@ final class StateNodes {
    */
   private static final int SMALL_BYTES = 128;
 
-  private static final int REFERENCE = Long.BYTES + Hash.LENGTH;
+  static final int REFERENCE = Long.BYTES + Hash.LENGTH;
 
   private StateNodes() {}
 
@@ -118,6 +118,9 @@ final class StateNodes {
     if (node instanceof Branch branch) {
       return refersTwice(branch) ? 1 + 2 * REFERENCE : 1 + size(branch.zero()) + size(branch.one());
     }
+    if (node instanceof PackedPage.Subtree subtree) {
+      return subtree.length();
+    }
     if (node instanceof Leaf leaf) {
       return 3 + leaf.key().length() + leaf.value().length();
     }
@@ -129,21 +132,23 @@ final class StateNodes {
   }
 
   private static void write(ByteBuffer page, StateNode node) {
-    switch (node) {
-      case Branch branch when refersTwice(branch) -> {
+    if (node instanceof Branch branch) {
+      if (refersTwice(branch)) {
         put(page.put(REFERENCES), branch.zero());
         put(page, branch.one());
-      }
-      case Branch branch -> {
+      } else {
         write(page.put(BRANCH), branch.zero());
         write(page, branch.one());
       }
-      case Leaf leaf -> {
-        put(page.put(SMALL_LEAF).put((byte) leaf.key().length()), leaf.key());
-        put(page.put((byte) leaf.value().length()), leaf.value());
-      }
-      case Stored stored -> put(page.put(STORED), stored);
-      case Empty empty -> page.put(EMPTY);
+    } else if (node instanceof PackedPage.Subtree subtree) {
+      subtree.copyTo(page);
+    } else if (node instanceof Leaf leaf) {
+      put(page.put(SMALL_LEAF).put((byte) leaf.key().length()), leaf.key());
+      put(page.put((byte) leaf.value().length()), leaf.value());
+    } else if (node instanceof Empty) {
+      page.put(EMPTY);
+    } else {
+      put(page.put(STORED), node);
     }
   }
 
@@ -193,15 +198,10 @@ final class StateNodes {
   }
 
   private static void put(ByteBuffer bytes, StateNode child) {
-    long number =
-        switch (child) {
-          case Stored stored -> stored.number();
-          case Empty empty -> 0;
-          case Leaf leaf ->
-              throw new UnsafeState("cannot refer to a node that is not stored yet: " + leaf);
-          case Branch branch ->
-              throw new UnsafeState("cannot refer to a node that is not stored yet: " + branch);
-        };
+    if (!(child instanceof Stored || child instanceof Empty)) {
+      throw new UnsafeState("cannot refer to a node that is not stored yet: " + child);
+    }
+    long number = child instanceof Stored stored ? stored.number() : 0;
     put(bytes.putLong(number), child.hash().bytes());
   }
 

@@ -3,6 +3,7 @@ package org.alphadelta.store.chain;
 import static org.alphadelta.core.chain.ChainKind.DELTA;
 import static org.alphadelta.core.chain.NetworkId.DEVNET;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import org.alphadelta.ledger.tree.StateNode.Branch;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
 import org.alphadelta.ledger.tree.StateNode.Stored;
 import org.alphadelta.ledger.tree.StateTree;
+import org.alphadelta.store.disk.StoreDamage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,6 +105,21 @@ class LevelStateTest {
         addPages(tree, tree.root(), needed);
       }
       assertThat(Set.copyOf(cold.numbers())).isEqualTo(needed);
+    }
+  }
+
+  @Test
+  void aLookupRefusesAPageWithAValidChecksumButAnotherHash() {
+    SortedMap<PublicKey, Account> all = changes(new Random(1), 200, 1_000_000);
+    try (OpenState open = open()) {
+      ChainState state = store(open, 0, ChainState.of(DEVNET, DELTA, all));
+      CheckedRecords records = open.pages.records();
+      byte[] other = records.get(AccountPages.key(2)).orElseThrow();
+      records.commit(batch -> batch.put(AccountPages.key(1), other));
+      open.level.clearCache();
+
+      assertThatThrownBy(() -> all.keySet().stream().map(state::account).toList())
+          .isInstanceOf(StoreDamage.class);
     }
   }
 
