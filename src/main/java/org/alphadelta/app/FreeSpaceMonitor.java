@@ -12,11 +12,11 @@ import org.alphadelta.store.disk.FreeSpaceCheck;
  * Stops a running node before its disk is full. The condition {@code disk-low} warns long before.
  */
 final class FreeSpaceMonitor {
-  /**
-   * How often the free disk space is checked. The interval is short, because another process can
-   * fill the disk quickly.
-   */
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+  private static final long MIN_PAUSE_MILLIS = 50;
+  private static final long MAX_PAUSE_MILLIS = 1_000;
+
+  /** How fast another process may fill a disk. */
+  private static final long MIB_PER_MILLISECOND = 4;
 
   private final FreeSpaceCheck freeSpace;
   private volatile List<HealthSnapshot.Volume> volumes;
@@ -33,17 +33,29 @@ final class FreeSpaceMonitor {
 
   /** Starts polling each volume. {@code stop} receives the reason when too little space is left. */
   void start(ActorSystem<?> system, Consumer<String> stop) {
-    system
-        .scheduler()
-        .scheduleWithFixedDelay(
-            Duration.ZERO,
-            POLL_INTERVAL,
-            () -> {
-              volumes = MachineGauges.volumes(freeSpace);
-              if (volumes.stream().anyMatch(one -> one.freeMib() < FreeSpaceCheck.FLOOR_MIB)) {
-                freeSpace.shortage().ifPresent(stop);
-              }
-            },
-            system.executionContext());
+    pollAfter(Duration.ZERO, system, stop);
+  }
+
+  /** Returns a pause in which no writer can use up the free space, unless little is left. */
+  static Duration pause(long freeMib) {
+    long millis = (freeMib - FreeSpaceCheck.FLOOR_MIB) / MIB_PER_MILLISECOND;
+    return Duration.ofMillis(Math.clamp(millis, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS));
+  }
+
+  private void pollAfter(Duration pause, ActorSystem<?> system, Consumer<String> stop) {
+    try {
+      system.scheduler().scheduleOnce(pause, () -> poll(system, stop), system.executionContext());
+    } catch (IllegalStateException terminated) {
+      // The node has stopped.
+    }
+  }
+
+  private void poll(ActorSystem<?> system, Consumer<String> stop) {
+    volumes = MachineGauges.volumes(freeSpace);
+    long freeMib = volumes.stream().mapToLong(HealthSnapshot.Volume::freeMib).min().orElse(0);
+    if (freeMib < FreeSpaceCheck.FLOOR_MIB) {
+      freeSpace.shortage().ifPresent(stop);
+    }
+    pollAfter(pause(freeMib), system, stop);
   }
 }

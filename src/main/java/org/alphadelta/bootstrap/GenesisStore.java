@@ -267,7 +267,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     this.certificates = new HeldCertificates(environment);
     this.intake = new CertificateIntake(environment, certificates, pool, node);
     this.server = spawn(GenesisServer.create(environment), "server");
-    timers.startTimerWithFixedDelay(new FetchDue(), FETCH_EVERY);
+    timers.startTimerAtFixedRate(new FetchDue(), FETCH_EVERY);
     ActorRef<Command> self = context.getSelf();
     this.gateways =
         GatewayRequests.of(

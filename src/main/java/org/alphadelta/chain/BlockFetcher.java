@@ -6,6 +6,7 @@ import akka.actor.typed.PostStop;
 import akka.actor.typed.Signal;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -86,6 +87,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
    */
   private static final long AWAY_MILLIS = 5_000;
 
+  private final TimerScheduler<Command> timers;
   private final SignatureVerifier verifier;
   private final MonotonicClock clock;
   private final InstantSource wallClock;
@@ -116,19 +118,19 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
       ActorRef<ChainLedger.Command> ledger,
       ActorRef<Consensus.EvidenceFound> evidence) {
     return WithTimers.setup(
-        (context, timers) -> {
-          timers.startTimerWithFixedDelay(new Due(), POLL_INTERVAL);
-          return new BlockFetcher(context, environment, head, ledger, evidence);
-        });
+        (context, timers) ->
+            new BlockFetcher(context, timers, environment, head, ledger, evidence));
   }
 
   private BlockFetcher(
       ActorContext<Command> context,
+      TimerScheduler<Command> timers,
       ChainEnvironment environment,
       ChainHead head,
       ActorRef<ChainLedger.Command> ledger,
       ActorRef<Consensus.EvidenceFound> evidence) {
     super(context);
+    this.timers = timers;
     this.verifier = environment.node().verifier();
     this.clock = environment.monotonic();
     this.own = environment::holds;
@@ -162,6 +164,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
       case Advanced advanced -> advanced(advanced.head());
       case Keep keep -> {
         sync.keep(keep.decided());
+        startPolling();
         applyNext();
       }
       case AlphaAdvanced alpha -> applyNext();
@@ -173,6 +176,9 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
         applyNext();
         ask();
         reportLag();
+        if (sync.peers().isEmpty() && sync.next(head).isEmpty()) {
+          timers.cancel(due);
+        }
       }
     }
     return this;
@@ -186,11 +192,18 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     return this;
   }
 
+  private void startPolling() {
+    if (!timers.isTimerActive(new Due())) {
+      timers.startTimerAtFixedRate(new Due(), POLL_INTERVAL);
+    }
+  }
+
   private void onEvent(PeerConnection.Event event) {
     PeerConnection connection = event.connection();
     switch (event) {
       case PeerConnection.Opened opened -> {
         sync.joined(connection);
+        startPolling();
         connection.send(status());
       }
       case PeerConnection.Closed closed -> {

@@ -181,6 +181,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
    */
   private static final Duration RETRY_EVERY = Duration.ofMillis(150);
 
+  private final TimerScheduler<Command> timers;
   private final SignatureVerifier verifier;
   private final InstantSource clock;
   private final MonotonicClock monotonic;
@@ -222,6 +223,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
       StoredChain chain,
       ActorRef<Notification> pair) {
     super(context);
+    this.timers = timers;
     this.verifier = environment.node().verifier();
     this.clock = environment.clock();
     this.monotonic = environment.monotonic();
@@ -244,7 +246,6 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     }
     this.signedHeight = own.newest(store, head.height());
     recordHistory();
-    timers.startTimerWithFixedDelay(new RetryDue(), RETRY_EVERY);
     tell(List.of(), List.of(), List.of());
   }
 
@@ -307,7 +308,11 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
       case BlockExecutor.Verdict.Valid valid -> validated(candidate, Optional.empty());
       case BlockExecutor.Verdict.Invalid invalid ->
           validated(candidate, Optional.of(invalid.reason()));
-      case BlockExecutor.Verdict.Later later -> {}
+      case BlockExecutor.Verdict.Later later -> {
+        if (!timers.isTimerActive(new RetryDue())) {
+          timers.startSingleTimer(new RetryDue(), RETRY_EVERY);
+        }
+      }
     }
   }
 

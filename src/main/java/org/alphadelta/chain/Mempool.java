@@ -243,7 +243,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     this.reports = reports;
     this.timing = new ProposalTiming(clock, emptyBlockInterval);
     this.congestion = new Congestion(clock);
-    timers.startTimerWithFixedDelay(new SweepDue(), SWEEP_INTERVAL);
+    timers.startTimerAtFixedRate(new SweepDue(), SWEEP_INTERVAL);
   }
 
   @Override

@@ -3,9 +3,11 @@ package org.alphadelta.runtime;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.RecipientRef;
 import akka.actor.typed.Scheduler;
+import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.japi.function.Function;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
@@ -55,5 +57,20 @@ public final class Replies {
       Scheduler scheduler) {
     return AskPattern.ask(actor, message, timeout, scheduler)
         .whenCompleteAsync((reply, failure) -> {}, Runnable::run);
+  }
+
+  /**
+   * Sends the reply to the asking actor, without waking another thread. It is empty after the
+   * timeout.
+   */
+  public static <M, T, C> void pipe(
+      ActorContext<C> asker,
+      RecipientRef<M> actor,
+      Function<ActorRef<T>, M> message,
+      Duration timeout,
+      Function<Optional<T>, C> wrap) {
+    asker.pipeToSelf(
+        askToAwait(actor, message, timeout, asker.getSystem().scheduler()),
+        (reply, late) -> wrap.apply(Optional.ofNullable(reply)));
   }
 }

@@ -96,6 +96,10 @@ public final class Handshakes<C, P> {
     return true;
   }
 
+  public boolean hasWaiting() {
+    return !waiting.isEmpty();
+  }
+
   public void begun(P connection, boolean known, long nowMillis) {
     running.put(connection, new Running(known, nowMillis));
   }

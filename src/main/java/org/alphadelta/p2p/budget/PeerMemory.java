@@ -126,6 +126,10 @@ public final class PeerMemory {
         });
   }
 
+  public synchronized boolean hasWaiting() {
+    return !trusted.waiting.isEmpty() || !untrusted.waiting.isEmpty();
+  }
+
   /** Notes that an owner has asked for more than its share. */
   public synchronized void exhaustedBy(CostOwner owner) {
     if (owner.peerClass() == PeerClass.MEMBER) {

@@ -184,8 +184,9 @@ final class PeerConnector {
    * handshake, and the one that holds the most memory in a slow transfer.
    *
    * @param slots the current number of connection slots
+   * @return whether connections still wait for a handshake or for memory
    */
-  void beginHandshakes(int slots) {
+  boolean beginHandshakes(int slots) {
     handshakes
         .late(now())
         .forEach(
@@ -195,6 +196,7 @@ final class PeerConnector {
     if (alive.size() < slots + 2 * Handshakes.MAX) {
       handshakes.next(now()).ifPresent(connection -> begin(connection, false));
     }
+    return handshakes.hasWaiting() || budgets.memory().hasWaiting();
   }
 
   private void begin(PeerPort.Accepted connection, boolean known) {

@@ -183,6 +183,10 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
 
   private static final Duration DIAL_EVERY = Duration.ofMillis(200);
 
+  /** The interval for a node that has no connection and nobody to dial. */
+  private static final Duration ALONE_EVERY = Duration.ofSeconds(1);
+
+  private final TimerScheduler<Command> timers;
   private final PeerSettings settings;
   private final KeySigning signing;
   private final ServedPairs served;
@@ -210,6 +214,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   /** The current term, if it has keys. */
   private Optional<Term> term = Optional.empty();
 
+  private Duration dialEvery = DIAL_EVERY;
   private List<Signer> shown = List.of();
   private Optional<ActorRef<PeerChange>> changes = Optional.empty();
   private Consumer<List<UpgradeCertificate>> refusals = certificates -> {};
@@ -225,6 +230,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       PeerSettings settings,
       NodeEnvironment environment) {
     super(context);
+    this.timers = timers;
     this.settings = settings;
     this.signing = KeySigning.of(context.getSystem());
     this.served = new ServedPairs(environment.pins().network());
@@ -248,8 +254,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     this.unreachable =
         new UnreachablePeers(settings.peers().keySet(), open::isReached, LogCode::log);
     this.addresses = Recipient.of(Destination.ADDRESSES, context.getSelf(), AddressesReceived::new);
-    timers.startTimerWithFixedDelay(new DialDue(), DIAL_EVERY);
-    timers.startTimerWithFixedDelay(new HandshakeDue(), Duration.ofMillis(Handshakes.PACE_MILLIS));
+    timers.startTimerAtFixedRate(new DialDue(), dialEvery);
   }
 
   @Override
@@ -300,10 +305,13 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
         releaseEndpoints();
       }
       case Reported(PeerReport report) -> reported(report);
-      case Incoming incoming -> connector.accept(incoming.connection());
+      case Incoming incoming -> {
+        connector.accept(incoming.connection());
+        serveWaiting();
+        maintainEvery(DIAL_EVERY);
+      }
       case TunnelAccepted tunnel -> connector.acceptTunnel(tunnel.relay(), tunnel.channel());
-      case HandshakeDue due ->
-          connector.beginHandshakes(Math.max(settings.maxPeers(), open.slots().size()));
+      case HandshakeDue due -> serveWaiting();
       case DialDue due -> maintainConnections();
     }
     return this;
@@ -391,6 +399,30 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     dial();
     open.moveSentries();
     advanceTunnels();
+    serveWaiting();
+    maintainEvery(isAlone() ? ALONE_EVERY : DIAL_EVERY);
+  }
+
+  private boolean isAlone() {
+    return connector.alive().isEmpty()
+        && settings.peers().isEmpty()
+        && !served.isSearching()
+        && book.endpoints(key -> !book.isOwn(key), now()).isEmpty();
+  }
+
+  private void maintainEvery(Duration interval) {
+    if (!interval.equals(dialEvery)) {
+      dialEvery = interval;
+      timers.startTimerAtFixedRate(new DialDue(), interval);
+    }
+  }
+
+  /** Repeats itself for as long as connections wait for a handshake or for memory. */
+  private void serveWaiting() {
+    if (!timers.isTimerActive(new HandshakeDue())
+        && connector.beginHandshakes(Math.max(settings.maxPeers(), open.slots().size()))) {
+      timers.startSingleTimer(new HandshakeDue(), Duration.ofMillis(Handshakes.PACE_MILLIS));
+    }
   }
 
   private void advanceTunnels() {

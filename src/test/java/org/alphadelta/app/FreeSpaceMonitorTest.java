@@ -1,0 +1,14 @@
+package org.alphadelta.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class FreeSpaceMonitorTest {
+  @ParameterizedTest
+  @CsvSource({"0, 50", "232, 50", "2032, 500", "1000000, 1000"})
+  void pollsFasterAsTheDiskFills(long freeMib, long millis) {
+    assertThat(FreeSpaceMonitor.pause(freeMib)).hasMillis(millis);
+  }
+}
