@@ -5,7 +5,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.PostStop;
-import akka.actor.typed.Scheduler;
 import akka.actor.typed.Signal;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -208,6 +207,10 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   private final TimerScheduler<Command> timers;
   private final GenesisPair pair;
+
+  /** Kept, because {@link GenesisPair#id} hashes both headers. */
+  private final GenesisPairId id;
+
   private final ChainEnvironment environment;
   private final PairLinks links;
   private final PairChains chains;
@@ -217,6 +220,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   /** The chains whose consensus waits for a checkpoint or for the end of a dispute. */
   private final Set<ChainKind> unproven = EnumSet.noneOf(ChainKind.class);
 
+  private final RoutineBlocks routine = new RoutineBlocks();
+  private final SnapshotWriter.Alarm snapshotAlarm = new SnapshotWriter.Alarm();
   private final PairMonitor monitor;
   private final TermRelease release = new TermRelease();
   private final List<Consensus.EvidenceFound> unkept = new ArrayList<>();
@@ -257,6 +262,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     this.timers = timers;
     this.followPolicy = followPolicy;
     this.pair = setup.pair();
+    this.id = pair.id();
     this.environment = setup.environment();
     this.links = setup.links();
     this.advancedMillis = environment.monotonic().millis() - PairState.REST_AFTER.toMillis();
@@ -271,13 +277,13 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
     this.snapshots =
         context.spawn(
-            SnapshotWriter.create(pair.id(), environment, opener.ledgers().narrow()),
+            SnapshotWriter.create(id, environment, opener.ledgers().narrow(), snapshotAlarm),
             "snapshots",
             DispatcherSelector.blocking());
     ActorRef<Command> self = context.getSelf();
     this.chains = new PairChains(opener, kind -> self.tell(new Loaded(kind)));
     links.serve(pair, chains.open(), state.isClosed());
-    timers.startTimerWithFixedDelay(new PollDue(), POLL_INTERVAL);
+    timers.startTimerAtFixedRate(new PollDue(), POLL_INTERVAL);
     timers.startTimerWithFixedDelay(new ReleaseDue(), RELEASE_AFTER);
     // This comes last, because an actor whose constructor fails gets no PostStop.
     this.unsubscribe = environment.node().onKeyChange(() -> self.tell(new KeysChanged()));
@@ -339,7 +345,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
           getContext()
               .messageAdapter(
                   Submission.class, s -> new Submit(ChainKind.ALPHA, s.payload(), s.replyTo()));
-      PairReports reports = new PairReports(pair.id(), attach.links(), submissions);
+      PairReports reports = new PairReports(id, attach.links(), submissions);
       term = Optional.of(new PairTerm(attach.term(), reports, chains, views));
       state = state.attached();
       keepEvidence();
@@ -347,7 +353,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     PairTerm now =
         attached()
             .filter(same -> same.term().equals(attach.term()))
-            .orElseThrow(() -> new UnsafeState("two terms overlap on " + pair.id()));
+            .orElseThrow(() -> new UnsafeState("two terms overlap on " + id));
     if ((attach.withDelta() && now.grantDelta()) || isNew) {
       resumeTerm();
     }
@@ -399,7 +405,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     chains
         .inheritance(kind)
         .ifPresentOrElse(
-            proof -> links.node().tell(new Inherited(pair.id(), proof, self)), () -> run(kind));
+            proof -> links.node().tell(new Inherited(id, proof, self)), () -> run(kind));
   }
 
   private void run(ChainKind kind) {
@@ -430,7 +436,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       release.then(() -> attached().ifPresent(now -> now.mark(rules())));
     } else if (state.isAttached() && state.alphaLimit().isPresent()) {
       // Alpha may never get its accounts. If it does, it gets the limit before any height.
-      links.node().tell(new AlphaMarked(pair.id()));
+      links.node().tell(new AlphaMarked(id));
     }
   }
 
@@ -462,9 +468,9 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private void fault(
       String reason, boolean isHarmless, BiFunction<GenesisPairId, String, Notification> stop) {
     if (isHarmless) {
-      PairMonitor.ignored(pair.id(), reason);
+      PairMonitor.ignored(id, reason);
     } else {
-      links.node().tell(stop.apply(pair.id(), reason));
+      links.node().tell(stop.apply(id, reason));
     }
   }
 
@@ -476,8 +482,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
         }
         keepEvidence();
       }
-      case Consensus.Unvoted(var kind, var gap) ->
-          links.node().tell(new Unvoted(pair.id(), kind, gap));
+      case Consensus.Unvoted(var kind, var gap) -> links.node().tell(new Unvoted(id, kind, gap));
       case Consensus.Marked mark -> marked(mark.kind());
       case Consensus.Failed(Stop why) -> term.ifPresent(now -> now.fail(why));
       case Consensus.SafetyStop stop -> term.ifPresent(now -> now.stopped(stop, rules()));
@@ -496,7 +501,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     if (state.hasLeft() || state.isLeaving(rules().facts())) {
       state = state.marked(kind);
       if (kind == ChainKind.ALPHA) {
-        links.node().tell(new AlphaMarked(pair.id()));
+        links.node().tell(new AlphaMarked(id));
       }
       closeIfOver();
     }
@@ -513,7 +518,12 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     }
     endAtSplits();
     chains.get(kind).advanced(advanced);
-    snapshots.tell(new SnapshotWriter.Advanced(kind, advanced.view()));
+    boolean isRoutine = routine.advanced(advanced.view().head()) && ready(kind).isPresent();
+    if (!isRoutine || snapshotAlarm.isDue(views)) {
+      for (ChainKind each : ChainKind.values()) {
+        views.get(each).ifPresent(view -> snapshots.tell(new SnapshotWriter.Advanced(each, view)));
+      }
+    }
     attached().ifPresent(now -> now.proceed(state));
     monitor.advanced(advanced);
     if (kind == ChainKind.ALPHA) {
@@ -523,7 +533,12 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
         progress(ChainKind.DELTA); // this block may have made Delta's first block due
       }
     }
-    resume(kind);
+    if (isRoutine) {
+      driveConsensus(kind);
+      reportStatus(kind, advanced.view());
+    } else {
+      resume(kind);
+    }
     closeIfOver();
   }
 
@@ -557,7 +572,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
             views.head(ChainKind.DELTA),
             state.hasLeft(),
             state.alphaLimit().isPresent());
-    return new PairRules(pair.id(), state, followPolicy, lifecycle);
+    return new PairRules(id, state, followPolicy, lifecycle);
   }
 
   private Committee awaited(ChainKind kind) {
@@ -575,7 +590,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       if (!before.isResting()) {
         links.serve(pair, chains.open(), true);
       }
-      links.node().tell(new Closed(pair.id()));
+      links.node().tell(new Closed(id));
       progress(ChainKind.ALPHA);
       progress(ChainKind.DELTA);
     }
@@ -590,7 +605,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       release.await(chain);
       chain.termUsers().forEach(actor -> getContext().watchWith(actor, new Released(actor)));
     }
-    links.rest(pair.id(), chains.open());
+    links.rest(id, chains.open());
     if (state.isAttached() && ready(ChainKind.DELTA).isEmpty()) { // it was still catching up
       resumeTerm();
     }
@@ -605,12 +620,13 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     }
     attached().ifPresent(now -> state = now.poll(rules()));
     List.copyOf(unproven).forEach(this::driveConsensus);
-    Scheduler scheduler = getContext().getSystem().scheduler();
     for (ChainKind kind : chains.open().keySet()) {
-      var answer =
-          Replies.<Consensus.Command, Consensus.Progress>ask(
-              chains.get(kind).consensus(), Consensus.AskProgress::new, POLL_INTERVAL, scheduler);
-      getContext().pipeToSelf(answer, (now, late) -> new Polled(kind, Optional.ofNullable(now)));
+      Replies.<Consensus.Command, Consensus.Progress, Command>pipe(
+          getContext(),
+          chains.get(kind).consensus(),
+          Consensus.AskProgress::new,
+          POLL_INTERVAL,
+          now -> new Polled(kind, now));
     }
   }
 
@@ -624,10 +640,14 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     progress(kind);
   }
 
+  private void reportStatus(ChainKind kind, ChainLedger.View view) {
+    monitor.report(view, rules(granted(kind)), awaited(kind), attached());
+  }
+
   private void progress(ChainKind kind) {
     if (views.get(kind).isPresent()) {
       ChainLedger.View view = views.get(kind).get();
-      monitor.report(view, rules(granted(kind)), awaited(kind), attached());
+      reportStatus(kind, view);
       ready(kind).ifPresent(now -> now.reports().progress(kind, view, state.hasLeft()));
     }
   }

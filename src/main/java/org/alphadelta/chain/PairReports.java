@@ -15,8 +15,8 @@ import org.alphadelta.runtime.UpgradeProtocol;
  */
 final class PairReports {
   /**
-   * While Alpha produces no blocks, its state is sent to the governance actors again after this
-   * many polls. {@link ChainPair} polls once a second.
+   * While Alpha has no news, its state is sent to the governance actors again after this many
+   * polls. {@link ChainPair} polls once a second.
    */
   static final int REPEAT_POLLS = 5;
 
@@ -38,7 +38,8 @@ final class PairReports {
   }
 
   /**
-   * Sends Alpha's current governance state to the governance actors. Called after each Alpha block.
+   * Sends Alpha's current governance state to the governance actors. {@link RoutineBlocks} need not
+   * be sent.
    */
   void alphaAdvanced(ChainLedger.View alpha) {
     polls = 0;
@@ -46,7 +47,7 @@ final class PairReports {
   }
 
   /**
-   * Called once a second. If Alpha has produced no block for {@link #REPEAT_POLLS} calls, sends its
+   * Called once a second. If Alpha has had no news for {@link #REPEAT_POLLS} calls, sends its
    * governance state to the governance actors again.
    */
   void alphaPolled(ChainLedger.View alpha) {

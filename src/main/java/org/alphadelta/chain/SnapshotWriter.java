@@ -12,11 +12,14 @@ import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
+import com.google.common.collect.Maps;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
@@ -55,7 +58,23 @@ import org.alphadelta.store.disk.StoreDamage;
 final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Command> {
   sealed interface Command extends LocalMessage {}
 
-  /** A chain has a new head. */
+  /** The heights from which the writer needs to know even of {@link RoutineBlocks}. Thread-safe. */
+  static final class Alarm {
+    private volatile Map<ChainKind, Long> heights = Map.of();
+
+    boolean isDue(ChainViews views) {
+      return isDue(views, ChainKind.ALPHA) || isDue(views, ChainKind.DELTA);
+    }
+
+    private boolean isDue(ChainViews views, ChainKind kind) {
+      return views
+          .get(kind)
+          .filter(view -> view.height() >= heights.getOrDefault(kind, 0L))
+          .isPresent();
+    }
+  }
+
+  /** A chain's newest head, which may be repeated. */
   record Advanced(ChainKind kind, ChainLedger.View view) implements Command {}
 
   private record InheritanceDue(InheritedTrees.Tree tree, boolean isRequested) implements Command {}
@@ -115,6 +134,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
       "its blocks were pruned before it was written; raise adn.ledger.keep-blocks";
 
   private final GenesisPairId pair;
+  private final Alarm alarm;
   private final long every;
   private final boolean prunes;
   private final SnapshotFiles files;
@@ -128,6 +148,9 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
 
   /** For each chain, the height of the newest change that peers are offered. */
   private final Map<ChainKind, Long> offeredChanges = new EnumMap<>(ChainKind.class);
+
+  /** The chains whose newest change could not be written. */
+  private final Set<ChainKind> unoffered = EnumSet.noneOf(ChainKind.class);
 
   private Optional<ChainLedger.View> newestAlpha = Optional.empty();
 
@@ -147,11 +170,14 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
    * validator or prevent later snapshots.
    */
   static Behavior<Command> create(
-      GenesisPairId pair, ChainEnvironment environment, ActorRef<ChainLedger.Reported> reports) {
+      GenesisPairId pair,
+      ChainEnvironment environment,
+      ActorRef<ChainLedger.Reported> reports,
+      Alarm alarm) {
     return Behaviors.supervise(
             WithTimers.<Command>setup(
                 (context, timers) ->
-                    new SnapshotWriter(context, timers, pair, environment, reports)))
+                    new SnapshotWriter(context, timers, pair, environment, reports, alarm)))
         .onFailure(SupervisorStrategy.restart());
   }
 
@@ -160,7 +186,8 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
       TimerScheduler<Command> timers,
       GenesisPairId pair,
       ChainEnvironment environment,
-      ActorRef<ChainLedger.Reported> reports) {
+      ActorRef<ChainLedger.Reported> reports,
+      Alarm alarm) {
     super(context);
     this.timers = timers;
     this.inheritances = new InheritanceFiles(environment.node().disk(), environment.node().home());
@@ -171,6 +198,8 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     this.files = new SnapshotFiles(environment.node().disk(), environment.node().home());
     this.room = new FreeSpaceCheck(environment.node().home().state(), SPARE_MIB);
     this.reports = reports;
+    this.alarm = alarm;
+    alarm.heights = Map.of();
     this.shutdown = CoordinatedShutdown.get(context.getSystem());
     files
         .newest(pair)
@@ -207,10 +236,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     ChainHead head = now.view().head();
     offerChanges(now.view());
     boolean possible = every > 0 && head.height() > 0 && !head.concluded();
-    boolean passed =
-        possible
-            && !isWriting
-            && head.height() / every > lastHeights.getOrDefault(head.kind(), 0L) / every;
+    boolean passed = possible && !isWriting && head.height() >= nextHeight(head.kind());
     switch (now.kind()) {
       case ALPHA -> {
         newestAlpha = Optional.of(now.view()).filter(view -> possible);
@@ -219,7 +245,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
         }
       }
       case DELTA -> {
-        if (passed && prunes && due.isEmpty()) {
+        if (passed && due.isEmpty()) {
           replaceDue(newestAlpha.flatMap(Held::of));
         }
         long anchor = head.anchor().map(BlockId::height).orElse(0L);
@@ -230,7 +256,18 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
         }
       }
     }
+    alarm.heights =
+        due.isPresent() || !unoffered.isEmpty()
+            ? Map.of()
+            : Maps.toMap(List.of(ChainKind.values()), this::nextHeight);
     return this;
+  }
+
+  /** Returns the height at which a chain makes the next snapshot due. */
+  private long nextHeight(ChainKind kind) {
+    return every > 0 && (prunes || kind == ChainKind.ALPHA)
+        ? (lastHeights.getOrDefault(kind, 0L) / every + 1) * every
+        : Long.MAX_VALUE;
   }
 
   private void replaceDue(Optional<Held> next) {
@@ -275,7 +312,9 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     try {
       files.changes().write(head.chain(), view.store().changes(), view.store().split());
       offeredChanges.put(head.kind(), last);
+      unoffered.remove(head.kind());
     } catch (IllegalArgumentException | StoreDamage | DiskFailure unfinished) {
+      unoffered.add(head.kind());
       LogCode.STORAGE_SNAPSHOT_SKIPPED.log(
           "cannot write the validator changes of {}: {}", head.chain(), unfinished.getMessage());
     }

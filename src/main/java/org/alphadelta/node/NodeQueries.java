@@ -102,7 +102,7 @@ record NodeQueries(
           terms
               .running()
               .ifPresentOrElse(
-                  term -> answer(request, term.actors()),
+                  term -> answer(request, term.informedActors()),
                   () ->
                       request
                           .replyTo()
@@ -133,11 +133,12 @@ record NodeQueries(
   }
 
   private void askPeers(Optional<ActorRef<NodeStatus>> replyTo) {
-    node.pipeToSelf(
-        Replies.<Peers.Command, Peers.Connections>ask(
-            children.peers(), Peers.Connected::new, ASK_TIMEOUT, node.getSystem().scheduler()),
-        (connections, late) ->
-            new Node.Asked(new PeersAre(Optional.ofNullable(connections), replyTo)));
+    Replies.<Peers.Command, Peers.Connections, Node.Command>pipe(
+        node,
+        children.peers(),
+        Peers.Connected::new,
+        ASK_TIMEOUT,
+        connections -> new Node.Asked(new PeersAre(connections, replyTo)));
   }
 
   private void askGenesis(AskGenesis ask) {

@@ -13,6 +13,7 @@ import org.alphadelta.bootstrap.GenesisStore;
 import org.alphadelta.bootstrap.HolderGenesis;
 import org.alphadelta.chain.ChainPair;
 import org.alphadelta.chain.EvidenceKeeper;
+import org.alphadelta.chain.RoutineBlocks;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -59,6 +60,11 @@ final class RunningTerm {
 
   /** The newest pair that the journal has reached on each chain. */
   private final Map<ChainKind, GenesisPairId> reached = new EnumMap<>(ChainKind.class);
+
+  private final RoutineBlocks routine = new RoutineBlocks();
+
+  /** The head of the current Alpha, if it was a routine block. */
+  private Optional<ChangeVoter.Observe> unreported = Optional.empty();
 
   RunningTerm(Machine machine, Term term) {
     this.machine = machine;
@@ -172,19 +178,32 @@ final class RunningTerm {
   }
 
   void advanced(ChainPair.Advanced chain, boolean isCurrent) {
+    var observed =
+        new ChangeVoter.Observe(
+            chain.pair().alpha(),
+            chain.view().head(),
+            chain.freshness().isBehind(chain.clockAheadMillis()),
+            pairs.of(chain.pair()).filter(pair -> isCurrent));
+    boolean isRoutine = routine.advanced(observed.head());
+    if (isCurrent && chain.kind() == ChainKind.ALPHA) {
+      unreported = Optional.of(observed).filter(any -> isRoutine);
+    }
+    if (isRoutine) {
+      return;
+    }
     if (chain.kind() == ChainKind.ALPHA) {
       actors
           .assembler()
           .tell(new CertificateAssembler.Reached(chain.pair(), chain.view().height()));
     }
-    actors
-        .changeVoter()
-        .tell(
-            new ChangeVoter.Observe(
-                chain.pair().alpha(),
-                chain.view().head(),
-                chain.freshness().isBehind(chain.clockAheadMillis()),
-                pairs.of(chain.pair()).filter(pair -> isCurrent)));
+    actors.changeVoter().tell(observed);
+  }
+
+  /** Returns the actors for an operator's request, which they must judge at the newest height. */
+  TermActors informedActors() {
+    unreported.ifPresent(actors.changeVoter()::tell);
+    unreported = Optional.empty();
+    return actors;
   }
 
   /**

@@ -44,7 +44,7 @@ public final class CertificateAssembler
   /** The node has opened this chain pair, so its blocks can be read. */
   public record Opened(GenesisPairId pair, ActorRef<ChainPair.Command> chains) implements Command {}
 
-  /** The height of an open Alpha chain. Sent after each block, and once a second. */
+  /** The height of an open Alpha chain. Sent after each block with news, and once a second. */
   public record Reached(GenesisPairId pair, long height) implements Command {}
 
   /**

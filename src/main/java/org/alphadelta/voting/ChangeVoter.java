@@ -61,7 +61,7 @@ public final class ChangeVoter
   public sealed interface Command extends LocalMessage {}
 
   /**
-   * Reports the head of a chain, after each block and once a second.
+   * Reports the head of a chain, after each block with news and once a second.
    *
    * @param behind whether this node lacks newer blocks of the chain
    * @param pair the actor that runs the chain, if it belongs to the node's current pair

@@ -59,9 +59,9 @@ public final class Governor
   public sealed interface Command extends LocalMessage {}
 
   /**
-   * Reports the governance state of an Alpha chain that this node runs. Sent after each block and
-   * at startup. This actor sends {@code replyTo} any transactions, such as votes, that this
-   * validator must sign on that chain.
+   * Reports the governance state of an Alpha chain that this node runs. Sent after each block with
+   * news, every few seconds, and at startup. This actor sends {@code replyTo} any transactions,
+   * such as votes, that this validator must sign on that chain.
    */
   public record Observe(GovernanceSnapshot snapshot, ActorRef<Submission> replyTo)
       implements Command {}

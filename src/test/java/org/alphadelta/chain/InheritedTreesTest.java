@@ -184,7 +184,11 @@ class InheritedTreesTest {
         new ChainEnvironment(Pairs.observer(home, TARGET), Pairs.settings(Actors.v(1)));
     ActorRef<SnapshotWriter.Command> writer =
         life.kit.spawn(
-            SnapshotWriter.create(TARGET.id(), environment, life.kit.system().ignoreRef()));
+            SnapshotWriter.create(
+                TARGET.id(),
+                environment,
+                life.kit.system().ignoreRef(),
+                new SnapshotWriter.Alarm()));
     writer.tell(new SnapshotWriter.Advanced(ALPHA, view));
     await()
         .pollInterval(Duration.ofMillis(10))

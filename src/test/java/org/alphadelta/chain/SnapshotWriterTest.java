@@ -39,6 +39,7 @@ class SnapshotWriterTest extends ActorSystemTest {
   private final SimStore delta = new SimStore();
   private SnapshotFiles files;
   private final TroubleProbe trouble = new TroubleProbe();
+  private final SnapshotWriter.Alarm alarm = new SnapshotWriter.Alarm();
   private ActorRef<SnapshotWriter.Command> writer;
 
   @BeforeEach
@@ -54,7 +55,7 @@ class SnapshotWriterTest extends ActorSystemTest {
     Retention retention = new Retention(1_000, 20, interval);
     ChainSettings settings = Records.with(Pairs.settings(Actors.v(1)), "retention", retention);
     ChainEnvironment environment = new ChainEnvironment(Pairs.observer(home, PAIR), settings);
-    writer = life.kit.spawn(SnapshotWriter.create(PAIR.id(), environment, trouble.ref()));
+    writer = life.kit.spawn(SnapshotWriter.create(PAIR.id(), environment, trouble.ref(), alarm));
   }
 
   private void alphaAdvanced() {
@@ -78,6 +79,32 @@ class SnapshotWriterTest extends ActorSystemTest {
     writer.tell(
         new SnapshotWriter.Advanced(
             ChainKind.DELTA, new ChainLedger.View(PAIR.delta(), chains.delta, delta, 0)));
+  }
+
+  @Test
+  void needsRoutineBlocksOnlyWhileASnapshotIsDue() {
+    ChainViews views = new ChainViews();
+    Runnable update =
+        () ->
+            views.update(
+                ChainKind.ALPHA,
+                new ChainLedger.View(PAIR.alpha(), chains.alpha, alpha, 0),
+                life.kit.system().ignoreRef());
+    chains.alphaTo(9);
+    update.run();
+    alphaAdvanced();
+    await().until(() -> !alarm.isDue(views));
+
+    chains.alphaTo(10);
+    chains.storeAlpha(alpha);
+    alphaAdvanced();
+    await().until(() -> alarm.isDue(views));
+
+    deltaAdvances(1);
+    await().until(() -> !alarm.isDue(views));
+    chains.alphaTo(20);
+    update.run();
+    assertThat(alarm.isDue(views)).isTrue();
   }
 
   private void pay() {

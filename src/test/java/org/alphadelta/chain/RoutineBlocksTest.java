@@ -1,0 +1,58 @@
+package org.alphadelta.chain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.Application;
+import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.runtime.Pairs;
+import org.junit.jupiter.api.Test;
+
+class RoutineBlocksTest {
+  private final TestChains chains = new TestChains(Pairs.testnet(5).committee(), 10);
+  private final RoutineBlocks routine = new RoutineBlocks();
+
+  private List<Long> routineHeights() {
+    return chains.alphaHeads.stream().filter(routine::advanced).map(ChainHead::height).toList();
+  }
+
+  @Test
+  void theFirstBlocksAndThoseThatStartDeltaAndRepeatsAreNews() {
+    chains.alphaTo(16);
+
+    assertThat(routineHeights()).containsExactly(5L, 6L, 7L, 8L, 9L, 15L, 16L);
+    assertThat(routine.advanced(chains.alpha)).isFalse();
+  }
+
+  @Test
+  void everyBlockFromAProposalOnIsNews() {
+    chains.alphaTo(16);
+    chains.splitAt(40);
+
+    assertThat(routineHeights()).endsWith(16L);
+  }
+
+  @Test
+  void aValidatorChangeIsNewsOnBothChains() {
+    chains.alphaTo(16);
+    do {
+      chains.deltaBlock();
+    } while (!routine.advanced(chains.delta));
+    Application next =
+        Application.sign(chains.alpha.chain(), Actors.pair(9), Optional.of(Actors.v(4)));
+    Payload rotate = new Payload.ProposeChange(new ValidatorChange.Rotate(Actors.v(4), next));
+    chains.alphaBlock(TestChains.sign(chains.alpha, Actors.pair(4), rotate));
+    chains.alphaTo(50);
+    chains.deltaBlock();
+
+    assertThat(routineHeights())
+        .doesNotContain(17L, chains.alpha.committees().lastChange())
+        .endsWith(50L);
+    assertThat(routine.advanced(chains.delta)).isFalse();
+  }
+}
