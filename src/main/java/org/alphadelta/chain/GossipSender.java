@@ -165,13 +165,13 @@ final class GossipSender {
       collecting = true;
       timer.after(gossipInterval, () -> relay.tell(new GossipDue()));
     }
-    Map<List<SignedTransaction>, List<PeerConnection>> alike = new LinkedHashMap<>();
-    fresh.forEach(
-        (peer, waiting) -> alike.computeIfAbsent(waiting, key -> new ArrayList<>()).add(peer));
-    alike.forEach(
-        (waiting, peers) ->
-            TransactionGossip.batches(waiting)
-                .forEach(batch -> PeerConnection.broadcast(peers, batch)));
-    fresh.clear();
+    while (!fresh.isEmpty()) {
+      // Equal lists hold the same objects, so comparing them is cheaper than hashing them.
+      List<SignedTransaction> waiting = fresh.values().iterator().next();
+      List<PeerConnection> alike =
+          fresh.keySet().stream().filter(peer -> waiting.equals(fresh.get(peer))).toList();
+      TransactionGossip.batches(waiting).forEach(batch -> PeerConnection.broadcast(alike, batch));
+      alike.forEach(fresh::remove);
+    }
   }
 }

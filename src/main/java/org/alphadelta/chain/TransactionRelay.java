@@ -180,16 +180,15 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
 
   /** Queues a peer's transactions, unless one of them could never be valid on this chain. */
   private void gossiped(TransactionBatch batch) {
-    Optional<Rejection> misdirected =
-        batch.transactions().stream()
-            .flatMap(signed -> TransactionRules.checkChain(signed.transaction(), chain).stream())
-            .findFirst();
-    if (misdirected.isPresent()) {
-      invalid(batch, misdirected.get());
-      batch.done();
-    } else {
-      take(batch);
+    for (SignedTransaction signed : batch.transactions()) {
+      Optional<Rejection> misdirected = TransactionRules.checkChain(signed.transaction(), chain);
+      if (misdirected.isPresent()) {
+        invalid(batch, misdirected.get());
+        batch.done();
+        return;
+      }
     }
+    take(batch);
   }
 
   /** Reports a gossiped transaction that can never be valid. It may be called on any thread. */

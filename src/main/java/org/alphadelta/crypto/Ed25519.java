@@ -107,7 +107,12 @@ public final class Ed25519 {
     for (int i = 1; i < 31 && !reduced; i++) {
       reduced = y[i] != (byte) 0xff;
     }
-    return reduced && SMALL_ORDER.stream().noneMatch(small -> Arrays.equals(small, y));
+    for (byte[] small : SMALL_ORDER) {
+      if (Arrays.equals(small, y)) {
+        return false;
+      }
+    }
+    return reduced;
   }
 
   private static boolean verify(

@@ -1,10 +1,12 @@
 package org.alphadelta.ledger;
 
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.CanonicalWriter;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.governance.ValidatorChange;
@@ -60,11 +62,18 @@ public final class SignedTransaction implements Canonical {
     return transaction.payload() instanceof Payload.TransferPublic;
   }
 
+  @Override
+  public Bytes canonical() {
+    return CODEC.encode(this);
+  }
+
   /** Returns the length of {@link #canonical} in bytes. */
   public int size() {
     int known = size;
     if (known == 0) {
-      known = canonical().length();
+      known =
+          CanonicalWriter.delimitedBytes(transaction.canonical().length())
+              + CanonicalWriter.delimitedBytes(Signature.LENGTH);
       size = known;
     }
     return known;

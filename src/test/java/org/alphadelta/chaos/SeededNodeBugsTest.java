@@ -87,7 +87,7 @@ class SeededNodeBugsTest {
     ZERO_AMOUNT_ACCEPTED("ledger.Payload", "amount >= 1", "amount >= 0", life(BUSY)),
     OVERDRAFT_ACCEPTED(
         "ledger.pool.TransactionPool",
-        ".or(() -> TransactionRules.checkCovered(account, transfer, fee(transfer)))",
+        "refused = TransactionRules.checkCovered(account, transfer, fee(transfer));",
         "",
         life(BUSY)),
 

@@ -40,6 +40,17 @@ public record ChainId(
     return BY_SUCCESSION.compare(this, other) > 0;
   }
 
+  // Written out, because the generated methods are slow with the launcher's limits on inlining.
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof ChainId that && hasPlaceOf(that) && genesis.equals(that.genesis);
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * genesis.hashCode() + generation;
+  }
+
   /** Returns a short form for display, such as "testnet g1 alpha 3f9c21aa". */
   @Override
   public String toString() {

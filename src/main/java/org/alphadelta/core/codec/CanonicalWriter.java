@@ -120,6 +120,11 @@ public final class CanonicalWriter {
     buffer[size++] = (byte) rest;
   }
 
+  /** Returns the size of a field with a number below 16 and a positive {@code length}. */
+  public static int delimitedBytes(int length) {
+    return 1 + varintBytes(length) + length;
+  }
+
   private static int varintBytes(int value) {
     return (Integer.SIZE - Integer.numberOfLeadingZeros(value) + 6) / 7;
   }

@@ -66,8 +66,18 @@ final class PoolCapacity {
 
   /** Returns a rejection if one more transaction has no room, not even by an eviction. */
   Optional<Rejection> check(boolean governs, SenderQueue queue, Source source) {
+    if (!governs && queue.size() < MAX_PER_SENDER && hasRoomFor(source, 1, 0)) {
+      return Optional.empty();
+    }
     return full("transactions of this sender", queue.size(), MAX_PER_SENDER)
         .or(() -> governs ? checkGovernance(queue.governing()) : checkTransfer(source));
+  }
+
+  /** Returns whether this many more transfers fit the source's quota, and evict nothing. */
+  boolean hasRoomFor(Source source, int count, long bytes) {
+    return source.equals(Source.LOCAL)
+        ? local + count <= localLimit(localBytes + bytes)
+        : transfers() + count <= most && (!isRemote(source) || remote + count <= remoteLimit());
   }
 
   private Optional<Rejection> checkGovernance(int ofSender) {
@@ -91,7 +101,10 @@ final class PoolCapacity {
    */
   Optional<Rejection> checkQuota(Source source, List<PooledTransaction> earlier) {
     if (source.equals(Source.LOCAL)) {
-      long bytes = localBytes + earlier.stream().mapToLong(PooledTransaction::size).sum();
+      long bytes = localBytes;
+      for (PooledTransaction one : earlier) {
+        bytes += one.size();
+      }
       return full("transfers from local clients", local + earlier.size(), localLimit(bytes));
     }
     return isRemote(source)

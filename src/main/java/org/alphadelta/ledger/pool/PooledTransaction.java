@@ -1,8 +1,6 @@
 package org.alphadelta.ledger.pool;
 
-import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.Transaction;
 
 /**
  * A transaction in the mempool.
@@ -16,10 +14,10 @@ import org.alphadelta.ledger.Transaction;
  */
 record PooledTransaction(
     SignedTransaction signed, int size, long cost, TransactionPool.Source source, long arrival) {
-  /** The mempool holds each entry once. Identity is cheap, and a sender cannot make it collide. */
+  /** The mempool holds each entry once. A sender cannot choose its arrival. */
   @Override
   public int hashCode() {
-    return System.identityHashCode(this);
+    return Long.hashCode(arrival);
   }
 
   @Override
@@ -36,10 +34,6 @@ record PooledTransaction(
   }
 
   boolean governs() {
-    return governs(signed.transaction());
-  }
-
-  static boolean governs(Transaction transaction) {
-    return !(transaction.payload() instanceof Payload.TransferPublic);
+    return !signed.isTransfer();
   }
 }

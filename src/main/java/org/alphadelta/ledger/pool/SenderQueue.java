@@ -4,10 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.alphadelta.ledger.Account;
 
 /**
@@ -15,7 +12,8 @@ import org.alphadelta.ledger.Account;
  * account's next number, and the account's balance covers them all.
  */
 final class SenderQueue {
-  private final TreeMap<Long, PooledTransaction> waiting = new TreeMap<>();
+  private final ArrayList<PooledTransaction> waiting = new ArrayList<>(0);
+  private int peak;
   private long reserved;
   private int governing;
 
@@ -29,15 +27,22 @@ final class SenderQueue {
   }
 
   Collection<PooledTransaction> waiting() {
-    return Collections.unmodifiableCollection(waiting.values());
+    return Collections.unmodifiableCollection(waiting);
   }
 
   Optional<PooledTransaction> at(long sequence) {
-    return Optional.ofNullable(waiting.get(sequence));
+    int index = countBelow(sequence);
+    return index < size() && waiting.get(index).sequence() == sequence
+        ? Optional.of(waiting.get(index))
+        : Optional.empty();
+  }
+
+  private int countBelow(long sequence) {
+    return waiting.isEmpty() ? 0 : Math.clamp(sequence - waiting.getFirst().sequence(), 0, size());
   }
 
   Optional<PooledTransaction> last() {
-    return Optional.ofNullable(waiting.lastEntry()).map(Map.Entry::getValue);
+    return waiting.isEmpty() ? Optional.empty() : Optional.of(waiting.getLast());
   }
 
   /**
@@ -46,7 +51,8 @@ final class SenderQueue {
    */
   List<PooledTransaction> ofPeersUpTo(long sequence) {
     List<PooledTransaction> found = new ArrayList<>();
-    for (PooledTransaction one : waiting.headMap(sequence, true).descendingMap().values()) {
+    for (int i = countBelow(sequence + 1) - 1; i >= 0; i--) {
+      PooledTransaction one = waiting.get(i);
       if (!one.governs()) {
         if (one.source().isClient()) {
           break;
@@ -54,25 +60,27 @@ final class SenderQueue {
         found.add(one);
       }
     }
-    return found.reversed();
+    Collections.reverse(found);
+    return found;
   }
 
   /** Returns the account as it will be after all pending transactions. */
   Account after(Account account) {
     return waiting.isEmpty()
         ? account
-        : new Account(account.balance() - reserved, waiting.lastKey() + 1);
+        : new Account(account.balance() - reserved, waiting.getLast().sequence() + 1);
   }
 
   void add(PooledTransaction last) {
-    waiting.put(last.sequence(), last);
+    waiting.add(last);
+    peak = Math.max(peak, size());
     reserved += last.cost();
     governing += last.governs() ? 1 : 0;
   }
 
   /** Replaces a transfer with the same transfer at another cost or from another source. */
   void replace(PooledTransaction old, PooledTransaction priced) {
-    waiting.put(old.sequence(), priced);
+    waiting.set(countBelow(old.sequence()), priced);
     reserved += priced.cost() - old.cost();
   }
 
@@ -81,21 +89,27 @@ final class SenderQueue {
    * sequence numbers are now used, and those that the account's balance no longer covers.
    */
   List<PooledTransaction> settle(Account account) {
-    List<PooledTransaction> removed = remove(waiting.headMap(account.nextSequence()));
+    List<PooledTransaction> removed = remove(0, countBelow(account.nextSequence()));
     while (reserved > account.balance()) {
-      removed.addAll(cut(waiting.lastKey()));
+      removed.addAll(remove(size() - 1, size()));
     }
     return removed;
   }
 
   /** Removes and returns a transaction and all later ones, which would be invalid without it. */
   List<PooledTransaction> cut(long sequence) {
-    return remove(waiting.tailMap(sequence));
+    return remove(countBelow(sequence), size());
   }
 
-  private List<PooledTransaction> remove(SortedMap<Long, PooledTransaction> part) {
-    List<PooledTransaction> removed = new ArrayList<>(part.values());
+  private List<PooledTransaction> remove(int from, int to) {
+    List<PooledTransaction> part = waiting.subList(from, to);
+    List<PooledTransaction> removed = new ArrayList<>(part);
     part.clear();
+    if (size() < peak / 2) {
+      waiting
+          .trimToSize(); // Many senders with one transfer must not each keep room for a thousand.
+      peak = size();
+    }
     for (PooledTransaction gone : removed) {
       reserved -= gone.cost();
       governing -= gone.governs() ? 1 : 0;

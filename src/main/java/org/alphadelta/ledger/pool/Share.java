@@ -20,6 +20,17 @@ public record Share(Kind kind, Object holder) {
     CLIENTS
   }
 
+  // Written out, because the generated methods are slow with the launcher's limits on inlining.
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Share that && kind == that.kind && holder.equals(that.holder);
+  }
+
+  @Override
+  public int hashCode() {
+    return holder.hashCode();
+  }
+
   public Optional<PublicKey> validator() {
     return kind == Kind.VALIDATOR && holder instanceof PublicKey key
         ? Optional.of(key)

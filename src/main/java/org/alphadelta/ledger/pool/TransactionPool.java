@@ -53,6 +53,20 @@ public final class TransactionPool {
       return new Source(name, member, new Share(Share.Kind.CLIENTS, name));
     }
 
+    // Written out, because the generated methods are slow with the launcher's limits on inlining.
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Source that
+          && name.equals(that.name)
+          && member == that.member
+          && share.equals(that.share);
+    }
+
+    @Override
+    public int hashCode() {
+      return name.hashCode();
+    }
+
     /** Returns whether this is a port of this node or its own validator, and not a peer. */
     public boolean isClient() {
       return share.kind() == Share.Kind.CLIENTS;
@@ -148,34 +162,40 @@ public final class TransactionPool {
   public Check check(SignedTransaction signed, Source source) {
     Transaction transaction = signed.transaction();
     SenderQueue queue = queue(transaction.sender());
-    Optional<PooledTransaction> twin =
-        transaction.chain().equals(next.chain())
-            ? queue.at(transaction.sequence())
-            : Optional.empty();
-    if (twin.isPresent()) {
+    Optional<PooledTransaction> twin = queue.at(transaction.sequence());
+    if (twin.isPresent() && transaction.chain().equals(next.chain())) {
       return twin.get().signed().transaction().equals(transaction)
           ? new Check.Known()
           : new Check.Refused(LedgerRejections.sequenceTaken(transaction.sequence()));
     }
     Account account = queue.after(state.account(transaction.sender()));
-    return TransactionRules.checkForm(signed, signed.size(), next.chain(), account)
-        .or(() -> capacity.check(PooledTransaction.governs(transaction), queue, source))
-        .or(() -> checkPayload(transaction, account, source))
-        .<Check>map(Check.Refused::new)
-        .orElseGet(() -> new Check.Applies(next.committee()));
+    Optional<Rejection> refused =
+        TransactionRules.checkForm(signed, signed.size(), next.chain(), account);
+    if (refused.isEmpty()) {
+      refused = capacity.check(!signed.isTransfer(), queue, source);
+    }
+    if (refused.isEmpty()) {
+      refused = checkPayload(transaction, account, source);
+    }
+    return refused.isEmpty()
+        ? new Check.Applies(next.committee())
+        : new Check.Refused(refused.get());
   }
 
   private Optional<Rejection> checkPayload(
       Transaction transaction, Account account, Source source) {
     if (transaction.payload() instanceof Payload.TransferPublic transfer) {
-      Optional<Rejection> repeated =
+      Optional<Rejection> refused =
           transfer.idempotent()
               ? checkNonce(transaction.sender(), transfer.nonce())
               : Optional.empty();
-      return repeated
-          .or(() -> checkHeight(transfer, source))
-          .or(() -> TransactionRules.checkCovered(account, transfer, fee(transfer)))
-          .or(() -> checkRecipient(transaction));
+      if (refused.isEmpty()) {
+        refused = checkHeight(transfer, source);
+      }
+      if (refused.isEmpty()) {
+        refused = TransactionRules.checkCovered(account, transfer, fee(transfer));
+      }
+      return refused.isEmpty() ? checkRecipient(transaction) : refused;
     }
     return outcome(transaction) instanceof GovernanceOutcome.Refused refused
         ? Optional.of(refused.rejection())
@@ -236,16 +256,30 @@ public final class TransactionPool {
     GovernanceState before = governance;
     List<Check> checks = new ArrayList<>();
     List<PooledTransaction> held = new ArrayList<>();
+    boolean interact = mayInteract(batch, source);
     for (SignedTransaction signed : batch) {
       Check check = check(signed, source);
       checks.add(check);
-      if (check instanceof Check.Applies && checks.size() < batch.size()) {
+      if (interact && check instanceof Check.Applies && checks.size() < batch.size()) {
         held.add(hold(signed, source));
       }
     }
     held.reversed().forEach(one -> cut(one.signed())); // undo: each is its sender's last
     governance = before;
     return List.copyOf(checks);
+  }
+
+  /** Transfers of different senders affect each other only through the room that they take. */
+  private boolean mayInteract(List<SignedTransaction> batch, Source source) {
+    Set<PublicKey> senders = new LinkedHashSet<>(2 * batch.size());
+    long bytes = 0;
+    for (SignedTransaction signed : batch) {
+      if (!signed.isTransfer() || !senders.add(signed.transaction().sender())) {
+        return true;
+      }
+      bytes += signed.size();
+    }
+    return !capacity.hasRoomFor(source, batch.size(), bytes);
   }
 
   /** Checks a transaction, including its signature, and adds it if it is valid. */
@@ -309,7 +343,9 @@ public final class TransactionPool {
    * node pass them on. They would otherwise fill the quota and never pay.
    */
   private void claim(List<PooledTransaction> claimed, Source source) {
-    claimed.forEach(one -> replace(one, one.with(one.cost(), source)));
+    for (PooledTransaction one : claimed) {
+      replace(one, one.with(one.cost(), source));
+    }
   }
 
   private void replace(PooledTransaction old, PooledTransaction changed) {
@@ -329,7 +365,7 @@ public final class TransactionPool {
         signed.transaction().payload() instanceof Payload.SubmitProposal(ProposalTerms terms)
             ? ProposalRules.checkCommittees(terms, next.committee())
                 .or(() -> ProposalRules.checkIdentities(terms, next.committee()))
-            : capacity.checkQuota(source, claimed).filter(full -> signed.isTransfer());
+            : signed.isTransfer() ? capacity.checkQuota(source, claimed) : Optional.empty();
     if (refused.isPresent()) {
       return new Check.Refused(refused.get());
     }
@@ -385,14 +421,19 @@ public final class TransactionPool {
     boolean hasNewParameters = !context.parameters().equals(next.parameters());
     state = after;
     next = context;
+    Map<PublicKey, SenderQueue> served = new LinkedHashMap<>(2 * included.size());
     for (SignedTransaction signed : included) {
       Transaction used = signed.transaction();
-      queue(used.sender())
-          .at(used.sequence())
-          .filter(rival -> !rival.signed().transaction().equals(used))
-          .ifPresent(rival -> dropped.accept(rival.signed(), DropReasons.SEQUENCE_USED));
+      SenderQueue queue = queues.get(used.sender());
+      if (queue != null) {
+        served.put(used.sender(), queue);
+        Optional<PooledTransaction> pending = queue.at(used.sequence());
+        if (pending.isPresent() && !pending.get().signed().id().equals(used.id())) {
+          dropped.accept(pending.get().signed(), DropReasons.SEQUENCE_USED);
+        }
+      }
     }
-    included.stream().map(signed -> signed.transaction().sender()).distinct().forEach(this::settle);
+    served.forEach(this::settle);
     included.forEach(this::dropRepeatOf);
     for (SignedTransaction late : conditional.expiredAt(next.height())) {
       dropFrom(late, LedgerRejections.expired(late.transaction().lastValidHeight()));
@@ -433,14 +474,18 @@ public final class TransactionPool {
     }
   }
 
-  private void settle(PublicKey sender) {
+  private void settle(PublicKey sender, SenderQueue queue) {
     Account account = state.account(sender);
-    List<PooledTransaction> gone = queue(sender).settle(account);
+    List<PooledTransaction> gone = queue.settle(account);
     removed(sender, gone);
-    Optional.ofNullable(queues.get(sender)).ifPresent(served -> queues.putLast(sender, served));
-    gone.stream()
-        .filter(one -> one.sequence() >= account.nextSequence())
-        .forEach(one -> dropped.accept(one.signed(), DropReasons.NOT_COVERED));
+    if (queue.size() > 0) {
+      queues.putLast(sender, queue);
+    }
+    for (PooledTransaction one : gone) {
+      if (one.sequence() >= account.nextSequence()) {
+        dropped.accept(one.signed(), DropReasons.NOT_COVERED);
+      }
+    }
   }
 
   /** Drops a pending transaction and the later ones of its sender, which depend on it. */

@@ -1,8 +1,10 @@
 package org.alphadelta.ledger.pool;
 
 import com.google.common.collect.Iterables;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -180,11 +182,13 @@ public final class TransactionTracker {
     if (queue == null) {
       return;
     }
-    List<Entry> adopted =
-        queue.headMap(signed.transaction().sequence(), true).descendingMap().values().stream()
-            .takeWhile(entry -> !entry.local)
-            .toList();
-    for (Entry entry : adopted.reversed()) {
+    Deque<Entry> adopted = new ArrayDeque<>(1);
+    for (var at = queue.floorEntry(signed.transaction().sequence());
+        at != null && !at.getValue().local;
+        at = queue.lowerEntry(at.getKey())) {
+      adopted.push(at.getValue());
+    }
+    for (Entry entry : adopted) {
       entry.local = true;
       entry.waitingSince = now;
       localChanges.accept(entry.fate(now));
@@ -243,8 +247,10 @@ public final class TransactionTracker {
   }
 
   private void forgetDrop(Hash id) {
-    droppedLocal.remove(id);
-    droppedOfPeers.remove(id);
+    if (!droppedLocal.isEmpty() || !droppedOfPeers.isEmpty()) {
+      droppedLocal.remove(id);
+      droppedOfPeers.remove(id);
+    }
   }
 
   /**

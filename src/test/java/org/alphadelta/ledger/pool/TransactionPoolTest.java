@@ -112,6 +112,37 @@ class TransactionPoolTest {
     assertThat(pool.size()).isEqualTo(1);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 6, 8})
+  void screeningDifferentSendersGivesTheVerdictsOfAddingThem(int most) {
+    for (var source :
+        List.of(
+            MEMBER,
+            TransactionPool.Source.LOCAL,
+            TransactionPool.Source.ofClients("port", false))) {
+      for (int memo : List.of(0, 256)) {
+        Payload payload = new Payload.TransferPublic(v(1), 1, Bytes.of(new byte[memo]));
+        List<SignedTransaction> batch =
+            Stream.of(1, 2, 3, 4).map(from -> sign(from, 0, payload)).toList();
+        pool = pool(most);
+
+        List<TransactionPool.Check> screened = pool.check(batch, source);
+
+        assertThat(batch.stream().map(one -> pool.addVerified(one, source)).toList())
+            .isEqualTo(screened);
+      }
+    }
+  }
+
+  @Test
+  void theSizeOfATransactionIsThatOfItsEncoding() {
+    for (int memo = 0; memo <= 32; memo++) {
+      SignedTransaction signed =
+          sign(1, 0, new Payload.TransferPublic(v(2), 1, Bytes.of(new byte[memo])));
+      assertThat(signed.size()).isEqualTo(signed.canonical().length());
+    }
+  }
+
   private Hash proposal() {
     block(
         TestChains.sign(
