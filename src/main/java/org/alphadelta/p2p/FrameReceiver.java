@@ -55,7 +55,7 @@ final class FrameReceiver {
   }
 
   void feed(ByteString bytes) {
-    reader.feed(Bytes.of(bytes.toArray()));
+    reader.feed(Bytes.of(bytes.toArrayUnsafe()));
   }
 
   /**

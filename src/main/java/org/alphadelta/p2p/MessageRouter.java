@@ -1,6 +1,7 @@
 package org.alphadelta.p2p;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -108,7 +109,13 @@ final class MessageRouter {
         && from.standing().departedKey().isEmpty()) {
       return List.of();
     }
-    return recipients.orElse(List.of()).stream().filter(r -> r.takes(message)).toList();
+    List<Recipient<?>> to = new ArrayList<>(1);
+    for (Recipient<?> recipient : recipients.orElse(List.of())) {
+      if (recipient.takes(message)) {
+        to.add(recipient);
+      }
+    }
+    return to;
   }
 
   private void deliver(PeerConnection from, Arrived arrived) {
@@ -117,18 +124,14 @@ final class MessageRouter {
       arrived.lease().ifPresent(PeerMemory.Lease::release);
     }
     // Register all deliveries first, so that the shared memory is not released too early.
-    List<Long> numbers =
-        to.stream()
-            .map(
-                recipient ->
-                    gate.delivered(
-                        recipient.actor(), arrived.message(), arrived.bytes(), arrived.lease()))
-            .toList();
+    long[] numbers = new long[to.size()];
+    for (int i = 0; i < to.size(); i++) {
+      numbers[i] =
+          gate.delivered(to.get(i).actor(), arrived.message(), arrived.bytes(), arrived.lease());
+    }
     for (int i = 0; i < to.size(); i++) {
       to.get(i)
-          .tell(
-              new PeerConnection.Received(
-                  from, arrived.message(), numbers.get(i), arrived.bytes()));
+          .tell(new PeerConnection.Received(from, arrived.message(), numbers[i], arrived.bytes()));
     }
   }
 }

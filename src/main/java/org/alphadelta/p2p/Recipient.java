@@ -42,9 +42,7 @@ public record Recipient<T>(
 
   boolean takes(PeerMessage message) {
     return message.frameKind().isFor(destination)
-        && (chain.isEmpty()
-            || !(message instanceof PeerMessage.OfChain named)
-            || named.chain() == chain.get());
+        && (chain.isEmpty() || message.concerns(chain.get()));
   }
 
   /**

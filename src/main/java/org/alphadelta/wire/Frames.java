@@ -1,5 +1,7 @@
 package org.alphadelta.wire;
 
+import java.nio.ByteBuffer;
+import java.util.List;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.UnsafeState;
 
@@ -20,11 +22,7 @@ public final class Frames {
    */
   public static Bytes encode(WireMessage message) {
     Bytes content = new Envelope(message).canonical();
-    byte[] frame = new byte[LENGTH_BYTES + content.length()];
-    for (int i = 0; i < LENGTH_BYTES; i++) {
-      frame[i] = (byte) (content.length() >>> (8 * (LENGTH_BYTES - 1 - i)));
-    }
-    content.copyTo(frame, LENGTH_BYTES);
-    return Bytes.of(frame);
+    byte[] length = ByteBuffer.allocate(LENGTH_BYTES).putInt(content.length()).array();
+    return Bytes.join(List.of(Bytes.of(length), content));
   }
 }

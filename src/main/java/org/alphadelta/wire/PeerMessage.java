@@ -37,6 +37,11 @@ public sealed interface PeerMessage extends WireMessage
         PeerMessage.Recognition,
         TunnelMessage,
         GenesisMessage {
+  /** Returns whether the actors of this chain need the message. */
+  default boolean concerns(ChainKind kind) {
+    return !(this instanceof OfChain named) || named.chain() == kind;
+  }
+
   /** A message that concerns only Alpha or only Delta. {@link #chain} says which. */
   sealed interface OfChain extends PeerMessage
       permits ConsensusFrame, ChainStatus, BlocksRequest, BlocksResponse, CompactMessage {
@@ -127,6 +132,16 @@ public sealed interface PeerMessage extends WireMessage
     @Override
     public int items() {
       return transactions.size();
+    }
+
+    @Override
+    public boolean concerns(ChainKind kind) {
+      for (SignedTransaction signed : transactions) {
+        if (signed.transaction().chain().kind() == kind) {
+          return true;
+        }
+      }
+      return false;
     }
 
     /** Transfers hold no committee. Counting them as if they did would evict honest senders. */

@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.TestChains;
 import org.alphadelta.runtime.FakePeer;
 import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.FrameKind;
@@ -41,6 +45,14 @@ class MessageRouterTest {
   private static Recipient<?> recipient(
       Destination destination, TestInbox<PeerConnection.Event> inbox) {
     return Recipient.of(destination, inbox.getRef(), event -> event);
+  }
+
+  private static PeerMessage gossip(ChainKind... kinds) {
+    return new PeerMessage.TransactionGossip(
+        Stream.of(kinds)
+            .map(kind -> new ChainId(NetworkId.TESTNET, 0, kind, Sha256.plain(Bytes.EMPTY)))
+            .map(chain -> TestChains.sign(chain, Actors.pair(1), 0, TestChains.pay(Actors.v(2), 1)))
+            .toList());
   }
 
   private void open() {
@@ -110,7 +122,7 @@ class MessageRouterTest {
       router.route(connection, arrived(ALPHA));
     }
     assertThat(router.isReady()).isFalse();
-    router.route(connection, arrived(new PeerMessage.TransactionGossip(List.of())));
+    router.route(connection, arrived(gossip(ChainKind.ALPHA)));
     assertThat(mempool.hasMessages()).isTrue();
     router.dropWaiting();
     gate.answered(FrameKind.BLOCKS_REQUEST);
@@ -125,9 +137,12 @@ class MessageRouterTest {
   }
 
   @Test
-  void transactionsNameNoChainAndGoToEveryMempool() {
+  void transactionsGoOnlyToTheMempoolsOfTheirChains() {
     open();
-    mempool.expectMessage(said(new PeerMessage.TransactionGossip(List.of())));
+    router.route(connection, arrived(gossip(ChainKind.DELTA)));
+    assertThat(mempool.hasMessages()).isFalse();
+
+    mempool.expectMessage(said(gossip(ChainKind.DELTA, ChainKind.ALPHA)));
     assertThat(alpha.hasMessages() || delta.hasMessages() || store.hasMessages()).isFalse();
   }
 

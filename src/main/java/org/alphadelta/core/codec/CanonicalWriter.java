@@ -15,6 +15,7 @@ import org.alphadelta.core.UnsafeState;
 public final class CanonicalWriter {
   private static final int MAX_VARINT = 10;
   private static final int ONE_BYTE_LENGTH = 0x7F;
+  private static final int SPARE_BYTES = 128;
 
   private byte[] buffer = new byte[256];
   private int size;
@@ -131,7 +132,9 @@ public final class CanonicalWriter {
 
   private void reserve(int more) {
     if (more > buffer.length - size) {
-      buffer = Arrays.copyOf(buffer, Math.max(Math.addExact(size, more), 2 * buffer.length));
+      // Without spare room, the few bytes after a block would double the buffer again.
+      int needed = Math.addExact(Math.addExact(size, more), SPARE_BYTES);
+      buffer = Arrays.copyOf(buffer, Math.max(needed, 2 * buffer.length));
     }
   }
 }
