@@ -200,7 +200,7 @@ class DamageTableIT {
   void damageInTheDataOfATableEndsTheRunningNode() throws IOException {
     try (SoleValidator sole = SoleValidator.used(directory)) {
       Path table = Kind.BLOCKS_TABLE.in(sole.home()).orElseThrow();
-      for (int at = 100; at < Files.size(table) / 2; at += 1_000) {
+      for (int at = 100; at < Files.size(table) / 2; at += 200) {
         Damage.ONE_BIT.to(table, at, table);
       }
       assertThat(LevelFiles.checkBeforeOpening(table.getParent()).damages()).isEmpty();
