@@ -4,6 +4,7 @@ import com.google.common.primitives.ImmutableLongArray;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateNode.Branch;
 import org.alphadelta.ledger.tree.StateNode.Stored;
@@ -50,6 +51,7 @@ final class PageCollector {
   private final Function<Stored, StateNode> reader;
   private final List<Stored> roots;
   private final long limit;
+  private final long lastLimit;
 
   /**
    * One bit stands for many page numbers if there are more numbers than bits. Some garbage then
@@ -72,7 +74,8 @@ final class PageCollector {
     this.reader = reader;
     this.roots = List.copyOf(roots);
     this.limit = roots.getLast().number();
-    long wanted = BITS_PER_PAGE * (last.live() + limit - last.limit());
+    this.lastLimit = last.limit();
+    long wanted = Math.min(limit, BITS_PER_PAGE * (last.live() + limit - lastLimit));
     long most = Math.min(Runtime.getRuntime().maxMemory() / 2, Integer.MAX_VALUE / 2);
     this.bits = (int) (Math.min(wanted, most) + limit % VARIED_BITS + 1);
     this.marks = new BitSet(bits);
@@ -114,21 +117,32 @@ final class PageCollector {
     return (int) (number % bits);
   }
 
+  /**
+   * Returns the next pages to judge. Above the last collection, no number is missing, so LevelDB
+   * need not list them.
+   */
+  private long[] range(long first) {
+    LongStream numbers =
+        first > lastLimit
+            ? LongStream.range(first, first + RANGE_PAGES)
+            : pages.numbers(first, RANGE_PAGES).stream().mapToLong(Long::longValue);
+    return numbers.filter(number -> number <= limit).toArray();
+  }
+
   private void sweep(Sweep sweep) {
     long next = 1;
     while (next <= limit) {
       ImmutableLongArray.Builder batch = ImmutableLongArray.builder();
       int size = 0;
       while (next <= limit && size < batchPages) {
-        List<Long> stored =
-            pages.numbers(next, RANGE_PAGES).stream().filter(number -> number <= limit).toList();
-        next = (stored.isEmpty() ? limit : stored.getLast()) + 1;
-        List<Long> garbage = stored.stream().filter(number -> !marks.get(bit(number))).toList();
-        if (garbage.size() <= MIN_GARBAGE * stored.size()) {
+        long[] stored = range(next);
+        next = (stored.length == 0 ? limit : stored[stored.length - 1]) + 1;
+        long[] garbage = LongStream.of(stored).filter(number -> !marks.get(bit(number))).toArray();
+        if (garbage.length <= MIN_GARBAGE * stored.length) {
           break;
         }
         batch.addAll(garbage);
-        size += garbage.size();
+        size += garbage.length;
       }
       if (size > 0) {
         ImmutableLongArray garbage = batch.build();

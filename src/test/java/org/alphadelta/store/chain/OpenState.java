@@ -2,7 +2,6 @@ package org.alphadelta.store.chain;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
 /** The states in a block store's directory, without its blocks. */
 final class OpenState implements AutoCloseable {
@@ -25,7 +24,10 @@ final class OpenState implements AutoCloseable {
   }
 
   void collect() {
-    level.collector(AccountPages.Sweep.of(Optional.empty()), 1).orElseThrow().run();
+    level
+        .collector(AccountPages.Sweep.of(pages.records().get(AccountPages.SWEEP)), 1)
+        .orElseThrow()
+        .run();
   }
 
   List<Long> numbers() {
