@@ -21,6 +21,9 @@ final class FreeSpaceMonitor {
   private final FreeSpaceCheck freeSpace;
   private volatile List<HealthSnapshot.Volume> volumes;
 
+  /** Whether each poll schedules the next, because the regular one would come too late. */
+  private volatile boolean isHurried;
+
   FreeSpaceMonitor(FreeSpaceCheck freeSpace) {
     this.freeSpace = freeSpace;
     this.volumes = MachineGauges.volumes(freeSpace);
@@ -33,7 +36,18 @@ final class FreeSpaceMonitor {
 
   /** Starts polling each volume. {@code stop} receives the reason when too little space is left. */
   void start(ActorSystem<?> system, Consumer<String> stop) {
-    pollAfter(Duration.ZERO, system, stop);
+    Duration interval = Duration.ofMillis(MAX_PAUSE_MILLIS);
+    system
+        .scheduler()
+        .scheduleAtFixedRate(
+            Duration.ZERO,
+            interval,
+            () -> {
+              if (!isHurried) {
+                poll(system, stop);
+              }
+            },
+            system.executionContext());
   }
 
   /** Returns a pause in which no writer can use up the free space, unless little is left. */
@@ -56,6 +70,9 @@ final class FreeSpaceMonitor {
     if (freeMib < FreeSpaceCheck.FLOOR_MIB) {
       freeSpace.shortage().ifPresent(stop);
     }
-    pollAfter(pause(freeMib), system, stop);
+    isHurried = pause(freeMib).toMillis() < MAX_PAUSE_MILLIS;
+    if (isHurried) {
+      pollAfter(pause(freeMib), system, stop);
+    }
   }
 }

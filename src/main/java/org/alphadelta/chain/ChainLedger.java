@@ -20,6 +20,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.UnsafeState;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.RulesVersion;
@@ -173,7 +174,13 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
 
   /** The chain's newest state together with its block store. */
   public record View(Genesis genesis, ChainHead head, BlockStore store, long signedHeight)
-      implements HeadView {}
+      implements HeadView {
+    /** Spares the hash of the genesis header. */
+    @Override
+    public ChainId chain() {
+      return head.chain();
+    }
+  }
 
   /**
    * The interval at which the ledger retries proposed blocks that it could not validate yet, such
