@@ -28,7 +28,7 @@ Json = dict[str, Any]
 ROOT = Path(__file__).resolve().parent.parent
 DOCS = ROOT / "docs/background"
 WORK = ROOT / "target" / "performance"
-BASELINE = "ab15dd18"
+BASELINE = "92042d658"
 SIDES = ("old", "new")
 
 USAGE_ERROR = 2  # an exit code of adn
@@ -44,21 +44,18 @@ RATE, TRANSFER_BYTES = 1000, 256
 MEMBER = f"member --rate {RATE} --warm-up 40 --seconds 12 --committee"
 IDLE = "member --rate 0 --warm-up 1 --seconds 7 --committee"
 P2P = f"{AGREEMENT} --window 1000 --via p2p"
-# An aged home is written once for each build, and kept in the results folder.
-FIVE_DAYS = "age --days 5 --keep {results}/{side}-5 --only"
-COMPARED = {
-    "pause": "upgrade",
-    "upgrade": "upgrade --situation alone --accounts 1000000 --rehearse",
-    "age": f"{FIVE_DAYS} restart,backup,second-backup,proof",
-    "join": f"{FIVE_DAYS} join",
-    "catch-up": "age --days 0.11 --only catch-up",
-    "writes": f"{P2P} --validators 1 --accounts 1000000 --warm-up 10 --seconds 30",
-    "guard": f"{P2P} --warm-up 60 --seconds 15",
+# A network of a million accounts is founded once for each build, and kept in the results folder.
+MILLION = f"{P2P} --accounts 1000000 --keep {{results}}/{{side}}"
+# These loads follow the three minutes of heavy load, on the same validators. Their names are prefixes of their figures.
+PHASES = {
+    "one": "window=1,warm-up=8,seconds=4",
+    "slow": "window=1,sync-delay-ms=2,warm-up=0,seconds=2",
+    "fifty": "window=50,via=batch,warm-up=3,seconds=4",
 }
-# The old build writes every backup whole. Its joiner takes a snapshot only if it prunes, and gives the cost at the age of a day.
-OLD = {
-    "age": f"{FIVE_DAYS} restart,backup,proof",
-    "join": "age --days 1 --keep {results}/{side}-1 --only pruned-join",
+COMPARED = {
+    "guard": f"{P2P} --warm-up 180 --seconds 10" + "".join(f" --then {phase}" for phase in PHASES.values()),
+    "million": f"{MILLION} --warm-up 14 --seconds 8",
+    "idle": "idle --warm-up 4 --seconds 4",
 }
 MEASURED = {
     "uplink": f"{DISTANT} --validators 7 --uplink-kbit 1540 --rate 100 --warm-up 15 --seconds 20",
@@ -66,7 +63,8 @@ MEASURED = {
     "observer": f"{DISTANT} --validators 7 --entry observer --rate 40 --warm-up 6 --seconds 9",
     "sole": f"{AGREEMENT} --validators 1 --window 2000 --accounts 4000 --via batch --warm-up 15 --seconds 8",
     "batch": f"{AGREEMENT} --window 50 --via batch --warm-up 25 --seconds 10",
-    "million": f"{P2P} --accounts 1000000 --warm-up 35 --seconds 10",
+    # PageCollector starts when the oldest kept state has replaced the pages three times, which the compared run does not reach.
+    "collector": f"{MILLION} --set adn.state.keep-heights=100 --warm-up 60 --seconds 180",
     **{f"member-{size}": f"{MEMBER} {size}" for size in COMMITTEES},
     **{f"idle-{size}": f"{IDLE} {size}" for size in COMMITTEES},
 }
@@ -79,40 +77,43 @@ LOADS = {
     "batch": "4 validators, 50 in flight, in batches",
     "guard": "4 validators, 1,000 in flight, from peers",
     "million": "4 validators, 1,000 in flight, from peers, a million accounts",
+    "collector": "the same, while old states are deleted",
 }
 
 # The keys of the reports that docs/background/performance.json keeps.
 FIGURES = """tx_per_second p50_ms p99_ms cpu_us_per_tx cores_per_validator anonymous_mb received_bytes_per_tx received_kbit
-             disk_mb_per_day written_bytes_per_tx others_busy alpha_pause_ms delta_pause_ms cpu_seconds added_mb rehearsal_cpu_seconds
-             home_mb restart_cpu_seconds first_backup_cpu_seconds_per_gb second_backup_source_mb second_backup_written_mb
-             proof_kb join_cpu_seconds pruned_join_cpu_seconds catch_up_cpu_micros_per_block""".split()
+             disk_mb_per_day written_bytes_per_tx others_busy validators_busy client_busy syncs_per_block resident_mb
+             early_written_bytes_per_tx late_written_bytes_per_tx wake_ups_per_second compiler_wake_ups_per_second status_cpu_seconds
+             one_p50_ms slow_p50_ms fifty_tx_per_second""".split()
 
 
 class Target(NamedTuple):
-    """An upper bound on the ratio of a new figure to the old one, or to the side and figure that `base` names."""
+    """A bound on the ratio of a new figure to the old one: a lower bound for throughput, and an upper bound for a cost."""
 
     run: str
     label: str
     figure: str
     must: float
-    base: tuple[str, str] | None = None
 
     def rounds(self, summary: Json) -> tuple[list[float], list[float]]:
-        return values(summary, self.run, *(self.base or ("old", self.figure))), values(summary, self.run, "new", self.figure)
+        return values(summary, self.run, "old", self.figure), values(summary, self.run, "new", self.figure)
+
+    def is_lower_bound(self) -> bool:
+        return self.figure.endswith("tx_per_second")
 
 
 TARGETS = [
-    Target("pause", "of Delta, ms", "delta_pause_ms", 0.25),
-    Target("upgrade", "CPU, s", "cpu_seconds", 0.25),
-    Target("upgrade", "added disk, MB", "added_mb", 0.25),
-    Target("upgrade", "CPU of its rehearsal, s", "rehearsal_cpu_seconds", 0.5),
-    Target("join", "CPU at five days, against a snapshot join at one, s", "join_cpu_seconds", 2, ("old", "pruned_join_cpu_seconds")),
-    Target("catch-up", "CPU per block, µs", "catch_up_cpu_micros_per_block", 0.5),
-    Target("age", "first backup, CPU s per GB", "first_backup_cpu_seconds_per_gb", 0.3),
-    Target("age", "second backup against the growth, MB", "second_backup_written_mb", 2, ("new", "second_backup_source_mb")),
-    Target("age", "proof of an old block, kB", "proof_kb", 0.01),
-    Target("writes", "bytes per transfer", "written_bytes_per_tx", 0.5),
-    Target("guard", "CPU per transfer, µs", "cpu_us_per_tx", 1.05),
+    Target("guard", "one in flight: median latency, ms", "one_p50_ms", 0.7),
+    Target("guard", "the same, with syncs 2 ms slower", "slow_p50_ms", 0.85),
+    Target("guard", "50 in flight, in batches: tx/s", "fifty_tx_per_second", 1.25),
+    Target("guard", "1,000 in flight, after three minutes: tx/s", "tx_per_second", 1.15),
+    Target("guard", "the same, from the third minute on: bytes written per transfer", "late_written_bytes_per_tx", 0.7),
+    Target("million", "a million accounts: tx/s", "tx_per_second", 1.2),
+    Target("idle", "idle sole validator: wake-ups a second, without the JIT compiler's", "wake_ups_per_second", 0.25),
+    Target("idle", "`adn status`: CPU, s", "status_cpu_seconds", 0.7),
+    Target("guard", "resident MiB: 1,000 in flight", "resident_mb", 1.1),
+    Target("million", "resident MiB: a million accounts", "resident_mb", 1.1),
+    Target("idle", "resident MiB: idle", "resident_mb", 1.1),
 ]
 
 
@@ -179,8 +180,7 @@ def prepare(checkout: Path) -> None:
 
 
 def command_of(run: str, side: str, results: Path) -> list[str]:
-    line = OLD[run] if side == "old" and run in OLD else RUNS[run]
-    return [word.format(results=results.resolve(), side=side) for word in line.split()]
+    return [word.format(results=results.resolve(), side=side) for word in RUNS[run].split()]
 
 
 # --- results ----------------------------------------------------------------------------------------------------------
@@ -221,10 +221,16 @@ def recorded(file: Path) -> list[Json]:
 
 def figures(report: Json) -> Json:
     flat = {"anonymous_mb": max(report.get("anonymous_mb_each_30_s", []), default=None), **report, **report.get("traffic", {})}
-    for backup in ("first_backup", "second_backup"):
-        flat |= {f"{backup}_{name}": value for name, value in report.get(backup, {}).items()}
-    # The reports give whole numbers of 64 bits as strings.
-    flat = {name: int(value) if isinstance(value, str) and value.isdigit() else value for name, value in flat.items()}
+    for position, phase in enumerate(PHASES, 1):
+        flat |= {f"{phase}_{name}": value for name, value in report.get("then", {}).get(str(position), {}).items()}
+    if isinstance(flat.get("resident_mb"), list):
+        flat["resident_mb"] = statistics.mean(flat["resident_mb"])
+    # Compactions come in bursts, so a few seconds say little. Take the first minute, and everything from the warm-up's last.
+    written = report.get("warm_up_written_bytes_per_tx_each_30_s", [])
+    if len(written) >= 4:
+        seconds = report["measured_s"]
+        flat["early_written_bytes_per_tx"] = statistics.mean(written[:2])
+        flat["late_written_bytes_per_tx"] = round((30 * sum(written[-2:]) + seconds * report["written_bytes_per_tx"]) / (60 + seconds))
     return {name: flat[name] for name in FIGURES if flat.get(name) is not None}
 
 
@@ -267,8 +273,9 @@ def verdict(summary: Json, target: Target) -> str:
     old, new = target.rounds(summary)
     if not old or not new:
         return "not measured"
-    # A run that commits nothing reports 0 for each figure per transfer.
-    return "met" if 0 < statistics.median(new) <= target.must * statistics.median(old) else "**missed**"
+    found, bound = statistics.median(new), target.must * statistics.median(old)
+    # A run that commits nothing reports 0 for each figure.
+    return "met" if (0 < bound <= found if target.is_lower_bound() else 0 < found <= bound) else "**missed**"
 
 
 def targets_table(summary: Json) -> str:
@@ -278,7 +285,8 @@ def targets_table(summary: Json) -> str:
         old, new = (statistics.median(side) if side else None for side in rounds)
         ratio = f"{new / old:.3g}" if old and new is not None else ""
         each = [" / ".join(map(number, side)) for side in rounds]
-        rows.append([f"{target.run}: {target.label}", number(old), number(new), ratio, f"≤ {target.must}", verdict(summary, target), *each])
+        must = f"{'≥' if target.is_lower_bound() else '≤'} {target.must}"
+        rows.append([target.label, number(old), number(new), ratio, must, verdict(summary, target), *each])
     return table(["", "old", "new", "ratio", "must", "verdict", "old rounds", "new rounds"], rows) + "\n" + origin(summary)
 
 
@@ -350,7 +358,7 @@ def page_parts(summary: Json) -> dict[str, str]:
 
 
 def compare(given: argparse.Namespace) -> bool:
-    """run the old and the new build in turn, and print the table (about 20 minutes a round on two cores)"""
+    """run the old and the new build in turn, and print the table (about 9 minutes a round on two cores)"""
     file, checkouts = given.results / "compare.jsonl", {"old": baseline(given.commit, given.baseline_dir), "new": ROOT}
     if file.exists() and not given.resume:
         say(f"earlier results moved to {file.rename(file.with_name(f'compare-{time.time_ns()}.jsonl'))}")
@@ -376,7 +384,7 @@ def show(given: argparse.Namespace) -> bool:
 
 
 def measure(given: argparse.Namespace) -> bool:
-    """measure the loads and committees that the comparison leaves out, on this checkout only (about 12 minutes)"""
+    """measure the loads and committees that the comparison leaves out, on this checkout only (about 15 minutes)"""
     prepare(ROOT)
     return all([record(given.results / "measure.jsonl", ROOT, run=run, side="new") for run in given.only])
 
@@ -411,7 +419,7 @@ def main(arguments: list[str]) -> int:
         if action is compare:
             command.add_argument("commit", nargs="?", default=BASELINE, help=f"the old build (default: {BASELINE})")
             command.add_argument("--baseline-dir", type=Path, metavar="DIR", help="an existing checkout of that commit")
-            command.add_argument("--rounds", type=int, default=3, help="the table shows the median of the rounds (default: 3)")
+            command.add_argument("--rounds", type=int, default=5, help="the table shows the median of the rounds (default: 5)")
             command.add_argument("--resume", action="store_true", help="keep the recorded runs, and make only the missing ones")
     given = parser.parse_args(arguments)
     return 0 if given.action(given) else 1

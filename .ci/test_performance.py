@@ -17,8 +17,10 @@ echo "a warning of the JVM"
 echo "$*" >arguments
 cost=$((speed > 1 ? 36000 / speed : 0))
 cat <<END
-{"tx_per_second": $speed, "cpu_us_per_tx": $cost, "cores_per_validator": 0.3, "delta_pause_ms": "$cost",
- "second_backup": {"source_mb": 100, "written_mb": $speed}, "first_backup": {"cpu_seconds_per_gb": $cost}, "proof_kb": $cost,
+{"tx_per_second": $speed, "cpu_us_per_tx": $cost, "cores_per_validator": 0.3, "resident_mb": [300, 320],
+ "then": {"1": {"p50_ms": $cost}, "2": {"p50_ms": $cost}, "3": {"tx_per_second": $speed}}, "measured_s": 10,
+ "written_bytes_per_tx": $cost, "warm_up_written_bytes_per_tx_each_30_s": [1, 1, $cost, $cost],
+ "wake_ups_per_second": $cost, "status_cpu_seconds": $cost,
  "traffic": {"received_kbit": 2400}, "disk_mb_per_day": 200,
  "anonymous_mb_each_30_s": [200], "others_busy": 0.$((speed % 10))}
 END
@@ -47,33 +49,33 @@ class PerformanceTest(unittest.TestCase):
             return performance.main([*command.split(), "--results", str(self.folder)]), out.getvalue()
 
     def test_judges_the_ratio_of_the_medians(self):
-        code, out = self.run_script("compare --only pause", "100 900 200", "1000 10 9000")
+        code, out = self.run_script("compare --only idle --rounds 3", "100 900 200", "1000 10 9000")
         self.assertIn("| 180 | 36 | 0.2 | ≤ 0.25 | met | 360 / 40 / 180 |", out)
         self.assertEqual(0, code)
 
     def test_fails_if_a_must_is_missed_or_not_measured(self):
-        self.assertEqual(1, self.run_script("compare --only guard --rounds 1", "200", "180")[0])
-        self.assertEqual(0, self.run_script("compare --only guard --rounds 1", "200", "200")[0])
+        self.assertEqual(1, self.run_script("compare --only guard --rounds 1", "200", "260")[0])
+        self.assertEqual(0, self.run_script("compare --only guard --rounds 1", "200", "300")[0])
         self.assertEqual(1, self.run_script("table")[0])
 
-    def test_a_second_backup_is_compared_with_its_own_growth(self):
-        self.assertIn("| 100 | 200 | 2 | ≤ 2 | met |", self.run_script("compare --only age --rounds 1", "2", "200")[1])
-        self.assertIn("| 100 | 210 | 2.1 | ≤ 2 | **missed** |", self.run_script("compare --only age --rounds 1", "2", "210")[1])
+    def test_throughput_has_a_lower_bound(self):
+        self.assertIn("| 100 | 120 | 1.2 | ≥ 1.2 | met |", self.run_script("compare --only million --rounds 1", "100", "120")[1])
+        self.assertIn("| 100 | 110 | 1.1 | ≥ 1.2 | **missed** |", self.run_script("compare --only million --rounds 1", "100", "110")[1])
 
     def test_a_run_without_transfers_is_not_cheap(self):
-        self.assertEqual(1, self.run_script("compare --only guard --rounds 1", "200", "1")[0])
+        self.assertEqual(1, self.run_script("compare --only idle --rounds 1", "200", "1")[0])
 
-    def test_each_side_keeps_its_own_aged_home(self):
-        self.run_script("compare --only join --rounds 1", "100", "300")
-        self.assertIn(f"{self.folder}/old-1 --only pruned-join", (self.folder / "old" / "arguments").read_text())
-        self.assertIn(f"{self.folder}/new-5 --only join", (self.folder / "new" / "arguments").read_text())
+    def test_each_side_keeps_its_own_network(self):
+        self.run_script("compare --only million --rounds 1", "100", "300")
+        self.assertIn(f"{self.folder}/old ", (self.folder / "old" / "arguments").read_text())
+        self.assertIn(f"{self.folder}/new ", (self.folder / "new" / "arguments").read_text())
 
     def test_resumes_with_only_the_failed_run_even_after_a_torn_write(self):
-        self.assertEqual(1, self.run_script("compare --only guard", "100 100 100", "200 0 400")[0])
+        self.assertEqual(1, self.run_script("compare --only guard --rounds 3", "100 100 100", "200 0 400")[0])
         with (self.folder / "compare.jsonl").open("a") as results:
             results.write('\n{"round": 2, "ru')
-        code, out = self.run_script("compare --only guard --resume", "", "300")
-        self.assertIn("| 360 | 120 | 0.333 | ≤ 1.05 | met |", out)
+        code, out = self.run_script("compare --only guard --rounds 3 --resume", "", "300")
+        self.assertIn("| 360 | 120 | 0.333 | ≤ 0.7 | met |", out)
         self.assertEqual(0, code)
 
     def test_flags_a_disturbed_run(self):
