@@ -1,5 +1,6 @@
 package org.alphadelta.app;
 
+import com.google.common.base.Suppliers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,9 +66,11 @@ public final class Main {
   /** Returns the context that the commands of this build share. */
   public static CliContext context(Shell shell) {
     return new CliContext(
-        shell,
-        build(),
-        Upgrades.settings(),
+        shell, build(), Upgrades.settings(), Suppliers.memoize(Main::journalTypes));
+  }
+
+  private static CliContext.JournalTypes journalTypes() {
+    return new CliContext.JournalTypes(
         NodeEvents.codecs().and(Upgrades.codecs()),
         Upgrades.rules(),
         Stream.concat(JournaledActors.start().stream(), Upgrades.actors().stream()).toList());

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.core.Printable;
 import org.alphadelta.core.chain.ValidatorNames;
@@ -25,6 +26,7 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
   private OutputFormat format = OutputFormat.TEXT;
 
   @Spec private CommandSpec spec = CommandSpec.create();
+  private Supplier<ValidatorNames> nameSource = () -> KnownNames.of(spec);
   private Optional<ValidatorNames> names = Optional.empty();
 
   private Optional<ProgressLine> progress = Optional.empty();
@@ -63,9 +65,14 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
   /** Returns the names from the command's {@code --home}, or else from its {@code --node}. */
   protected ValidatorNames names() {
     if (names.isEmpty()) {
-      names = Optional.of(KnownNames.of(spec));
+      names = Optional.of(nameSource.get());
     }
     return names.orElseThrow();
+  }
+
+  /** Replaces the source of {@link #names}, which is asked once, and only if a name is needed. */
+  protected final void findNamesWith(Supplier<ValidatorNames> source) {
+    nameSource = source;
   }
 
   private String shown(String line) {

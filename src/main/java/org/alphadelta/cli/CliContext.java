@@ -13,21 +13,35 @@ import org.alphadelta.runtime.Journaled;
  * The dependencies of the commands, supplied by the application at start-up.
  *
  * @param settings the configuration keys that only this build of adn has
- * @param checks the checks with which {@code adn journal verify} tests that the recorded events are
- *     consistent with each other
- * @param actors the initial state of each event-sourced actor, for {@code adn journal replay}
+ * @param journal is asked only by commands that read a journal, because it loads every event's
+ *     class
  */
 public record CliContext(
-    Shell shell,
-    BuildInfo build,
-    List<Setting<?>> settings,
-    EventCodecs codecs,
-    List<Supplier<SemanticCheck>> checks,
-    List<Journaled<?, ?>> actors) {
+    Shell shell, BuildInfo build, List<Setting<?>> settings, Supplier<JournalTypes> journal) {
+  /**
+   * What this build knows about journals.
+   *
+   * @param checks the checks with which {@code adn journal verify} tests that the recorded events
+   *     are consistent with each other
+   * @param actors the initial state of each event-sourced actor, for {@code adn journal replay}
+   */
+  public record JournalTypes(
+      EventCodecs codecs, List<Supplier<SemanticCheck>> checks, List<Journaled<?, ?>> actors) {}
+
   public CliContext {
     settings = List.copyOf(settings);
-    checks = List.copyOf(checks);
-    actors = List.copyOf(actors);
+  }
+
+  public EventCodecs codecs() {
+    return journal.get().codecs();
+  }
+
+  public List<Supplier<SemanticCheck>> checks() {
+    return journal.get().checks();
+  }
+
+  public List<Journaled<?, ?>> actors() {
+    return journal.get().actors();
   }
 
   /** Returns whether this build can run the given network. */

@@ -1,11 +1,14 @@
 package org.alphadelta.cli;
 
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.ValidatorApi.NamesJson;
+import org.alphadelta.client.AdminFile;
 import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
@@ -22,6 +25,9 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** Finds the validators' names for a command: in its home, or else on its node. */
 public final class KnownNames {
+  private static final String PATH = "/v1/validators/names";
+  private static final Duration PATIENCE = Duration.ofSeconds(1);
+
   private KnownNames() {}
 
   /** A picocli mixin that selects a node. */
@@ -58,9 +64,33 @@ public final class KnownNames {
   /** Returns the names that a node reports, or none if it cannot be asked. */
   public static ValidatorNames reported(NodeHttpClient node) {
     try {
-      return node.get("/v1/validators/names", NamesJson.class).toNames();
+      return node.get(PATH, NamesJson.class).toNames();
     } catch (OperatorError unusable) {
       return ValidatorNames.NONE;
+    }
+  }
+
+  /**
+   * Returns the names of a home whose node is running. Asking its public port is cheaper than
+   * decoding its stores, unless that port needs TLS or is flooded. A starting node knows no names,
+   * and after a key rotation, only the stores tell which keys belong together.
+   */
+  public static ValidatorNames ofRunning(HomeLayout home) {
+    try {
+      Optional<NodeHttpClient> node =
+          AdminFile.of(home)
+              .filter(admin -> admin.certificate().isEmpty())
+              .flatMap(AdminFile::publicPort);
+      try {
+        return node.map(
+                port -> port.get(PATH, NamesJson.class, PATIENCE).toNames().withOwn(ownKeys(home)))
+            .filter(names -> !names.names().isEmpty() && names.replaced().isEmpty())
+            .orElseGet(() -> stored(home));
+      } finally {
+        node.ifPresent(NodeHttpClient::shutdown);
+      }
+    } catch (IOException | OperatorError unusable) {
+      return stored(home);
     }
   }
 

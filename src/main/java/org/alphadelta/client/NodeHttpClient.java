@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 import org.alphadelta.api.json.AccessApi;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.RequestApi.AcceptedJson;
@@ -71,6 +72,10 @@ public final class NodeHttpClient {
             .connectTimeout(CONNECT_TIMEOUT)
             .followRedirects(HttpClient.Redirect.NEVER);
     tls.ifPresent(builder::sslContext);
+    if ("http".equals(base.getScheme())) {
+      // The default context would never be used, and loading its authorities takes 0.15 CPU s.
+      builder.sslContext(new SSLContext(null, null, "none") {}).sslParameters(new SSLParameters());
+    }
     this.client = builder.build();
   }
 
@@ -132,6 +137,11 @@ public final class NodeHttpClient {
    */
   public <T> T get(String path, Class<T> type) {
     return read(get(path), type);
+  }
+
+  /** Like {@link #get(String, Class)}, for a caller that will not wait long. */
+  public <T> T get(String path, Class<T> type, Duration timeout) {
+    return read(json(exchange(request(path).timeout(timeout).GET().build())), type);
   }
 
   /** Like {@link #get(String, Class)}, but returns empty for status 404. */

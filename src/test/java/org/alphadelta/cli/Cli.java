@@ -95,7 +95,11 @@ public final class Cli {
             answer.map(a -> new BufferedReader(new StringReader(a + "\n"))),
             new SecureRandom());
     BuildInfo info = new BuildInfo(build, "1.2.3", List.of(new BuildInfo.Module("extras", false)));
-    return new CliContext(shell, info, List.of(), codecs, List.of(), JournaledActors.start());
+    return new CliContext(
+        shell,
+        info,
+        List.of(),
+        () -> new CliContext.JournalTypes(codecs, List.of(), JournaledActors.start()));
   }
 
   public Outcome run(Object... arguments) {

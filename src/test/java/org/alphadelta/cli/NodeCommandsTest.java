@@ -151,7 +151,20 @@ class NodeCommandsTest {
     assertThat(cli.run("status", "--node", node.url(), "-o", "json").out())
         .contains("\"height\" : \"17\"");
     assertThat(node.asked().get(0)).startsWith("GET /v1/admin/status Bearer " + TOKEN);
-    assertThat(node.asked().get(1)).startsWith("GET /v1/node/status -");
+    assertThat(node.asked().getLast()).startsWith("GET /v1/node/status -");
+  }
+
+  @Test
+  void theNamesOfARunningNodeComeFromItsStoresUnlessItsAnswerIsComplete() {
+    HomeLayout layout = new HomeLayout(home);
+    Address own = Address.ofAnyNetwork(address).orElseThrow();
+    String names =
+        "{\"names\":[{\"address\":\"" + address + "\",\"name\":\"alice\",\"earlier_key\":false}]}";
+    assertThat(KnownNames.ofRunning(layout)).isEqualTo(KnownNames.stored(layout));
+    node.on("GET /v1/validators/names", 200, names);
+    assertThat(KnownNames.ofRunning(layout).of(own)).contains("alice", "this node");
+    node.on("GET /v1/validators/names", 200, names.replace("false", "true"));
+    assertThat(KnownNames.ofRunning(layout)).isEqualTo(KnownNames.stored(layout));
   }
 
   @Test

@@ -25,9 +25,7 @@ final class ScriptTerminal {
             typed.shell(),
             new BuildInfo(build, "1.2.3", List.of()),
             List.of(),
-            NodeEvents.codecs(),
-            List.of(),
-            List.of());
+            () -> new CliContext.JournalTypes(NodeEvents.codecs(), List.of(), List.of()));
     String[] texts = new String[arguments.length];
     for (int i = 0; i < texts.length; i++) {
       texts[i] = arguments[i].toString();

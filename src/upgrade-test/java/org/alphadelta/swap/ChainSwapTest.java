@@ -388,9 +388,9 @@ class ChainSwapTest {
             typed.shell(),
             new BuildInfo(BuildInfo.Kind.NETWORK_UPGRADES, "1.2.3", List.of()),
             List.of(UpgradeCommand.FREE_SPACE),
-            CODECS,
-            List.of(() -> new SuccessionCheck(Ed25519.verifier())),
-            List.of());
+            () ->
+                new CliContext.JournalTypes(
+                    CODECS, List.of(() -> new SuccessionCheck(Ed25519.verifier())), List.of()));
     int is =
         Commands.named(context, verb[0])
             .orElseGet(() -> Commands.of(context, List.of(new UpgradeCommand())))

@@ -180,9 +180,7 @@ final class DumpCommand extends AdnCommand {
       CliContext own = context();
       Shell shell =
           new Shell(both, both, shell().environment(), Optional.empty(), shell().random());
-      var captured =
-          new CliContext(
-              shell, own.build(), own.settings(), own.codecs(), own.checks(), own.actors());
+      var captured = new CliContext(shell, own.build(), own.settings(), own.journal());
       parent.commands.apply(captured, arguments[0]).orElseThrow().execute(arguments);
       Files.writeString(to, text.toString());
     };

@@ -12,6 +12,7 @@ import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.JsonShape;
+import org.alphadelta.cli.KnownNames;
 import org.alphadelta.cli.NodeOption;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.Table;
@@ -62,6 +63,7 @@ public final class StatusCommand extends AdnCommand {
       return stopped(HomeFiles.existing(home.get()));
     }
     NodeHttpClient node = nodeOption.adminOrPublic(shell());
+    home.ifPresent(own -> findNamesWith(() -> KnownNames.ofRunning(new HomeLayout(own))));
     String path = nodeOption.home().isPresent() ? "/v1/admin/status" : "/v1/node/status";
     AtomicBoolean first = new AtomicBoolean(true);
     Watch.until(
@@ -74,7 +76,9 @@ public final class StatusCommand extends AdnCommand {
           }
           print(
               StatusText.of(status),
-              JsonShape.of(StatusJson.class, status, homeKeys(home.map(HomeLayout::new))));
+              format() == OutputFormat.JSON
+                  ? JsonShape.of(StatusJson.class, status, homeKeys(home.map(HomeLayout::new)))
+                  : status);
         });
     return ExitCode.DONE;
   }
