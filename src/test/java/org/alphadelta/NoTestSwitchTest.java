@@ -42,6 +42,7 @@ class NoTestSwitchTest {
           "InSeconds",
           "LogAppender",
           "SeatJournal",
+          "SleepingScheduler",
           "TagSerializer");
 
   /** Abstract: what every command, and every journaled actor, shares. Those of a tool do, too. */

@@ -119,16 +119,18 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
       ActorRef<Consensus.EvidenceFound> evidence) {
     return WithTimers.setup(
         (context, timers) ->
-            new BlockFetcher(context, timers, environment, head, ledger, evidence));
+            new BlockFetcher(context, timers, environment, head, new Receivers(ledger, evidence)));
   }
+
+  private record Receivers(
+      ActorRef<ChainLedger.Command> ledger, ActorRef<Consensus.EvidenceFound> evidence) {}
 
   private BlockFetcher(
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       ChainEnvironment environment,
       ChainHead head,
-      ActorRef<ChainLedger.Command> ledger,
-      ActorRef<Consensus.EvidenceFound> evidence) {
+      Receivers receivers) {
     super(context);
     this.timers = timers;
     this.verifier = environment.node().verifier();
@@ -136,8 +138,8 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     this.own = environment::holds;
     this.wallClock = environment.clock();
     this.head = head;
-    this.ledger = ledger;
-    this.evidence = evidence;
+    this.ledger = receivers.ledger();
+    this.evidence = receivers.evidence();
     this.taken = context.messageAdapter(ChainLedger.Taken.class, Taken::new);
     this.sync =
         new BlockSync<>(

@@ -177,28 +177,29 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     return Behaviors.supervise(
             WithTimers.<Command>setup(
                 (context, timers) ->
-                    new SnapshotWriter(context, timers, pair, environment, reports, alarm)))
+                    new SnapshotWriter(
+                        context, timers, environment, new Parent(pair, reports, alarm))))
         .onFailure(SupervisorStrategy.restart());
   }
+
+  private record Parent(GenesisPairId pair, ActorRef<ChainLedger.Reported> reports, Alarm alarm) {}
 
   private SnapshotWriter(
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
-      GenesisPairId pair,
       ChainEnvironment environment,
-      ActorRef<ChainLedger.Reported> reports,
-      Alarm alarm) {
+      Parent parent) {
     super(context);
     this.timers = timers;
     this.inheritances = new InheritanceFiles(environment.node().disk(), environment.node().home());
     this.stores = environment.node().stores();
-    this.pair = pair;
+    this.pair = parent.pair();
     this.every = environment.settings().retention().snapshots();
     this.prunes = environment.settings().retention().blocks() > 0;
     this.files = new SnapshotFiles(environment.node().disk(), environment.node().home());
     this.room = new FreeSpaceCheck(environment.node().home().state(), SPARE_MIB);
-    this.reports = reports;
-    this.alarm = alarm;
+    this.reports = parent.reports();
+    this.alarm = parent.alarm();
     alarm.heights = Map.of();
     this.shutdown = CoordinatedShutdown.get(context.getSystem());
     files

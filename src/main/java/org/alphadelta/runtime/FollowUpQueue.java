@@ -9,6 +9,7 @@ import com.typesafe.config.Config;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The queue of a thread pool whose actors mostly answer each other. A task that one of the pool's
@@ -89,10 +91,10 @@ public final class FollowUpQueue extends ForwardingBlockingQueue<Runnable> {
   }
 
   @Override
-  public boolean offer(Runnable task) {
+  public boolean offer(@Nullable Runnable task) {
     lock.lock();
     try {
-      tasks.add(task);
+      tasks.add(Objects.requireNonNull(task));
       if (!ownThreads.contains(Thread.currentThread())) {
         wake(1);
       } else if (timerRuns) {

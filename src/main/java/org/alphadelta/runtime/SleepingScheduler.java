@@ -36,7 +36,6 @@ public final class SleepingScheduler extends AbstractScheduler implements Closea
   private final MonotonicClock clock = MonotonicClock.system();
   private final long startNanos = clock.nanos();
   private final long tickNanos;
-  private final LoggingAdapter log;
   private final Thread thread;
   private final NavigableSet<Task> tasks =
       new TreeSet<>(
@@ -48,9 +47,8 @@ public final class SleepingScheduler extends AbstractScheduler implements Closea
   private volatile boolean isClosed;
 
   /** Akka calls this for {@code akka.scheduler.implementation}. */
-  public SleepingScheduler(Config config, LoggingAdapter log, ThreadFactory threads) {
+  public SleepingScheduler(Config config, LoggingAdapter unused, ThreadFactory threads) {
     this.tickNanos = config.getDuration("akka.scheduler.tick-duration").toNanos();
-    this.log = log;
     this.thread = threads.newThread(this::run);
     thread.start();
   }
@@ -82,7 +80,7 @@ public final class SleepingScheduler extends AbstractScheduler implements Closea
     LockSupport.unpark(thread);
     takeDue(Long.MAX_VALUE).stream()
         .filter(task -> task.action instanceof Scheduler.TaskRunOnClose)
-        .forEach(task -> logFailure(task.action));
+        .forEach(task -> task.reportFailureOf(task.action));
   }
 
   private Task start(Task task, FiniteDuration delay) {
@@ -120,7 +118,7 @@ public final class SleepingScheduler extends AbstractScheduler implements Closea
 
   private void run() {
     while (!isClosed) {
-      takeDue(now()).forEach(task -> logFailure(() -> task.executor.execute(task)));
+      takeDue(now()).forEach(task -> task.reportFailureOf(() -> task.executor.execute(task)));
       long sleepNanos = planWakeUp() - now();
       if (sleepNanos > 0 && !isClosed) {
         LockSupport.parkNanos(sleepNanos);
@@ -141,14 +139,6 @@ public final class SleepingScheduler extends AbstractScheduler implements Closea
     wakeNanos =
         tasks.isEmpty() ? now() + MAX_SLEEP_NANOS : roundUp(tasks.first().dueNanos, tickNanos);
     return wakeNanos;
-  }
-
-  private void logFailure(Runnable action) {
-    try {
-      action.run();
-    } catch (RuntimeException failure) {
-      log.error(failure, "a timer has failed");
-    }
   }
 
   private long now() {
@@ -185,6 +175,14 @@ public final class SleepingScheduler extends AbstractScheduler implements Closea
       }
       if (intervalNanos > 0) {
         add(this, roundUp(now() + intervalNanos / 2, intervalNanos));
+      }
+    }
+
+    void reportFailureOf(Runnable step) {
+      try {
+        step.run();
+      } catch (RuntimeException failure) {
+        executor.reportFailure(failure);
       }
     }
 

@@ -16,9 +16,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import scala.concurrent.ExecutionContext;
+import scala.runtime.BoxedUnit;
 
 class SleepingSchedulerTest {
-  private static final ExecutionContext DIRECT = ExecutionContext.fromExecutor(Runnable::run);
+  private static final ExecutionContext DIRECT =
+      ExecutionContext.fromExecutor(Runnable::run, failure -> BoxedUnit.UNIT);
   private static final Duration SOON = Duration.ofMillis(5);
   private static final Duration NEVER = Duration.ofNanos(Long.MAX_VALUE);
 

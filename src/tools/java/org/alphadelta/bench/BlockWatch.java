@@ -48,14 +48,8 @@ final class BlockWatch implements AutoCloseable {
         && kind == chain.kind()) {
       while (height < newest) {
         height++;
-        String path =
-            "/"
-                + chain.network().label()
-                + "/"
-                + kind.label()
-                + "/block/"
-                + height
-                + "?canonical=true";
+        String prefix = "/" + chain.network().label() + "/" + kind.label() + "/block/";
+        String path = prefix + height + "?canonical=true";
         Optional<CertifiedBlock> block = known.apply(height);
         reader.accept(
             block.isPresent()

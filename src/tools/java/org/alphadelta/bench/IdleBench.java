@@ -25,8 +25,8 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "idle",
     description =
-        "Measure how often a sole validator with default timing wakes up while nobody uses it, "
-            + "and then the CPU time of 'adn status'. It needs Linux.",
+        "Measure how often an idle validator wakes up. "
+            + "It runs alone, with default timing. The CPU time of 'adn status' is measured too. It needs Linux.",
     footer = {"  adn bench idle --warm-up 10 --seconds 10"})
 final class IdleBench extends Benchmark {
   private static final Pattern SLEEPS = Pattern.compile("\\bvoluntary_ctxt_switches:\\s+(\\d+)");

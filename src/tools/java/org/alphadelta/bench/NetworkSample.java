@@ -59,7 +59,6 @@ record NetworkSample(
    * they are counted.
    */
   Optional<Double> syncsPerBlock(NetworkSample before, int nodes) {
-
     return syncs == 0
         ? Optional.empty()
         : Optional.of((syncs - before.syncs) / blocks(before) / nodes);

@@ -77,8 +77,7 @@ final class DriverRunner {
   }
 
   void begin(EngineInput input) {
-    // What comes from a peer or a remote signer may go on to show a foreign use of this validator's
-    // key.
+    // Input from a peer or a remote signer may yet show a foreign use of this validator's key.
     sendsAtOnce =
         !signsRemotely
             && (input instanceof EngineInput.ValueBuilt

@@ -106,8 +106,8 @@ final class SenderQueue {
     List<PooledTransaction> removed = new ArrayList<>(part);
     part.clear();
     if (size() < peak / 2) {
-      waiting
-          .trimToSize(); // Many senders with one transfer must not each keep room for a thousand.
+      // Many senders with one transfer must not each keep room for a thousand.
+      waiting.trimToSize();
       peak = size();
     }
     for (PooledTransaction gone : removed) {

@@ -230,8 +230,8 @@ final class LevelState {
     if (replaced.length > 0) {
       batch.put(BlockKeys.replacedNodes(height), replaced);
     } else {
-      batch.delete(
-          BlockKeys.replacedNodes(height)); // The RecordCache then knows that it is absent.
+      // The RecordCache then knows that it is absent.
+      batch.delete(BlockKeys.replacedNodes(height));
     }
     drop(batch, height - kept);
   }

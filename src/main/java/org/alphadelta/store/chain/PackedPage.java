@@ -143,8 +143,7 @@ final class PackedPage {
         }
       }
       node.hash().bytes().copyTo(bytes, entry);
-      // Only a large leaf can overflow this. It is alone in its record, so nothing skips or copies
-      // it.
+      // Only a large leaf can overflow this. It has its own record, so nothing skips or copies it.
       putShort(entry + RECORD_LENGTH, end - at);
       putShort(entry + INDEX_LENGTH, next - entry);
     }
