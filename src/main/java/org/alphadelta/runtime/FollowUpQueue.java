@@ -12,8 +12,6 @@ import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
@@ -29,11 +27,11 @@ import org.jspecify.annotations.Nullable;
  * own threads submits is a follow-up. It wakes nobody, because that thread is about to be free. One
  * thread therefore takes a small block through the relay, the mempool, the ledger and consensus.
  *
- * <p>A large block, a disk or the database may hold that thread up. Other threads then take the
- * follow-ups within {@link #PATIENCE_MILLIS}. A task from outside wakes a thread at once.
+ * <p>A large block, a disk or the database may hold that thread up. The next task from outside then
+ * wakes a thread for each waiting task. Every message of a peer or a client is such a task, and so
+ * is the poll of each second.
  */
 public final class FollowUpQueue extends ForwardingBlockingQueue<Runnable> {
-  private static final long PATIENCE_MILLIS = 5;
 
   /** The factory that {@code adn-akka.conf} names as a dispatcher's {@code executor}. */
   public static final class Configurator extends ExecutorServiceConfigurator {
@@ -50,12 +48,7 @@ public final class FollowUpQueue extends ForwardingBlockingQueue<Runnable> {
           threads instanceof MonitorableThreadFactory own
               ? own.withName(own.name() + "-" + id)
               : threads;
-      return () ->
-          pool(
-              size,
-              named,
-              CompletableFuture.delayedExecutor(
-                  PATIENCE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run));
+      return () -> pool(size, named);
     }
   }
 
@@ -68,19 +61,11 @@ public final class FollowUpQueue extends ForwardingBlockingQueue<Runnable> {
   /** The sleeping threads. The one that has worked last, and has the warmest caches, is first. */
   private final Deque<Condition> idle = new ArrayDeque<>();
 
-  private final Executor timer;
-  private boolean timerRuns;
+  private FollowUpQueue() {}
 
-  /** Whether a follow-up has come while the timer ran. An idle pool has no timer. */
-  private boolean isActive;
-
-  private FollowUpQueue(Executor timer) {
-    this.timer = timer;
-  }
-
-  static ExecutorService pool(int size, ThreadFactory threads, Executor timer) {
+  static ExecutorService pool(int size, ThreadFactory threads) {
     var pool =
-        new ThreadPoolExecutor(size, size, 0, TimeUnit.SECONDS, new FollowUpQueue(timer), threads);
+        new ThreadPoolExecutor(size, size, 0, TimeUnit.SECONDS, new FollowUpQueue(), threads);
     pool.prestartAllCoreThreads();
     return pool;
   }
@@ -96,11 +81,9 @@ public final class FollowUpQueue extends ForwardingBlockingQueue<Runnable> {
     try {
       tasks.add(Objects.requireNonNull(task));
       if (!ownThreads.contains(Thread.currentThread())) {
-        wake(1);
-      } else if (timerRuns) {
-        isActive = true;
-      } else {
-        startTimer();
+        for (int left = Math.min(tasks.size(), idle.size()); left > 0; left--) {
+          idle.pop().signal();
+        }
       }
       return true;
     } finally {
@@ -125,31 +108,6 @@ public final class FollowUpQueue extends ForwardingBlockingQueue<Runnable> {
         } finally {
           idle.remove(woken);
         }
-      }
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  private void wake(int threads) {
-    for (int i = 0; i < threads && !idle.isEmpty(); i++) {
-      idle.pop().signal();
-    }
-  }
-
-  private void startTimer() {
-    timerRuns = true;
-    isActive = false;
-    timer.execute(this::patienceEnded);
-  }
-
-  private void patienceEnded() {
-    lock.lock();
-    try {
-      wake(tasks.size());
-      timerRuns = false;
-      if (isActive) {
-        startTimer(); // from any other thread, this would have to wake the timer's
       }
     } finally {
       lock.unlock();

@@ -3,11 +3,9 @@ package org.alphadelta.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
@@ -16,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class FollowUpQueueTest {
   private final List<Thread> threads = new CopyOnWriteArrayList<>();
-  private final BlockingQueue<Runnable> timers = new LinkedBlockingQueue<>();
+
   private final CompletableFuture<Boolean> disk = new CompletableFuture<>();
   private final ExecutorService pool =
       FollowUpQueue.pool(
@@ -24,8 +22,7 @@ class FollowUpQueueTest {
           task -> {
             threads.add(new Thread(task));
             return threads.getLast();
-          },
-          timers::add);
+          });
 
   @BeforeEach
   void awaitSleep() {
@@ -68,17 +65,9 @@ class FollowUpQueueTest {
   }
 
   @Test
-  void otherThreadsTakeOverFromBlockedOnesAndThenTheTimerEnds() {
-    CompletableFuture<Thread> followUp = followUpOfBlockedTasks();
-    timers.remove().run();
-    assertThat(followUp).succeedsWithin(ActorSystemRun.PATIENCE);
-    timers.remove().run();
-    assertThat(timers).isEmpty();
-  }
-
-  @Test
   void aTaskFromOutsideDoesNotWaitForABlockedThread() {
-    pool.execute(disk::join);
+    CompletableFuture<Thread> followUp = followUpOfBlockedTasks();
     assertThat(submit()).succeedsWithin(ActorSystemRun.PATIENCE);
+    assertThat(followUp).succeedsWithin(ActorSystemRun.PATIENCE);
   }
 }
