@@ -74,7 +74,7 @@ public final class NodeHttpClient {
     tls.ifPresent(builder::sslContext);
     if ("http".equals(base.getScheme())) {
       // The default context would never be used, and loading its authorities takes 0.15 CPU s.
-      builder.sslContext(new SSLContext(null, null, "none") {}).sslParameters(new SSLParameters());
+      builder.sslContext(new NoTls()).sslParameters(new SSLParameters());
     }
     this.client = builder.build();
   }
@@ -385,5 +385,11 @@ public final class NodeHttpClient {
   @Override
   public String toString() {
     return base.toString();
+  }
+
+  private static final class NoTls extends SSLContext {
+    private NoTls() {
+      super(null, null, "none");
+    }
   }
 }
