@@ -313,6 +313,10 @@ class DamageTableIT {
    * alternating slots.
    */
   private static int place(byte[] file, Kind kind) {
+    if (kind == Kind.BLOCKS_TABLE) {
+      // Old blocks are here. Near the middle is the committee, which a start reads.
+      return file.length / 4;
+    }
     int half = file.length / 2 + (kind == Kind.CONSENSUS_LOG ? 13 : 0);
     if (kind != Kind.SIGN_STATE && kind != Kind.ANCHOR) {
       return half;

@@ -65,8 +65,8 @@ final class SoleValidator implements AutoCloseable {
   static final Duration PATIENCE = Duration.ofSeconds(60);
 
   /**
-   * The number of blocks needed for a LevelDB table whose start and middle the node does not read
-   * at startup.
+   * The number of blocks needed for a LevelDB table whose first third the node does not read at
+   * startup.
    */
   private static final int TABLE_BLOCKS = 30;
 
