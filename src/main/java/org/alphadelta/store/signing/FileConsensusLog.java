@@ -220,9 +220,15 @@ public final class FileConsensusLog implements ConsensusLog {
         });
   }
 
-  /** Closes the file. Like a crash, this may lose entries that were not synced. */
+  /** Writes the buffered entries without a sync, and closes the file. */
   public void close() {
-    file.close();
+    try {
+      use.run(this::flush);
+    } catch (IOException unwritable) {
+      // A crash would lose these entries too, so no signature depends on them.
+    } finally {
+      file.close();
+    }
   }
 
   private void write(byte kind, Bytes content) {

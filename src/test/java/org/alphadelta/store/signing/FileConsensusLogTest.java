@@ -152,6 +152,23 @@ class FileConsensusLogTest {
   }
 
   @Test
+  void closingKeepsTheBufferedEntries() throws IOException {
+    FileConsensusLog log = withOneEntry(disk);
+    log.append(entry(1, 1));
+    log.close();
+    assertThat(entries(open(disk))).containsExactly(entry(1, 0), entry(1, 1));
+  }
+
+  @Test
+  void closesAlsoIfTheLastWriteFails() throws IOException {
+    FileConsensusLog log = withOneEntry(disk);
+    log.append(entry(1, 1));
+    disk.strike(disk.operations() + 1, FaultyDisk.Fault.IO_ERROR);
+    log.close();
+    assertThat(entries(open(disk))).startsWith(entry(1, 0));
+  }
+
+  @Test
   void aNewFileGetsNoBufferedEntryOfTheOldOne() throws IOException {
     FileConsensusLog log = withOneEntry(disk);
     log.append(entry(1, 1));
