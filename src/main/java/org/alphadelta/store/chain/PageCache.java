@@ -1,10 +1,12 @@
 package org.alphadelta.store.chain;
 
+import com.google.common.base.Suppliers;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.alphadelta.core.Hash;
 import org.alphadelta.ledger.tree.StateReader.Descent;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +38,13 @@ final class PageCache {
   /** The length of each array is a multiple of this. A full upper page has 1,191 bytes. */
   private static final int GRAIN_BYTES = 120;
 
-  private final Part upper = new Part(MAX_UPPER_BYTES);
-  private final Part lower = new Part(MAX_LOWER_BYTES);
+  // An empty part takes 150 KB, which the released store of each old chain must not keep.
+  private Supplier<Part> upper = onDemand(MAX_UPPER_BYTES);
+  private Supplier<Part> lower = onDemand(MAX_LOWER_BYTES);
+
+  private static Supplier<Part> onDemand(int maxBytes) {
+    return Suppliers.memoize(() -> new Part(maxBytes));
+  }
 
   synchronized @Nullable PackedPage get(int mapping, long number) {
     byte[] page = find(key(mapping, number));
@@ -51,27 +58,23 @@ final class PageCache {
   }
 
   private byte @Nullable [] find(long key) {
-    byte[] page = upper.get(key);
-    return page != null ? page : lower.get(key);
+    byte[] page = upper.get().get(key);
+    return page != null ? page : lower.get().get(key);
   }
 
   synchronized void put(int mapping, long number, PackedPage page) {
-    (page.hasLeaves() ? lower : upper).put(key(mapping, number), page);
+    (page.hasLeaves() ? lower : upper).get().put(key(mapping, number), page);
   }
 
   synchronized void remove(int mapping, long number) {
     long key = key(mapping, number);
-    upper.free(upper.find(key));
-    lower.free(lower.find(key));
+    upper.get().remove(key);
+    lower.get().remove(key);
   }
 
   synchronized void clear() {
-    for (int slot = 0; slot < Part.SLOTS; slot++) {
-      upper.free(slot);
-      lower.free(slot);
-    }
-    upper.dropSpares();
-    lower.dropSpares();
+    upper = onDemand(MAX_UPPER_BYTES);
+    lower = onDemand(MAX_LOWER_BYTES);
   }
 
   /** Joins the index of a tree and the number of a record. No tree has 2^56 records. */
@@ -117,8 +120,12 @@ final class PageCache {
       return pages[slot];
     }
 
-    void put(long key, PackedPage page) {
+    void remove(long key) {
       free(find(key));
+    }
+
+    void put(long key, PackedPage page) {
+      remove(key);
       int bytes = Math.ceilDiv(page.size(), GRAIN_BYTES) * GRAIN_BYTES;
       // Two turns of the hand evict every page.
       for (int step = 0; freeBytes < bytes && step < 2 * SLOTS; step++) {
@@ -145,7 +152,7 @@ final class PageCache {
       used[slot] = false;
     }
 
-    void free(int slot) {
+    private void free(int slot) {
       if (slot == ABSENT || keys[slot] == FREE) {
         return;
       }
@@ -173,12 +180,12 @@ final class PageCache {
       return sparesByGrains.computeIfAbsent(length / GRAIN_BYTES, grains -> new ArrayDeque<>());
     }
 
-    void dropSpares() {
+    private void dropSpares() {
       sparesByGrains.clear();
       spareBytes = 0;
     }
 
-    int find(long key) {
+    private int find(long key) {
       return search(key, key);
     }
 
