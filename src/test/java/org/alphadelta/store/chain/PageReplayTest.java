@@ -110,6 +110,17 @@ class PageReplayTest {
     }
   }
 
+  /** A later release must restore this one's backups, whose roots name pages that still wait. */
+  @Test
+  void theNumbersOfPagesNeverChange() {
+    pay(40);
+    try (LevelBlockStore store = open(Retention.STANDARD)) {
+      grow(store, 20, 1);
+      grow(store, 40, 10);
+      assertThat(LevelState.number(store.state().trees().getFirst().root())).isEqualTo(96);
+    }
+  }
+
   @Test
   void restoresDeltaWithoutAlpha() throws IOException {
     chains.alphaBlock();
