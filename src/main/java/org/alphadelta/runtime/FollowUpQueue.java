@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * thread therefore takes a small block through the relay, the mempool, the ledger and consensus.
  *
  * <p>A large block, a disk or the database may hold that thread up. The next task from outside then
- * wakes a thread for each waiting task. Every message of a peer or a client is such a task, and so
- * is the poll of each second.
+ * wakes a thread for each waiting task. A message for an actor that waits here already is no new
+ * task, so one sleeping thread also looks once a second.
  */
 public final class FollowUpQueue extends ForwardingBlockingQueue<Runnable> {
 
@@ -81,9 +81,7 @@ public final class FollowUpQueue extends ForwardingBlockingQueue<Runnable> {
     try {
       tasks.add(Objects.requireNonNull(task));
       if (!ownThreads.contains(Thread.currentThread())) {
-        for (int left = Math.min(tasks.size(), idle.size()); left > 0; left--) {
-          idle.pop().signal();
-        }
+        wakeForTasks();
       }
       return true;
     } finally {
@@ -104,13 +102,31 @@ public final class FollowUpQueue extends ForwardingBlockingQueue<Runnable> {
         Condition woken = lock.newCondition();
         idle.push(woken);
         try {
-          woken.await();
+          sleep(woken);
         } finally {
           idle.remove(woken);
         }
       }
     } finally {
       lock.unlock();
+    }
+  }
+
+  /** The thread that would be woken last keeps watch. */
+  private void sleep(Condition woken) throws InterruptedException {
+    boolean watches = idle.size() == 1;
+    while (idle.contains(woken)) {
+      if (!watches) {
+        woken.await();
+      } else if (!woken.await(1, TimeUnit.SECONDS)) {
+        wakeForTasks();
+      }
+    }
+  }
+
+  private void wakeForTasks() {
+    for (int left = Math.min(tasks.size(), idle.size()); left > 0; left--) {
+      idle.pop().signal();
     }
   }
 }

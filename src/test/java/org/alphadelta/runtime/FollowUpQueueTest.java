@@ -65,6 +65,11 @@ class FollowUpQueueTest {
   }
 
   @Test
+  void aFollowUpIsRescuedWithoutATaskFromOutside() {
+    assertThat(followUpOfBlockedTasks()).succeedsWithin(ActorSystemRun.PATIENCE);
+  }
+
+  @Test
   void aTaskFromOutsideDoesNotWaitForABlockedThread() {
     CompletableFuture<Thread> followUp = followUpOfBlockedTasks();
     assertThat(submit()).succeedsWithin(ActorSystemRun.PATIENCE);
