@@ -133,7 +133,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   public static Behavior<Command> create(NodeSetup setup) {
     return Behaviors.withTimers(
         timers -> {
-          timers.startTimerWithFixedDelay(
+          timers.startTimerAtFixedRate(
               new Asked(new NodeQueries.Evaluate()), ConditionWatch.INTERVAL);
           return Behaviors.setup(context -> new Node(context, setup));
         });
