@@ -7,19 +7,19 @@ import akka.dispatch.MonitorableThreadFactory;
 import com.google.common.util.concurrent.ForwardingBlockingQueue;
 import com.typesafe.config.Config;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,11 +55,10 @@ public final class FollowUpQueue extends ForwardingBlockingQueue<Runnable> {
   /** Akka submits at most one task per actor at a time, so this queue needs no size limit. */
   private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
 
-  private final Lock lock = new ReentrantLock();
-  private final Set<Thread> ownThreads = new HashSet<>();
+  private final Set<Thread> ownThreads = ConcurrentHashMap.newKeySet();
 
   /** The sleeping threads. The one that has worked last, and has the warmest caches, is first. */
-  private final Deque<Condition> idle = new ArrayDeque<>();
+  private final Deque<Semaphore> idle = new ArrayDeque<>();
 
   private FollowUpQueue() {}
 
@@ -77,56 +76,56 @@ public final class FollowUpQueue extends ForwardingBlockingQueue<Runnable> {
 
   @Override
   public boolean offer(@Nullable Runnable task) {
-    lock.lock();
-    try {
-      tasks.add(Objects.requireNonNull(task));
-      if (!ownThreads.contains(Thread.currentThread())) {
-        wakeForTasks();
-      }
-      return true;
-    } finally {
-      lock.unlock();
+    tasks.add(Objects.requireNonNull(task));
+    if (!ownThreads.contains(Thread.currentThread())) {
+      wakeForTasks();
     }
+    return true;
   }
 
   @Override
   public Runnable take() throws InterruptedException {
-    lock.lock();
-    try {
-      ownThreads.add(Thread.currentThread());
-      while (true) {
+    ownThreads.add(Thread.currentThread());
+    while (true) {
+      Semaphore woken;
+      boolean watches;
+      synchronized (idle) {
         Runnable task = tasks.poll();
         if (task != null) {
           return task;
         }
-        Condition woken = lock.newCondition();
+        watches = idle.isEmpty(); // The thread that would be woken last keeps watch.
+        woken = new Semaphore(0);
         idle.push(woken);
-        try {
-          sleep(woken);
-        } finally {
+      }
+      try {
+        sleep(woken, watches);
+      } finally {
+        synchronized (idle) {
           idle.remove(woken);
         }
       }
-    } finally {
-      lock.unlock();
     }
   }
 
-  /** The thread that would be woken last keeps watch. */
-  private void sleep(Condition woken) throws InterruptedException {
-    boolean watches = idle.size() == 1;
-    while (idle.contains(woken)) {
-      if (!watches) {
-        woken.await();
-      } else if (!woken.await(1, TimeUnit.SECONDS)) {
-        wakeForTasks();
+  private void sleep(Semaphore woken, boolean watches) throws InterruptedException {
+    if (!watches) {
+      woken.acquire();
+      return;
+    }
+    while (!woken.tryAcquire(1, TimeUnit.SECONDS)) {
+      wakeForTasks();
+    }
+  }
+
+  /** A woken thread may take this one's core at once, so it must not find the lock held. */
+  private void wakeForTasks() {
+    List<Semaphore> due = new ArrayList<>();
+    synchronized (idle) {
+      while (due.size() < tasks.size() && !idle.isEmpty()) {
+        due.add(idle.pop());
       }
     }
-  }
-
-  private void wakeForTasks() {
-    for (int left = Math.min(tasks.size(), idle.size()); left > 0; left--) {
-      idle.pop().signal();
-    }
+    due.forEach(Semaphore::release);
   }
 }

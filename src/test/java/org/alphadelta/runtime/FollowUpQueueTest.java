@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,7 +25,8 @@ class FollowUpQueueTest {
 
   @BeforeEach
   void awaitSleep() {
-    while (!threads.stream().allMatch(one -> LockSupport.getBlocker(one) instanceof Condition)) {
+    while (!threads.stream()
+        .allMatch(one -> String.valueOf(LockSupport.getBlocker(one)).contains("Semaphore"))) {
       Thread.onSpinWait();
     }
   }

@@ -19,7 +19,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.AbstractQueuedSynchronizer;
-import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -110,12 +109,6 @@ public final class TimeCalls {
 
   @Replaces(CountDownLatch.class)
   public static boolean await(CountDownLatch self, long timeout, TimeUnit unit)
-      throws InterruptedException {
-    return inTime(timeout, unit, self::await);
-  }
-
-  @Replaces(Condition.class)
-  public static boolean await(Condition self, long timeout, TimeUnit unit)
       throws InterruptedException {
     return inTime(timeout, unit, self::await);
   }
