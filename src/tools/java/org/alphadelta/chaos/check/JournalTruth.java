@@ -77,7 +77,7 @@ final class JournalTruth {
   private final Map<List<Object>, NavigableSet<Long>> certificates = new HashMap<>();
   private final Map<List<Object>, NavigableMap<Long, Long>> votes = new HashMap<>();
   private final SetMultimap<String, ChainName> snapshots = HashMultimap.create();
-  private final Set<OwnMessage> misused = new HashSet<>();
+  private final SetMultimap<ChainName, OwnMessage> misused = HashMultimap.create();
 
   JournalTruth(RunFacts run) {
     this.run = run;
@@ -94,7 +94,7 @@ final class JournalTruth {
       case Event.NodeStopped e -> stops.put(e.node(), e);
       case Event.NodeRebuilt e -> wipes.put(e.node(), run.millis());
       case Event.SnapshotInstalled e -> snapshots.put(validator(e.node()), e.chain());
-      case Event.SignerMisused e -> misused.add(e.message());
+      case Event.SignerMisused e -> misused.put(e.chain(), e.message());
       case Event.CommandEnded e ->
           commands.add(new Command(e.node(), e.command(), e.sinceMillis(), run.millis(), e.done()));
       case Event.SeatRead e -> seat(e);
@@ -119,7 +119,7 @@ final class JournalTruth {
   void see(Sighting sighting) {
     if (sighting.valid()
         && sighting.message() instanceof OwnMessage.OfVote vote
-        && !misused.contains(vote)) {
+        && !misused.containsEntry(sighting.chain(), vote)) {
       String node = validator(run.nameOf(vote.author()));
       NavigableMap<Long, Long> own = voted(sighting.chain(), node);
       if (own.putIfAbsent(sighting.height(), run.millis()) == null
@@ -235,6 +235,16 @@ final class JournalTruth {
   /** Returns whether a cluster's signing has waited for a recovery. */
   boolean wasPaused(String node, long fromMillis, long untilMillis) {
     return within(pauses.get(validator(node)), fromMillis, untilMillis);
+  }
+
+  /** Returns the last height, up to a limit, at which an intruder got a node's signature, or 0. */
+  long misusedHeight(ChainName chain, String node, long limit) {
+    return misused.get(chain).stream()
+        .filter(one -> validator(run.nameOf(one.author())).equals(node))
+        .mapToLong(one -> one.position().height())
+        .filter(height -> height <= limit)
+        .max()
+        .orElse(0);
   }
 
   boolean beganWithSnapshot(String node, ChainName chain) {

@@ -332,7 +332,9 @@ record MissRules(RunFacts run, JournalTruth truth, PropertyFindings findings) {
     }
     findings.checked();
     int silent = 0;
-    for (long height = gap.first(); height <= gap.last(); height++) {
+    // The signing state keeps only the last signature, even if that was an intruder's.
+    long hidden = truth.misusedHeight(chain.name(), node, gap.last() + 1);
+    for (long height = Math.max(gap.first(), hidden + 1); height <= gap.last(); height++) {
       long at = height;
       silent =
           own.stream().noneMatch(one -> one.first() <= at && at <= one.last())
