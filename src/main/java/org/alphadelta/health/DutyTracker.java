@@ -93,6 +93,10 @@ public final class DutyTracker {
   private final Map<Key, Open> misses = new LinkedHashMap<>();
   private final Map<Key, Open> absences = new LinkedHashMap<>();
   private final Map<ChainId, Long> reported = new HashMap<>();
+
+  /** The height of each chain when the signer was last seen to be unavailable. */
+  private final Map<ChainId, Long> signerHeights = new HashMap<>();
+
   private final List<Stretch> due = new ArrayList<>();
 
   /** By kind, because an outage may span an upgrade. */
@@ -118,6 +122,11 @@ public final class DutyTracker {
     episodes.put(kind, episode(kind).with(seen, nowMillis));
   }
 
+  /** Notes the stored height at which {@link MissCause#SIGNER} was observed. */
+  public void signerUnavailable(ChainId chain, long height) {
+    signerHeights.put(chain, height);
+  }
+
   private Episode episode(ChainKind kind) {
     return episodes.getOrDefault(kind, Episode.NONE);
   }
@@ -140,6 +149,10 @@ public final class DutyTracker {
     long first = Math.max(gap.first(), reported.getOrDefault(chain, 0L) + 1);
     if (first > withheld) {
       episodes.put(chain.kind(), episode(chain.kind()).without(MissCause.WATERMARK));
+    }
+    // A vote after the height that was under way shows that the signer has come back.
+    if (!gap.isFirst() && gap.first() - 1 > signerHeights.getOrDefault(chain, 0L) + 1) {
+      episodes.put(chain.kind(), episode(chain.kind()).without(MissCause.SIGNER));
     }
     for (long at = first; at <= gap.last(); ) {
       long last = Math.min(gap.last(), committees.nextChangeAfter(at - 1).orElse(gap.last()));

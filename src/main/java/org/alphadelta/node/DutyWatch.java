@@ -193,6 +193,9 @@ final class DutyWatch {
   }
 
   private void observeOnBoth(Episode.Seen seen, long now) {
+    if (seen.cause() == MissCause.SIGNER) {
+      chains.forEach((chain, last) -> tracker.signerUnavailable(chain, last.view().height()));
+    }
     for (ChainKind kind : ChainKind.values()) {
       tracker.observe(kind, seen, now);
     }

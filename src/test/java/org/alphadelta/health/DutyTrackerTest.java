@@ -59,6 +59,7 @@ class DutyTrackerTest {
       a first duty long after the start | first:300:300 | late:300:300
       a takeover after the database | database:80:95 first:80:101 | database:80:101
       catching up | peers:200:203 behind:203:240 gap:200:240 gap:242:242 | peers:200:240 peers:242:242
+      a signer that is back | signer:200:201 gap:200:201 gap:204:204 | signer:200:201 late:204:204
       an old obstacle | disk:200:250 gap:260:260 | late:260:260
       the longest obstacle | disk:200:202 signer:202:220 gap:200:220 | signer:200:220
       a new obstacle | disk:200:250 gap:200:250 signer:252:253 gap:252:253 | disk:200:250 signer:252:253
@@ -113,6 +114,9 @@ class DutyTrackerTest {
 
   private void step(String what, long first, long last) {
     long now = 1_000 * last;
+    if (what.equals("signer")) {
+      tracker.signerUnavailable(CHAIN, last);
+    }
     switch (what) {
       case "gap", "first", "open" ->
           tracker.unvoted(
