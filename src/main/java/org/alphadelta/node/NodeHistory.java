@@ -129,7 +129,11 @@ record NodeHistory(
     String detail = "";
     boolean wasDeposed = false;
     for (NodeEvent event : opening) {
-      if (event instanceof NodeEvent.NodeStarted start) {
+      if (event instanceof NodeEvent.JournalBegan began && !began.before().isEmpty()) {
+        // Until a handover to mainnet, the node may have run the old chains.
+        cause = MissCause.UNKNOWN;
+        detail = "the journal that this one replaces has that time";
+      } else if (event instanceof NodeEvent.NodeStarted start && detail.isEmpty()) {
         detail = "previous run: " + start.lastEnd();
       } else if (event instanceof NodeEvent.SeatTaken taken) {
         cause = MissCause.NO_SEAT;

@@ -247,6 +247,19 @@ final class JournalTruth {
         .orElse(0);
   }
 
+  /** Returns whether a claim is from the first run after a handover, which has a new journal. */
+  boolean followsHandover(String node, Claim claim) {
+    Optional<String> before = Optional.empty();
+    for (Lifetime one : lifetimes(node).toList()) {
+      Optional<String> build = one.first(Claim.Started.class).map(Claim.Started::build);
+      if (one.claims().contains(claim)) {
+        return before.isPresent() && !before.equals(build);
+      }
+      before = build.isPresent() ? build : before;
+    }
+    return false;
+  }
+
   boolean beganWithSnapshot(String node, ChainName chain) {
     return snapshots.containsEntry(validator(node), chain);
   }

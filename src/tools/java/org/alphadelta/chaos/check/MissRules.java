@@ -165,6 +165,7 @@ record MissRules(RunFacts run, JournalTruth truth, PropertyFindings findings) {
             .filter(one -> truth.validator(one.machine()).equals(node))
             .toList();
     if (own.stream().map(Strike::source).distinct().count() != 1
+        || (claim.first() == 1 && truth.followsHandover(node, claim))
         || claim.count() <= UNSEEN_HEIGHTS + 1
         || claim.count() <= claim.last() - claim.first()) {
       return Optional.empty();
