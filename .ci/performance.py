@@ -28,7 +28,7 @@ Json = dict[str, Any]
 ROOT = Path(__file__).resolve().parent.parent
 DOCS = ROOT / "docs/background"
 WORK = ROOT / "target" / "performance"
-BASELINE = "92042d658"
+BASELINE = "3b6ee083d"
 SIDES = ("old", "new")
 
 USAGE_ERROR = 2  # an exit code of adn
@@ -54,8 +54,8 @@ PHASES = {
 }
 COMPARED = {
     "guard": f"{P2P} --warm-up 180 --seconds 10" + "".join(f" --then {phase}" for phase in PHASES.values()),
-    "million": f"{MILLION} --warm-up 14 --seconds 8",
-    "idle": "idle --warm-up 4 --seconds 4",
+    "million": f"{MILLION} --warm-up 30 --seconds 8",
+    "idle": "idle --warm-up 6 --seconds 5",
 }
 MEASURED = {
     "uplink": f"{DISTANT} --validators 7 --uplink-kbit 1540 --rate 100 --warm-up 15 --seconds 20",
