@@ -39,6 +39,13 @@ final class TrueConditions extends NamedProperty {
       return Stream.of(codes.split(" ", -1)).anyMatch(conditions::contains);
     }
 
+    /** An alarm about a change takes the place of its usual condition. */
+    boolean isAlarmIn(List<String> conditions) {
+      return this == CHANGE
+          && Stream.of("new-quorum-missing", "key-stolen", "rules-unknown")
+              .anyMatch(conditions::contains);
+    }
+
     /** The other subjects are only necessary for their conditions. */
     boolean mustBeReported() {
       return this == UPGRADE || this == CHANGE;
@@ -65,7 +72,10 @@ final class TrueConditions extends NamedProperty {
     wrongReports.row(node).keySet().retainAll(truth.keySet());
     truth.forEach(
         (subject, exists) -> {
-          boolean isWrong = subject.isIn(conditions) ? !exists : exists && subject.mustBeReported();
+          boolean isWrong =
+              subject.isIn(conditions)
+                  ? !exists
+                  : exists && subject.mustBeReported() && !subject.isAlarmIn(conditions);
           int count = Objects.requireNonNullElse(wrongReports.get(node, subject), 0);
           wrongReports.put(node, subject, isWrong ? count + 1 : 0);
           if (isWrong && count + 1 == WRONG_REPORTS) {
