@@ -41,6 +41,9 @@ public final class DutyTracker {
   /** An absence ends when this node has not taken part in more heights than this. */
   private static final int MAX_UNSEEN_HEIGHTS = 3;
 
+  /** Votes are judged some seconds late, but they were cast after an obstacle of this age. */
+  private static final long OVERCOME_MILLIS = 12_000;
+
   public sealed interface Stretch {}
 
   /**
@@ -102,6 +105,8 @@ public final class DutyTracker {
   /** By kind, because an outage may span an upgrade. */
   private final Map<ChainKind, Episode> episodes = new EnumMap<>(ChainKind.class);
 
+  private final Map<MissCause, Long> observedMillis = new EnumMap<>(MissCause.class);
+
   public DutyTracker(Predicate<PublicKey> own) {
     this.own = own;
   }
@@ -114,11 +119,13 @@ public final class DutyTracker {
             next.episodes.put(
                 kind,
                 new Episode(last.find(MissCause.DATABASE).stream().toList(), last.untilMillis())));
+    next.observedMillis.putAll(observedMillis);
     return next;
   }
 
   public void observe(ChainKind kind, Episode.Seen seen, long nowMillis) {
     expire(kind, nowMillis - seen.millis());
+    observedMillis.put(seen.cause(), nowMillis);
     episodes.put(kind, episode(kind).with(seen, nowMillis));
   }
 
@@ -132,10 +139,23 @@ public final class DutyTracker {
   }
 
   private void expire(ChainKind kind, long nowMillis) {
-    if (nowMillis > episode(kind).untilMillis()
-        && misses.keySet().stream().noneMatch(key -> key.chain().kind() == kind)) {
+    if (nowMillis > episode(kind).untilMillis() && !isMissing(kind)) {
       episodes.remove(kind);
     }
+  }
+
+  private boolean isMissing(ChainKind kind) {
+    return misses.keySet().stream().anyMatch(key -> key.chain().kind() == kind);
+  }
+
+  /** The node votes again, but other observations may keep its episode alive. */
+  private void forgetOvercome(ChainKind kind, long nowMillis) {
+    observedMillis.forEach(
+        (cause, millis) -> {
+          if (nowMillis - millis > OVERCOME_MILLIS && !isMissing(kind)) {
+            episodes.computeIfPresent(kind, (any, episode) -> episode.without(cause));
+          }
+        });
   }
 
   /**
@@ -224,6 +244,7 @@ public final class DutyTracker {
     if (voters.stream().noneMatch(own) || !Quorum.agreement(voters.size(), committee.size())) {
       return;
     }
+    forgetOvercome(chain.kind(), nowMillis);
     for (Member member : committee.members()) {
       if (!voted.getOrDefault(member.key(), true)) {
         Open open =

@@ -60,6 +60,8 @@ class DutyTrackerTest {
       a takeover after the database | database:80:95 first:80:101 | database:80:101
       catching up | peers:200:203 behind:203:240 gap:200:240 gap:242:242 | peers:200:240 peers:242:242
       a signer that is back | signer:200:201 gap:200:201 gap:204:204 | signer:200:201 late:204:204
+      an obstacle that is overcome | paused:200:203 behind:203:230 present:204:229 gap:230:231 | behind:230:231
+      a vote before the obstacle | paused:200:203 present:204:205 gap:206:207 | paused:206:207
       an old obstacle | disk:200:250 gap:260:260 | late:260:260
       the longest obstacle | disk:200:202 signer:202:220 gap:200:220 | signer:200:220
       a new obstacle | disk:200:250 gap:200:250 signer:252:253 gap:252:253 | disk:200:250 signer:252:253
