@@ -50,6 +50,7 @@ final class DutyWatch {
   private Optional<ValidatorKeys> keys = Optional.empty();
   private Optional<ActorRef<NodeJournal.Command>> journal = Optional.empty();
   private long beganMillis;
+  private long beganWallMillis;
   private long awakeMillis;
   private long sampledMillis;
 
@@ -71,6 +72,7 @@ final class DutyWatch {
     keys = term.keys();
     journal = keys.map(any -> to);
     beganMillis = now();
+    beganWallMillis = wallMillis();
     tracker = tracker.next(key -> term.keys().filter(own -> own.holds(key)).isPresent());
     chains.forEach((chain, last) -> judged.put(chain, last.view().height()));
   }
@@ -201,12 +203,17 @@ final class DutyWatch {
     }
   }
 
+  private long wallMillis() {
+    return setup.firstTerm().journaling().clock().millis();
+  }
+
   private void send(boolean evenIfNone) {
     List<DutyTracker.Stretch> due = tracker.take();
     if (evenIfNone || !due.isEmpty()) {
-      long chainNow = setup.firstTerm().journaling().clock().millis() - clockAheadMillis;
+      // A clock that has jumped ahead since then must not move the start past recent blocks.
+      long chainMillis = Math.min(wallMillis() - clockAheadMillis - (now() - beganMillis), beganWallMillis - Math.min(0, clockAheadMillis));
       var start =
-          new DutyLog.Start(beganMillis, chainNow - (now() - beganMillis), Map.copyOf(stored));
+          new DutyLog.Start(beganMillis, chainMillis, Map.copyOf(stored));
       journal.ifPresent(to -> to.tell(new NodeJournal.Stretches(due, start)));
     }
   }
