@@ -31,6 +31,14 @@ public final class DutyLog {
   /** If more sums than this are limited at once, the interval for absences grows in proportion. */
   private static final int MAX_AT_FULL_RATE = 10;
 
+  /** A node may stop voting this long before it journals its stop. */
+  private static final long STOPPING_MILLIS = 2_000;
+
+  /** The times of the previous run's start and last record, in milliseconds since 1970. */
+  public record Run(long fromMillis, long untilMillis) {
+    public static final Run NONE = new Run(0, 0);
+  }
+
   /**
    * What preceded the term.
    *
@@ -58,6 +66,7 @@ public final class DutyLog {
   private record Key(ChainId chain, ValidatorId validator, Optional<String> cause) {}
 
   private final Before before;
+  private final Run lastRun;
   private final ToLongBiFunction<ChainId, Long> blockMillis;
   private final Map<Key, DutyEvent> sums = new LinkedHashMap<>();
 
@@ -65,8 +74,9 @@ public final class DutyLog {
   private final Map<Key, Long> restedMillis = new HashMap<>();
 
   /** Creates the log. {@code blockMillis} returns the time of a block, or 0 if it is not stored. */
-  public DutyLog(Before before, ToLongBiFunction<ChainId, Long> blockMillis) {
+  public DutyLog(Before before, Run lastRun, ToLongBiFunction<ChainId, Long> blockMillis) {
     this.before = before;
+    this.lastRun = lastRun;
     this.blockMillis = blockMillis;
   }
 
@@ -173,11 +183,40 @@ public final class DutyLog {
               new Episode.Seen(lackedSigner ? MissCause.SIGNER : MissCause.UNKNOWN, detail, 0)));
       first = stored + 1;
     }
+    long outlived = outlived(missed, first, start);
+    if (first <= outlived) {
+      String detail = "the previous run had not ended, but lacked these blocks" + conditions();
+      events.add(event(missed, first, outlived, new Episode.Seen(MissCause.UNKNOWN, detail, 0)));
+      first = outlived + 1;
+    }
     if (first <= missed.last()) {
       Episode episode = withStart(missed, time(missed.chain(), first), start);
       events.add(event(missed, first, missed.last(), episode.verdict(missed.last() - first + 1)));
     }
     return events;
+  }
+
+  /** Returns the last height that passed while the previous run was cut off or on other chains, or 0. */
+  private long outlived(DutyTracker.Missed missed, long first, Start start) {
+    if (before.cause() != MissCause.DOWN || !missed.isFirst() || first > missed.last() || lastRun.untilMillis() > start.chainMillis()) {
+      return 0;
+    }
+    long began = time(missed.chain(), first);
+    if (began <= lastRun.fromMillis() || began + STOPPING_MILLIS > lastRun.untilMillis()) {
+      return 0;
+    }
+    long low = first;
+    long high = missed.last();
+    while (low < high) {
+      long middle = high - (high - low) / 2;
+      long millis = time(missed.chain(), middle);
+      if (millis > 0 && millis <= lastRun.untilMillis()) {
+        low = middle;
+      } else {
+        high = middle - 1;
+      }
+    }
+    return low;
   }
 
   /** Adds the time before the term to the episode of a stretch that began then. */

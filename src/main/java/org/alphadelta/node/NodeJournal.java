@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chain.ChainPair;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.health.DutyLog;
 import org.alphadelta.health.DutyTracker;
 import org.alphadelta.journal.AdminEvent;
@@ -76,6 +77,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
   private boolean started;
   private boolean ended;
   private Optional<DutyLog> duties = Optional.empty();
+  private DutyLog.Run lastRun = DutyLog.Run.NONE;
 
   /** Returns this actor's initial state, to which the events of its journal stream are applied. */
   static Journaled<NodeEvent, NodeHistory> start() {
@@ -95,6 +97,13 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
     this.setup = setup;
     this.signing = new SigningFolder(term.environment().home());
     timers.startTimerWithFixedDelay(new Poll(), POLL_INTERVAL);
+  }
+
+  @Override
+  protected void replayed(Linked<NodeEvent> linked) {
+    long millis = linked.record().timeMillis();
+    Canonical event = linked.event(); // a skipped event is no NodeEvent
+    lastRun = new DutyLog.Run(event instanceof NodeEvent.NodeStarted ? millis : lastRun.fromMillis(), millis);
   }
 
   @Override
@@ -182,7 +191,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
       }
       term.tenure().ifPresent(tenure -> events.add(tenure.taken()));
       events.addAll(history.interruptions());
-      duties = Optional.of(new DutyLog(history.before(events), this::blockMillis));
+      duties = Optional.of(new DutyLog(history.before(events), lastRun, this::blockMillis));
     }
     events.addAll(history.home().newsOfSigner(term));
     events.addAll(history.changes(signing.entries()));

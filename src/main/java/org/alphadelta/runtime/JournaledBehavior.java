@@ -48,6 +48,9 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
   /** Called after the journal has been replayed, before the first command. */
   protected abstract void recovered(S state);
 
+  /** Called for each event of the replay, for an actor that needs the time of its record. */
+  protected void replayed(Linked<E> linked) {}
+
   /** Persists the events, if there are any, and then passes the resulting state to {@code then}. */
   protected final Effect<Linked<E>, Journaled<E, S>> persist(
       Journaled<E, S> journal, List<? extends E> events, Consumer<S> then) {
@@ -106,6 +109,7 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
     // A new record becomes a cause only once it is durable.
     if (!isRecovered) {
       journaling.causes().add(linked.record());
+      replayed(linked);
     }
     if (linked.sequence() == anchored.sequence()) {
       requireAnchored(linked.sequence(), Optional.of(linked.record().link()));

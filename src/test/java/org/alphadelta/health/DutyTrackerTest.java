@@ -45,6 +45,7 @@ class DutyTrackerTest {
   private DutyLog log =
       new DutyLog(
           new DutyLog.Before(MissCause.DOWN, "", false, List.of(), Map.of(CHAIN, 10L)),
+DutyLog.Run.NONE,
           (chain, height) -> 1_000 * height);
   private final List<DutyEvent> events = new ArrayList<>();
 
@@ -90,8 +91,25 @@ class DutyTrackerTest {
     log =
         new DutyLog(
             new DutyLog.Before(MissCause.NO_SEAT, "", wasDeposed, List.of(), Map.of()),
+DutyLog.Run.NONE,
             (chain, height) -> 1_000 * height);
     recordsEachStretchOnce("a takeover", "first:19:22", expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "cut off, 1, 70, unknown:50:70 down:71:101",
+    "stopping, 1, 51, down:50:101",
+    "a failed start, 80, 81, down:50:101",
+    "a wrong clock, 1, 3650, down:50:101"
+  })
+  void aNodeWasNotDownWhileItWroteItsJournal(String name, long from, long until, String expected) {
+    log =
+        new DutyLog(
+            new DutyLog.Before(MissCause.DOWN, "", false, List.of(), Map.of()),
+            new DutyLog.Run(1_000 * from, 1_000 * until),
+            (chain, height) -> 1_000 * height);
+    recordsEachStretchOnce(name, "first:50:101", expected);
   }
 
   @Test
