@@ -12,6 +12,7 @@ import org.alphadelta.chaos.history.Event.StopCause;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.core.chain.FromBlock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,6 +124,42 @@ class TrueJournalTest {
             List.of(
                 new Claim.Seat(0, "v4", true, "the seat was free"),
                 missed("v4", 26, 27, "no-seat"))));
+    expect(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, unknown, VALID", "0, behind, INVALID", "5, unknown, INVALID"})
+  void aRunThatDiesWhileCatchingUpTakesTheCauseAlong(int later, String cause, Verdict verdict) {
+    blocks(2, true);
+    exit("v4", StopCause.KILLED, FIRST);
+    blocks(10, false);
+    start();
+    exit("v4", StopCause.POWER_LOSS, AGAIN);
+    blocks(later, false);
+    start();
+    blocks(2, true);
+    exit("v4", StopCause.PLANNED, AGAIN, missed("v4", 3, 12 + later, cause), STOP);
+    expect(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"mainnet, unknown, VALID", "mainnet, disk, INVALID", "dev, unknown, INVALID"})
+  void theTimeBeforeAHandoverMayBeUnknown(String build, String cause, Verdict verdict) {
+    exit("v4", StopCause.KILLED, FIRST);
+    blocks(10, false);
+    start();
+    blocks(2, true);
+    exit("v4", StopCause.PLANNED, new Claim.Started(build, "unknown"), missed("v4", 1, 10, cause), STOP);
+    expect(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"v4, 15, VALID", "v4, 10, INVALID", "v3, 15, INVALID"})
+  void anIntrudersSignatureHidesTheHeightsBelowIt(String victim, long signed, Verdict verdict) {
+    outage();
+    var vote = run.vote(victim, ALPHA, HandMadeRun.prevote(signed, 0), null);
+    run.add(new Event.SignerMisused(victim, ALPHA, new OwnMessage.OfVote(vote)));
+    exit("v4", StopCause.PLANNED, AGAIN, missed("v4", 16, 22, "down"), STOP);
     expect(verdict);
   }
 

@@ -86,7 +86,7 @@ record MissRules(RunFacts run, JournalTruth truth, PropertyFindings findings) {
                     .cause()
                     .filter(any -> run.isSimulated())
                     .flatMap(
-                        cause -> causeFlaw(truth.validator(written.node()), chain, claim, cause)))
+                        cause -> causeFlaw(written, chain, cause)))
         .ifPresent(
             flaw ->
                 findings.blame(
@@ -148,7 +148,9 @@ record MissRules(RunFacts run, JournalTruth truth, PropertyFindings findings) {
   }
 
   private Optional<String> causeFlaw(
-      String node, ObservedChain chain, Claim.Missed claim, String label) {
+      Written<Claim.Missed> written, ObservedChain chain, String label) {
+    String node = truth.validator(written.node());
+    Claim.Missed claim = written.claim();
     MissCause cause = Labeled.of(MissCause.class, label).orElse(MissCause.UNKNOWN);
     long from = decided(chain, claim.first() - 1);
     long until = decided(chain, claim.last());
@@ -166,6 +168,7 @@ record MissRules(RunFacts run, JournalTruth truth, PropertyFindings findings) {
             .toList();
     if (own.stream().map(Strike::source).distinct().count() != 1
         || (claim.first() == 1 && truth.followsHandover(node, claim))
+        || (cause == MissCause.UNKNOWN && isInherited(written, chain))
         || claim.count() <= UNSEEN_HEIGHTS + 1
         || claim.count() <= claim.last() - claim.first()) {
       return Optional.empty();
@@ -177,6 +180,12 @@ record MissRules(RunFacts run, JournalTruth truth, PropertyFindings findings) {
                     && isPlain(one, cause, from, until))
         .findFirst()
         .map(one -> "it must have known the cause: " + one.source());
+  }
+
+  /** Returns whether an earlier process lived to the end of a stretch, and took its cause along. */
+  private boolean isInherited(Written<Claim.Missed> written, ObservedChain chain) {
+    long end = decided(chain, written.claim().last() - 1);
+    return truth.lifetimes(written.node()).anyMatch(one -> one.machine().equals(written.node()) && one.untilMillis() >= end && one.untilMillis() <= written.fromMillis());
   }
 
   /** Returns whether the only strike of a stretch rules a cause out. */
