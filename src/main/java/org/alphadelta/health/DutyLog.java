@@ -196,9 +196,15 @@ public final class DutyLog {
     return events;
   }
 
-  /** Returns the last height that passed while the previous run was cut off or on other chains, or 0. */
+  /**
+   * Returns the last height that passed while the previous run was cut off or on other chains, or
+   * 0.
+   */
   private long outlived(DutyTracker.Missed missed, long first, Start start) {
-    if (before.cause() != MissCause.DOWN || !missed.isFirst() || first > missed.last() || lastRun.untilMillis() > start.chainMillis()) {
+    if (before.cause() != MissCause.DOWN
+        || !missed.isFirst()
+        || first > missed.last()
+        || lastRun.untilMillis() > start.chainMillis()) {
       return 0;
     }
     long began = time(missed.chain(), first);

@@ -211,9 +211,11 @@ final class DutyWatch {
     List<DutyTracker.Stretch> due = tracker.take();
     if (evenIfNone || !due.isEmpty()) {
       // A clock that has jumped ahead since then must not move the start past recent blocks.
-      long chainMillis = Math.min(wallMillis() - clockAheadMillis - (now() - beganMillis), beganWallMillis - Math.min(0, clockAheadMillis));
-      var start =
-          new DutyLog.Start(beganMillis, chainMillis, Map.copyOf(stored));
+      long chainMillis =
+          Math.min(
+              wallMillis() - clockAheadMillis - (now() - beganMillis),
+              beganWallMillis - Math.min(0, clockAheadMillis));
+      var start = new DutyLog.Start(beganMillis, chainMillis, Map.copyOf(stored));
       journal.ifPresent(to -> to.tell(new NodeJournal.Stretches(due, start)));
     }
   }

@@ -103,7 +103,9 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
   protected void replayed(Linked<NodeEvent> linked) {
     long millis = linked.record().timeMillis();
     Canonical event = linked.event(); // a skipped event is no NodeEvent
-    lastRun = new DutyLog.Run(event instanceof NodeEvent.NodeStarted ? millis : lastRun.fromMillis(), millis);
+    lastRun =
+        new DutyLog.Run(
+            event instanceof NodeEvent.NodeStarted ? millis : lastRun.fromMillis(), millis);
   }
 
   @Override

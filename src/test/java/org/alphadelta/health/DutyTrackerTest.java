@@ -45,7 +45,7 @@ class DutyTrackerTest {
   private DutyLog log =
       new DutyLog(
           new DutyLog.Before(MissCause.DOWN, "", false, List.of(), Map.of(CHAIN, 10L)),
-DutyLog.Run.NONE,
+          DutyLog.Run.NONE,
           (chain, height) -> 1_000 * height);
   private final List<DutyEvent> events = new ArrayList<>();
 
@@ -91,7 +91,7 @@ DutyLog.Run.NONE,
     log =
         new DutyLog(
             new DutyLog.Before(MissCause.NO_SEAT, "", wasDeposed, List.of(), Map.of()),
-DutyLog.Run.NONE,
+            DutyLog.Run.NONE,
             (chain, height) -> 1_000 * height);
     recordsEachStretchOnce("a takeover", "first:19:22", expected);
   }

@@ -29,6 +29,7 @@ import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.core.Hash;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
@@ -117,6 +118,24 @@ class LifePropertiesTest {
     HandMadeRun life = new HandMadeRun(Mode.SIM);
     life.grow(ALPHA, 2);
     for (int i = 0; i < reports; i++) {
+      life.add(new Event.HealthReported("v1", List.of(code)));
+    }
+    assertThat(life.verdict("true-conditions")).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "new-quorum-missing, VALID",
+    "key-stolen, VALID",
+    "rules-unknown, VALID",
+    "margin-lost, INVALID"
+  })
+  void anAlarmAboutAChangeReportsIt(String code, Verdict verdict) {
+    HandMadeRun life = new HandMadeRun(Mode.SIM);
+    life.grow(ALPHA, 2);
+    Payload leave = new Payload.ProposeChange(new ValidatorChange.Leave(key("v4")));
+    life.decide(ALPHA, life.next(ALPHA, life.transaction("v4", 0, leave)));
+    for (int i = 0; i < 6; i++) {
       life.add(new Event.HealthReported("v1", List.of(code)));
     }
     assertThat(life.verdict("true-conditions")).isEqualTo(verdict);

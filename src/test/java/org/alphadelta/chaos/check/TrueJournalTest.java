@@ -149,7 +149,12 @@ class TrueJournalTest {
     blocks(10, false);
     start();
     blocks(2, true);
-    exit("v4", StopCause.PLANNED, new Claim.Started(build, "unknown"), missed("v4", 1, 10, cause), STOP);
+    exit(
+        "v4",
+        StopCause.PLANNED,
+        new Claim.Started(build, "unknown"),
+        missed("v4", 1, 10, cause),
+        STOP);
     expect(verdict);
   }
 

@@ -85,8 +85,7 @@ record MissRules(RunFacts run, JournalTruth truth, PropertyFindings findings) {
                 claim
                     .cause()
                     .filter(any -> run.isSimulated())
-                    .flatMap(
-                        cause -> causeFlaw(written, chain, cause)))
+                    .flatMap(cause -> causeFlaw(written, chain, cause)))
         .ifPresent(
             flaw ->
                 findings.blame(
@@ -185,7 +184,13 @@ record MissRules(RunFacts run, JournalTruth truth, PropertyFindings findings) {
   /** Returns whether an earlier process lived to the end of a stretch, and took its cause along. */
   private boolean isInherited(Written<Claim.Missed> written, ObservedChain chain) {
     long end = decided(chain, written.claim().last() - 1);
-    return truth.lifetimes(written.node()).anyMatch(one -> one.machine().equals(written.node()) && one.untilMillis() >= end && one.untilMillis() <= written.fromMillis());
+    return truth
+        .lifetimes(written.node())
+        .anyMatch(
+            one ->
+                one.machine().equals(written.node())
+                    && one.untilMillis() >= end
+                    && one.untilMillis() <= written.fromMillis());
   }
 
   /** Returns whether the only strike of a stretch rules a cause out. */
