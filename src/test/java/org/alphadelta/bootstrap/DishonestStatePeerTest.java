@@ -940,7 +940,7 @@ class DishonestStatePeerTest {
                 tree ->
                     StateTree.stored(new StateNode.Stored(1, tree), node -> new StateNode.Empty()))
             .toList();
-    Hash root = ChainState.of(NetworkId.TESTNET, ChainKind.ALPHA, stored).root();
+    Hash root = ChainState.lazy(NetworkId.TESTNET, ChainKind.ALPHA, stored).root();
     CertifiedBlock certified =
         TestChains.certify(
             chains.alpha.chain(),
