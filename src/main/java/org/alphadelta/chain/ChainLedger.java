@@ -47,6 +47,7 @@ import org.alphadelta.ledger.SyncRule;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.metrics.DiskMetrics;
 import org.alphadelta.metrics.NodeMetrics;
+import org.alphadelta.metrics.RecentVotes;
 import org.alphadelta.runtime.LocalMessage;
 import org.alphadelta.runtime.OpenStores;
 import org.alphadelta.runtime.Stop;
@@ -381,7 +382,10 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     // Verify the signatures in parallel first, so that execution finds them in the cache.
     ProposedBlock.areSigned(batch.transactions(), verifier);
     switch (Ledger.apply(head, batch, alpha, verifier)) {
-      case LedgerStep.Applied applied -> advance(applied, own.in(certificate));
+      case LedgerStep.Applied applied -> {
+        noteVotes(certificate);
+        advance(applied, own.in(certificate));
+      }
       case LedgerStep.Refused refused ->
           throw new UnsafeState(
               "the block's commit certificate is invalid: " + refused.rejection().sentence());
@@ -390,6 +394,16 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
         invalid = Optional.of(certificate.value());
         invalid(height, why);
       }
+    }
+  }
+
+  /** A peer's certificate may have votes that never reached this validator's consensus. */
+  private void noteVotes(CommitCertificate certificate) {
+    if (selfIn.apply(head.committee()).isPresent()) {
+      RecentVotes votes = metrics.chains().recentVotes();
+      certificate
+          .signatures()
+          .forEach(one -> votes.record(head.chain(), certificate.height(), one.validator(), true));
     }
   }
 

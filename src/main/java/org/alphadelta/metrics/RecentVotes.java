@@ -19,10 +19,15 @@ public final class RecentVotes {
   private final Map<ChainId, NavigableMap<Long, Map<PublicKey, Boolean>>> chains =
       new ConcurrentHashMap<>();
 
-  /** Records that a committee member has voted at a height, or that it has missed the height. */
+  /**
+   * Records that a committee member has voted at a height, or that it has missed it. A vote
+   * outweighs a miss.
+   */
   public void record(ChainId chain, long height, PublicKey member, boolean voted) {
     var heights = chains.computeIfAbsent(chain, first -> new ConcurrentSkipListMap<>());
-    heights.computeIfAbsent(height, first -> new ConcurrentHashMap<>()).put(member, voted);
+    heights
+        .computeIfAbsent(height, first -> new ConcurrentHashMap<>())
+        .merge(member, voted, Boolean::logicalOr);
     heights.headMap(heights.lastKey() - HEIGHTS, true).clear();
   }
 
