@@ -244,7 +244,7 @@ class SnapshotJoinIT {
                 root ->
                     StateTree.stored(new StateNode.Stored(1, root), node -> new StateNode.Empty()))
             .toList();
-    Hash noVotesRoot = ChainState.of(PAIR.id().network(), ChainKind.ALPHA, trees).root();
+    Hash noVotesRoot = ChainState.lazy(PAIR.id().network(), ChainKind.ALPHA, trees).root();
     Header ofOther =
         Records.with(
             Records.with(right.header(), "committee", other.hash()), "nextCommittee", other.hash());
