@@ -44,12 +44,15 @@ public final class DutyTracker {
   /** Votes are judged some seconds late, but they were cast after an obstacle of this age. */
   private static final long OVERCOME_MILLIS = 12_000;
 
+  /** After a start, so many heights may show votes that the previous run has signed. */
+  private static final int MAX_INHERITED_VOTES = 2;
+
   public sealed interface Stretch {}
 
   /**
    * This validator has missed every height of a range.
    *
-   * @param isFirst whether the term had not voted on the chain before
+   * @param isFirst whether the term had not voted on the chain or its predecessors
    */
   public record Missed(
       ChainId chain,
@@ -100,6 +103,7 @@ public final class DutyTracker {
   /** The height of each chain when the signer was last seen to be unavailable. */
   private final Map<ChainId, Long> signerHeights = new HashMap<>();
 
+  private final Map<ChainId, Long> votedHeights = new HashMap<>();
   private final List<Stretch> due = new ArrayList<>();
 
   /** By kind, because an outage may span an upgrade. */
@@ -185,7 +189,7 @@ public final class DutyTracker {
         open.first = first;
         open.last = last;
         open.count = last - first + 1;
-        open.isFirst = gap.isFirst();
+        open.isFirst = gap.isFirst() && !hasVotedBefore(chain);
         if (dutyEnds || (gap.isOver() && last == gap.last())) {
           reportMiss(key, open);
           misses.remove(key);
@@ -197,6 +201,18 @@ public final class DutyTracker {
     if (gap.isOver()) {
       misses.keySet().removeIf(key -> key.chain().equals(chain));
     }
+  }
+
+  /**
+   * The start of a term that has voted on the source chains explains no miss on their successors.
+   */
+  private boolean hasVotedBefore(ChainId chain) {
+    return votedHeights.entrySet().stream()
+        .anyMatch(
+            one ->
+                one.getKey().kind() == chain.kind()
+                    && !one.getKey().equals(chain)
+                    && one.getValue() > MAX_INHERITED_VOTES);
   }
 
   private Optional<ValidatorId> selfIn(Committee committee) {
@@ -244,6 +260,7 @@ public final class DutyTracker {
     if (voters.stream().noneMatch(own) || !Quorum.agreement(voters.size(), committee.size())) {
       return;
     }
+    votedHeights.merge(chain, 1L, Long::sum);
     forgetOvercome(chain.kind(), nowMillis);
     for (Member member : committee.members()) {
       if (!voted.getOrDefault(member.key(), true)) {

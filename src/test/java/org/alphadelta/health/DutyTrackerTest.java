@@ -113,6 +113,16 @@ class DutyTrackerTest {
   }
 
   @Test
+  void aTermThatHasVotedOnOtherChainsWasNotDown() {
+    ChainId source = Pairs.testnet(5).id().chain(ChainKind.ALPHA);
+    for (long height = 101; height <= 103; height++) {
+      tracker.votes(
+          source, height, FOUR, Map.of(v(1), true, v(2), true, v(3), true), 1_000 * height);
+    }
+    recordsEachStretchOnce("a late follower", "behind:180:190 first:90:190", "behind:90:190");
+  }
+
+  @Test
   void aDayOfFlappingByAHundredValidatorsIsBoundedAndLosesNoCount() {
     List<ValidatorId> all =
         IntStream.range(0, 100)
