@@ -313,6 +313,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
    * same reason since the last signature.
    */
   public boolean lost(String reason) {
+    status = status.afterLoss(); // The next poll may be waiting for a disk.
     boolean again = unresolvedLoss().filter(last -> last.reason().equals(reason)).isPresent();
     loss =
         Optional.of(

@@ -33,6 +33,22 @@ public record SeatStatus(
   public static final String ASYNCHRONOUS =
       "synchronous-failover is true, but the database's synchronous_standby_names is empty, so a failover may lose signatures";
 
+  /** Returns this status without this machine as the holder. */
+  public SeatStatus afterLoss() {
+    Optional<String> other = holder.filter(name -> !name.equals(machine));
+    return new SeatStatus(
+        machine,
+        other,
+        epoch,
+        takeovers,
+        machines,
+        answerMillis,
+        trouble,
+        asynchronous,
+        roster,
+        obstacle);
+  }
+
   /**
    * All machines that the database knows, by name.
    *
