@@ -43,19 +43,21 @@ COMMITTEES = (4, 40, 100)
 RATE, TRANSFER_BYTES = 1000, 256
 MEMBER = f"member --rate {RATE} --warm-up 40 --seconds 12 --committee"
 IDLE = "member --rate 0 --warm-up 1 --seconds 7 --committee"
-P2P = f"{AGREEMENT} --window 1000 --via p2p"
+HEAVY = f"{AGREEMENT} --window 1000"
 # A network of a million accounts is founded once for each build, and kept in the results folder.
-MILLION = f"{P2P} --accounts 1000000 --keep {{results}}/{{side}}"
+MILLION = f"{HEAVY} --via p2p --accounts 1000000 --keep {{results}}/{{side}}"
 # These loads follow the three minutes of heavy load, on the same validators. Their names are prefixes of their figures.
+# Latency is measured a thousand blocks later, when the large states of the heavy load are no longer being deleted.
 PHASES = {
-    "one": "window=1,warm-up=8,seconds=4",
-    "slow": "window=1,sync-delay-ms=2,warm-up=0,seconds=2",
-    "fifty": "window=50,via=batch,warm-up=3,seconds=4",
+    "fifty": "window=50,via=batch,warm-up=4,seconds=6",
+    "one": "window=1,warm-up=20,seconds=8",
+    "slow": "window=1,sync-delay-ms=2,warm-up=0,seconds=3",
 }
 COMPARED = {
-    "guard": f"{P2P} --warm-up 180 --seconds 10" + "".join(f" --then {phase}" for phase in PHASES.values()),
-    "million": f"{MILLION} --warm-up 30 --seconds 8",
-    "idle": "idle --warm-up 6 --seconds 5",
+    # As a peer, the client is untrusted. Its budget (WorkBudget) would hold warm validators of any build at 2,400 tx/s.
+    "guard": f"{HEAVY} --via batch --warm-up 180 --seconds 15" + "".join(f" --then {phase}" for phase in PHASES.values()),
+    "million": f"{MILLION} --warm-up 35 --seconds 10",
+    "idle": "idle --warm-up 8 --seconds 6",
 }
 MEASURED = {
     "uplink": f"{DISTANT} --validators 7 --uplink-kbit 1540 --rate 100 --warm-up 15 --seconds 20",
@@ -75,7 +77,7 @@ LOADS = {
     "stopped": "Delta, 1 of 4 validators down, default timing, 50 ms, 20 in flight",
     "sole": "1 validator, 2,000 in flight, in batches",
     "batch": "4 validators, 50 in flight, in batches",
-    "guard": "4 validators, 1,000 in flight, from peers",
+    "guard": "4 validators, 1,000 in flight, in batches",
     "million": "4 validators, 1,000 in flight, from peers, a million accounts",
     "collector": "the same, while old states are deleted",
 }
@@ -358,7 +360,7 @@ def page_parts(summary: Json) -> dict[str, str]:
 
 
 def compare(given: argparse.Namespace) -> bool:
-    """run the old and the new build in turn, and print the table (about 9 minutes a round on two cores)"""
+    """run the old and the new build in turn, and print the table (about 12 minutes a round on two cores)"""
     file, checkouts = given.results / "compare.jsonl", {"old": baseline(given.commit, given.baseline_dir), "new": ROOT}
     if file.exists() and not given.resume:
         say(f"earlier results moved to {file.rename(file.with_name(f'compare-{time.time_ns()}.jsonl'))}")

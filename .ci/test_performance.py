@@ -18,7 +18,7 @@ echo "$*" >arguments
 cost=$((speed > 1 ? 36000 / speed : 0))
 cat <<END
 {"tx_per_second": $speed, "cpu_us_per_tx": $cost, "cores_per_validator": 0.3, "resident_mb": [300, 320],
- "then": {"1": {"p50_ms": $cost}, "2": {"p50_ms": $cost}, "3": {"tx_per_second": $speed}}, "measured_s": 10,
+ "then": {"1": {"tx_per_second": $speed}, "2": {"p50_ms": $cost}, "3": {"p50_ms": $cost}}, "measured_s": 10,
  "written_bytes_per_tx": $cost, "warm_up_written_bytes_per_tx_each_30_s": [1, 1, $cost, $cost],
  "wake_ups_per_second": $cost, "status_cpu_seconds": $cost,
  "traffic": {"received_kbit": 2400}, "disk_mb_per_day": 200,
