@@ -83,6 +83,9 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   /** The state that {@link #append} returned last. Its cache holds the next block's recipients. */
   private Optional<ChainState> newest = Optional.empty();
 
+  /** The hash of the block that {@link #append} stored last. */
+  private Optional<Hash> newestHash = Optional.empty();
+
   /** The heights of the blocks that change the committee; null until they are first needed. */
   private @Nullable TreePSet<Long> changeHeights;
 
@@ -317,6 +320,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
       noteChange(header.height());
     }
     height = header.height();
+    newestHash = Optional.of(block.block().hash());
     newest = Optional.of(after.in(state.trees(height)));
     collectIfDue(LevelState.number(newest.get().trees().getFirst().root()));
     return newest.get();
@@ -683,7 +687,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
             ? get(BlockKeys.ORIGIN)
                 .map(Hash::of)
                 .orElseThrow(() -> new UnsafeState(database.directory() + " has no genesis yet"))
-            : header(height).orElseThrow().hash();
+            : newestHash.orElseGet(() -> header(height).orElseThrow().hash());
     if (header.height() != height + 1
         || !header.previous().equals(parent)
         || !nextCommittee.equals(next.hash())) {

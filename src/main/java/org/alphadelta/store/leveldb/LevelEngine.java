@@ -32,7 +32,7 @@ public enum LevelEngine {
      * For blocks and their indexes. Every fourth full buffer is merged with the index of
      * transactions, so a larger buffer writes less. Each transaction repeats its chain's id.
      */
-    BLOCKS(12, CompressionType.SNAPPY);
+    BLOCKS(18, CompressionType.SNAPPY);
 
     private final int bufferMib;
     private final CompressionType compression;
