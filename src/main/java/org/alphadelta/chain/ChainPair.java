@@ -442,7 +442,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   private void onLedger(ChainLedger.Notification notification) {
     switch (notification) {
-      case ChainLedger.Advanced advanced -> advanced(advanced);
+      case ChainLedger.Advanced advanced ->
+          links.relays().publish(advanced.view(), () -> advanced(advanced));
       case ChainLedger.ClockCompared(long aheadMillis) -> {
         monitor.clockCompared(aheadMillis);
         attached().ifPresent(now -> now.reports().clock(aheadMillis));
@@ -528,7 +529,9 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     monitor.advanced(advanced);
     if (kind == ChainKind.ALPHA) {
       chains.find(ChainKind.DELTA).ifPresent(OpenChain::alphaAdvanced);
-      driveConsensus(ChainKind.DELTA);
+      if (!isRoutine || unproven.contains(ChainKind.DELTA)) {
+        driveConsensus(ChainKind.DELTA);
+      }
       if (views.get(ChainKind.DELTA).filter(view -> view.height() == 0).isPresent()) {
         progress(ChainKind.DELTA); // this block may have made Delta's first block due
       }

@@ -14,12 +14,15 @@ import org.alphadelta.ledger.pool.TransactionFate;
 /**
  * A thread-safe registry that maps each chain to its {@link TransactionRelay} actor. The public
  * HTTP port uses it to submit transactions directly, without going through the mailboxes of the
- * root actor and {@link ChainPair}. It also lists the {@link Mempool} actors, for lookups.
+ * root actor and {@link ChainPair}. It also has the {@link Mempool} actors and the newest views,
+ * for lookups.
  */
 public final class OpenRelays {
   private final Map<ChainId, ActorRef<TransactionRelay.Command>> relays = new ConcurrentHashMap<>();
   private final Map<ChainId, ActorRef<Mempool.Command>> mempools = new ConcurrentHashMap<>();
   private final Map<ChainKind, Retired> retired = new ConcurrentHashMap<>();
+
+  private final Map<ChainId, LedgerView> views = new ConcurrentHashMap<>();
 
   private record Retired(ChainId chain, Map<Hash, TransactionFate> drops) {}
 
@@ -57,6 +60,21 @@ public final class OpenRelays {
 
   void close(ChainId chain) {
     relays.remove(chain);
+  }
+
+  /** Returns a chain's newest view. If this is empty, ask its {@link ChainPair}. */
+  public Optional<LedgerView> view(ChainId chain) {
+    return Optional.ofNullable(views.get(chain));
+  }
+
+  /**
+   * Publishes a view after {@code telling} the node's actors of it. Meanwhile there is none,
+   * because a client must be neither ahead of an actor nor behind what an actor has announced.
+   */
+  void publish(LedgerView view, Runnable telling) {
+    views.remove(view.chain());
+    telling.run();
+    views.put(view.chain(), view);
   }
 
   /** Returns why a mempool that has stopped since dropped a client's transaction. */

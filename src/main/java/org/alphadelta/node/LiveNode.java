@@ -121,6 +121,15 @@ public final class LiveNode implements NodePort {
 
   @Override
   public CompletionStage<Optional<LedgerView>> view(PairSelector pair, ChainKind kind) {
+    Optional<LedgerView> published =
+        services
+            .current()
+            .get()
+            .filter(now -> pair.fits(now, now))
+            .flatMap(now -> services.relays().view(now.chain(kind)));
+    if (published.isPresent() && !isTerminated()) {
+      return CompletableFuture.completedFuture(published);
+    }
     CompletionStage<Optional<LedgerView>> view =
         askToAwait(system, replyTo -> new Node.Asked(new NodeQueries.AskView(pair, kind, replyTo)));
     return pair.network().filter(network()::isLaterThan).isPresent()

@@ -31,7 +31,9 @@ final class OpenPairs {
   private final Set<GenesisPairId> withDelta = new HashSet<>();
   private final ListMultimap<GenesisPairId, NodeEvent.AccountsInherited> inheritances =
       ArrayListMultimap.create();
-  private Optional<GenesisPairId> current = Optional.empty();
+
+  /** The HTTP ports read this too. */
+  private volatile Optional<GenesisPairId> current = Optional.empty();
 
   boolean holds(GenesisPairId id) {
     return pairs.containsKey(id);

@@ -19,6 +19,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -53,7 +54,7 @@ final class StatusBoard {
   private final NodeSetup setup;
   private NetworkId network;
   private Pins sought;
-  private final Map<String, ChainPair.Advanced> chains = new LinkedHashMap<>();
+  private final Map<ChainId, ChainPair.Advanced> chains = new LinkedHashMap<>();
   private final Map<GenesisPairId, List<String>> foreseen = new LinkedHashMap<>();
   private final Map<GenesisPairId, AwaitedAccounts> awaited = new LinkedHashMap<>();
   private final NodeFacts facts;
@@ -133,7 +134,7 @@ final class StatusBoard {
   }
 
   void advanced(ChainPair.Advanced advanced) {
-    ChainPair.Advanced before = chains.put(advanced.pair() + " " + advanced.kind(), advanced);
+    ChainPair.Advanced before = chains.put(advanced.pair().chain(advanced.kind()), advanced);
     ChainHead head = advanced.view().head();
     if (advanced.kind() == ChainKind.ALPHA) {
       facts.follow(head);
@@ -281,7 +282,7 @@ final class StatusBoard {
             .toList(),
         facts.peers(connections, current),
         upgrades(connections.upgrade(), current),
-        current.map(pair -> chains.get(pair + " " + ChainKind.ALPHA)).map(facts::changes),
+        current.map(pair -> chains.get(pair.chain(ChainKind.ALPHA))).map(facts::changes),
         current.map(awaited::get),
         offenders.now(),
         facts.machine(),
@@ -351,7 +352,7 @@ final class StatusBoard {
 
   private Optional<ChainHead> alpha(Optional<GenesisPairId> current) {
     return current
-        .map(pair -> chains.get(pair + " " + ChainKind.ALPHA))
+        .map(pair -> chains.get(pair.chain(ChainKind.ALPHA)))
         .map(chain -> chain.view().head());
   }
 
