@@ -21,7 +21,7 @@ import sys
 import tempfile
 import time
 from pathlib import Path
-from typing import Any, Callable, Iterator, NamedTuple
+from typing import IO, Any, Callable, Iterator, NamedTuple
 
 Json = dict[str, Any]
 
@@ -46,25 +46,38 @@ IDLE = "member --rate 0 --warm-up 1 --seconds 7 --committee"
 HEAVY = f"{AGREEMENT} --window 1000"
 # A network of a million accounts is founded once for each build, and kept in the results folder.
 MILLION = f"{HEAVY} --via p2p --accounts 1000000 --keep {{results}}/{{side}}"
-# These loads follow the three minutes of heavy load, on the same validators. Their names are prefixes of their figures.
-# Latency is measured a thousand blocks later, when the large states of the heavy load are no longer being deleted.
-PHASES = {
-    "fifty": "window=50,via=batch,warm-up=4,seconds=6",
-    "one": "window=1,warm-up=20,seconds=8",
-    "slow": "window=1,sync-delay-ms=2,warm-up=0,seconds=3",
-}
+
+
+class Load(NamedTuple):
+    """A value of `--then`. It runs for `settle` seconds without a measurement, and then for `seconds` in each round."""
+
+    run: str
+    options: str
+    settle: int
+    seconds: int
+
+
 COMPARED = {
     # As a peer, the client is untrusted. Its budget (WorkBudget) would hold warm validators of any build at 2,400 tx/s.
-    "guard": f"{HEAVY} --via batch --warm-up 180 --seconds 15" + "".join(f" --then {phase}" for phase in PHASES.values()),
-    "million": f"{MILLION} --warm-up 35 --seconds 10",
+    "guard": f"{HEAVY} --via batch --warm-up 0 --seconds 165",
+    "million": f"{MILLION} --warm-up 0 --seconds 45",
     "idle": "idle --warm-up 8 --seconds 6",
+}
+# A machine's speed drifts by a third within minutes. So these networks start only once for each build, and take short turns.
+TURNS = {
+    "guard": [
+        Load("guard", "window=1000,via=batch,warm-up=2", 13, 24),
+        Load("fifty", "window=50,via=batch,warm-up=2", 10, 5),
+        Load("one", "window=1,warm-up=1", 15, 4),
+        Load("slow", "window=1,sync-delay-ms=2,warm-up=1", 1, 2),
+    ],
+    "million": [Load("million", "window=1000,via=p2p,warm-up=2", 13, 10)],
 }
 MEASURED = {
     "uplink": f"{DISTANT} --validators 7 --uplink-kbit 1540 --rate 100 --warm-up 15 --seconds 20",
     "stopped": f"{DISTANT} --chain delta --stopped 1 --window 20 --warm-up 10 --seconds 12",
     "observer": f"{DISTANT} --validators 7 --entry observer --rate 40 --warm-up 6 --seconds 9",
     "sole": f"{AGREEMENT} --validators 1 --window 2000 --accounts 4000 --via batch --warm-up 15 --seconds 8",
-    "batch": f"{AGREEMENT} --window 50 --via batch --warm-up 25 --seconds 10",
     # PageCollector starts when the oldest kept state has replaced the pages three times, which the compared run does not reach.
     "collector": f"{MILLION} --set adn.state.keep-heights=100 --warm-up 60 --seconds 180",
     **{f"member-{size}": f"{MEMBER} {size}" for size in COMMITTEES},
@@ -76,7 +89,8 @@ LOADS = {
     "observer": "7 validators, default timing, 50 ms, 40 tx/s offered to an observer",
     "stopped": "Delta, 1 of 4 validators down, default timing, 50 ms, 20 in flight",
     "sole": "1 validator, 2,000 in flight, in batches",
-    "batch": "4 validators, 50 in flight, in batches",
+    "one": "4 validators, one in flight",
+    "fifty": "4 validators, 50 in flight, in batches",
     "guard": "4 validators, 1,000 in flight, in batches",
     "million": "4 validators, 1,000 in flight, from peers, a million accounts",
     "collector": "the same, while old states are deleted",
@@ -85,8 +99,7 @@ LOADS = {
 # The keys of the reports that docs/background/performance.json keeps.
 FIGURES = """tx_per_second p50_ms p99_ms cpu_us_per_tx cores_per_validator anonymous_mb received_bytes_per_tx received_kbit
              disk_mb_per_day written_bytes_per_tx others_busy validators_busy client_busy syncs_per_block resident_mb
-             early_written_bytes_per_tx late_written_bytes_per_tx wake_ups_per_second compiler_wake_ups_per_second status_cpu_seconds
-             one_p50_ms slow_p50_ms fifty_tx_per_second""".split()
+             wake_ups_per_second compiler_wake_ups_per_second status_cpu_seconds""".split()
 
 
 class Target(NamedTuple):
@@ -96,20 +109,32 @@ class Target(NamedTuple):
     label: str
     figure: str
     must: float
+    of_means: bool = False  # LevelDB merges its tables in bursts, which a median may leave out
 
     def rounds(self, summary: Json) -> tuple[list[float], list[float]]:
         return values(summary, self.run, "old", self.figure), values(summary, self.run, "new", self.figure)
+
+    def middle(self, rounds: list[float]) -> float | None:
+        return (statistics.mean if self.of_means else statistics.median)(rounds) if rounds else None
+
+    def ratio(self, summary: Json) -> float | None:
+        """Returns the median of the rounds' ratios, or the ratio of the means. A run that commits nothing reports 0, and has none."""
+        old, new = self.rounds(summary)
+        if len(old) != len(new) or min(old + new, default=0) <= 0:
+            return None
+        return sum(new) / sum(old) if self.of_means else statistics.median(after / before for before, after in zip(old, new))
 
     def is_lower_bound(self) -> bool:
         return self.figure.endswith("tx_per_second")
 
 
 TARGETS = [
-    Target("guard", "one in flight: median latency, ms", "one_p50_ms", 0.7),
-    Target("guard", "the same, with syncs 2 ms slower", "slow_p50_ms", 0.85),
-    Target("guard", "50 in flight, in batches: tx/s", "fifty_tx_per_second", 1.25),
+    Target("one", "one in flight: median latency, ms", "p50_ms", 0.7),
+    Target("slow", "the same, with syncs 2 ms slower", "p50_ms", 0.85),
+    Target("fifty", "50 in flight, in batches: tx/s", "tx_per_second", 1.25),
     Target("guard", "1,000 in flight, after three minutes: tx/s", "tx_per_second", 1.15),
-    Target("guard", "the same, from the third minute on: bytes written per transfer", "late_written_bytes_per_tx", 0.7),
+    Target("guard", "the same, mean of the rounds", "tx_per_second", 1.15, of_means=True),
+    Target("guard", "the same: bytes written per transfer", "written_bytes_per_tx", 0.7, of_means=True),
     Target("million", "a million accounts: tx/s", "tx_per_second", 1.2),
     Target("idle", "idle sole validator: wake-ups a second, without the JIT compiler's", "wake_ups_per_second", 0.25),
     Target("idle", "`adn status`: CPU, s", "status_cpu_seconds", 0.7),
@@ -133,24 +158,45 @@ def started(checkout: Path, *arguments: Any, **streams: Any) -> Iterator[subproc
     try:
         yield process
     finally:
+        signal_all(process, signal.SIGCONT)
         process.terminate()
         with contextlib.suppress(subprocess.TimeoutExpired):
             process.wait(120)
         if arguments[0] == "bench" or process.poll() is None:
-            with contextlib.suppress(OSError):
-                os.killpg(process.pid, signal.SIGKILL)
+            signal_all(process, signal.SIGKILL)
         process.wait()
 
 
+def signal_all(process: subprocess.Popen, number: int) -> None:
+    with contextlib.suppress(OSError):
+        os.killpg(process.pid, number)
+
+
+def await_report(process: subprocess.Popen, out: IO[bytes]) -> Json:
+    if process.wait(RUN_TIMEOUT_SECONDS) != 0:
+        raise subprocess.CalledProcessError(process.returncode, " ".join(map(str, process.args[:2])))
+    out.seek(0)
+    # The JVM may print warnings before or after the report.
+    text = out.read().decode(errors="replace")
+    return json.JSONDecoder().raw_decode(text, ("\n" + text).index("\n{"))[0]
+
+
 def adn(checkout: Path, *arguments: Any) -> Json:
+    with tempfile.TemporaryFile() as out, started(checkout, *arguments, "-o", "json", stdout=out) as process:
+        return await_report(process, out)
+
+
+def turns(checkout: Path, arguments: list[str]) -> Iterator[Json | None]:
+    """Runs a benchmark. Freezes it and its nodes before each load, and yields None. Yields the report last."""
     with tempfile.TemporaryFile() as out:
-        with started(checkout, *arguments, "-o", "json", stdout=out) as process:
-            if process.wait(RUN_TIMEOUT_SECONDS) != 0:
-                raise subprocess.CalledProcessError(process.returncode, f"{checkout}/adn {arguments[0]}")
-        out.seek(0)
-        # The JVM may print warnings before or after the report.
-        text = out.read().decode(errors="replace")
-        return json.JSONDecoder().raw_decode(text, ("\n" + text).index("\n{"))[0]
+        with started(checkout, "bench", *arguments, "-o", "json", stdout=out, stderr=subprocess.PIPE, text=True) as process, process.stderr:
+            for line in process.stderr:
+                if line.startswith("Warming up"):
+                    signal_all(process, signal.SIGSTOP)
+                    yield None
+                    signal_all(process, signal.SIGCONT)
+                say(f"{checkout.name}: {line.rstrip()}")
+            yield await_report(process, out)
 
 
 def git(checkout: Path, *arguments: Any) -> str:
@@ -182,7 +228,9 @@ def prepare(checkout: Path) -> None:
 
 
 def command_of(run: str, side: str, results: Path) -> list[str]:
-    return [word.format(results=results.resolve(), side=side) for word in RUNS[run].split()]
+    words = [word.format(results=results.resolve(), side=side) for word in RUNS[run].split()]
+    say(f"{run} {side}: adn bench {' '.join(words)}")
+    return words
 
 
 # --- results ----------------------------------------------------------------------------------------------------------
@@ -194,23 +242,37 @@ def machine() -> str:
     return f"{os.cpu_count()} cores of {model[1] if model else os.uname().machine}"
 
 
-def record(file: Path, checkout: Path, **key: Any) -> bool:
-    """Runs one benchmark and appends its report to the file. A failure is only printed, so that the other runs go on."""
-    title, begun = " ".join(f"{name} {value}" for name, value in key.items()), time.monotonic()
-    commit = git(checkout, "describe", "--always", "--abbrev=8", "--dirty", "--exclude=*")
-    arguments = command_of(key["run"], key["side"], file.parent)
-    say(f"{title}: adn bench {' '.join(arguments)}")
+def record(file: Path, checkouts: dict[str, Path], run: str, rounds: int) -> bool:
+    """Runs a benchmark on each side in turn, and saves the reports. A failure is only printed, so that the other runs go on."""
     try:
-        report = adn(checkout, "bench", *arguments)
+        reports = list((on_same_networks if run in TURNS else from_scratch)(checkouts, run, rounds, file.parent))
     except (subprocess.SubprocessError, OSError, ValueError) as failure:
-        say(f"{title}: FAILED: {failure}")
+        say(f"{run}: FAILED: {failure}")
         return False
-    run = {**key, "commit": commit, "date": time.strftime("%Y-%m-%d"), "machine": machine(), "report": report}
     file.parent.mkdir(parents=True, exist_ok=True)
     with file.open("a") as out:
-        out.write("\n" + json.dumps(run))  # The line break comes first, in case the last write was cut off.
-    say(f"{title}: took {time.monotonic() - begun:.0f} s: {json.dumps(figures(report))}")
+        for name, side, report in reports:
+            commit = git(checkouts[side], "describe", "--always", "--abbrev=8", "--dirty", "--exclude=*")
+            saved = {"run": name, "side": side, "commit": commit, "date": time.strftime("%Y-%m-%d"), "machine": machine(), "report": report}
+            out.write("\n" + json.dumps(saved))  # The line break comes first, in case the last write was cut off.
+            say(f"{name} {side}: {json.dumps(figures(report))}")
     return True
+
+
+def from_scratch(checkouts: dict[str, Path], run: str, rounds: int, results: Path) -> Iterator[tuple[str, str, Json]]:
+    for side in list(checkouts) * rounds:
+        yield run, side, adn(checkouts[side], "bench", *command_of(run, side, results))
+
+
+def on_same_networks(checkouts: dict[str, Path], run: str, rounds: int, results: Path) -> Iterator[tuple[str, str, Json]]:
+    plan = [(load, n) for load in TURNS[run] for n in range(rounds + 1)]
+    then = [f"--then={load.options},seconds={load.seconds if n else load.settle}" for load, n in plan]
+    with contextlib.ExitStack() as stack:
+        sides = [stack.enter_context(contextlib.closing(turns(checkouts[side], command_of(run, side, results) + then))) for side in checkouts]
+        *_, reports = zip(*sides)
+    for position, (load, n) in enumerate(plan, 1):
+        if n:
+            yield from ((load.run, side, report["then"][str(position)]) for side, report in zip(checkouts, reports))
 
 
 def recorded(file: Path) -> list[Json]:
@@ -223,16 +285,8 @@ def recorded(file: Path) -> list[Json]:
 
 def figures(report: Json) -> Json:
     flat = {"anonymous_mb": max(report.get("anonymous_mb_each_30_s", []), default=None), **report, **report.get("traffic", {})}
-    for position, phase in enumerate(PHASES, 1):
-        flat |= {f"{phase}_{name}": value for name, value in report.get("then", {}).get(str(position), {}).items()}
     if isinstance(flat.get("resident_mb"), list):
         flat["resident_mb"] = statistics.mean(flat["resident_mb"])
-    # Compactions come in bursts, so a few seconds say little. Take the first minute, and everything from the warm-up's last.
-    written = report.get("warm_up_written_bytes_per_tx_each_30_s", [])
-    if len(written) >= 4:
-        seconds = report["measured_s"]
-        flat["early_written_bytes_per_tx"] = statistics.mean(written[:2])
-        flat["late_written_bytes_per_tx"] = round((30 * sum(written[-2:]) + seconds * report["written_bytes_per_tx"]) / (60 + seconds))
     return {name: flat[name] for name in FIGURES if flat.get(name) is not None}
 
 
@@ -272,20 +326,18 @@ def table(head: list[str], rows: list[list[str]]) -> str:
 
 
 def verdict(summary: Json, target: Target) -> str:
-    old, new = target.rounds(summary)
-    if not old or not new:
+    ratio = target.ratio(summary)
+    if ratio is None:
         return "not measured"
-    found, bound = statistics.median(new), target.must * statistics.median(old)
-    # A run that commits nothing reports 0 for each figure.
-    return "met" if (0 < bound <= found if target.is_lower_bound() else 0 < found <= bound) else "**missed**"
+    return "met" if (ratio >= target.must if target.is_lower_bound() else ratio <= target.must) else "**missed**"
 
 
 def targets_table(summary: Json) -> str:
     rows = []
     for target in TARGETS:
         rounds = target.rounds(summary)
-        old, new = (statistics.median(side) if side else None for side in rounds)
-        ratio = f"{new / old:.3g}" if old and new is not None else ""
+        old, new = map(target.middle, rounds)
+        ratio = number(target.ratio(summary))
         each = [" / ".join(map(number, side)) for side in rounds]
         must = f"{'≥' if target.is_lower_bound() else '≤'} {target.must}"
         rows.append([target.label, number(old), number(new), ratio, must, verdict(summary, target), *each])
@@ -297,7 +349,7 @@ def origin(summary: Json) -> str:
         return "Not measured yet.\n"
     date, cpu, old, new = (", ".join(summary.get(name, [])) for name in ("date", "machine", *SIDES))
     text = f"Measured on {cpu}. Dates: {date}. Commits: {new}{old and ', against ' + old}.\n"
-    disturbed = [run for run in RUNS if any(busy > MAX_OTHERS_BUSY for side in SIDES for busy in values(summary, run, side, "others_busy"))]
+    disturbed = [run for run in RUNS | LOADS if any(busy > MAX_OTHERS_BUSY for side in SIDES for busy in values(summary, run, side, "others_busy"))]
     return text + (f"Other processes disturbed these runs: {', '.join(disturbed)}.\n" if disturbed else "")
 
 
@@ -360,19 +412,17 @@ def page_parts(summary: Json) -> dict[str, str]:
 
 
 def compare(given: argparse.Namespace) -> bool:
-    """run the old and the new build in turn, and print the table (about 12 minutes a round on two cores)"""
+    """run the old and the new build in turn, and print the table (about 25 minutes on two cores)"""
     file, checkouts = given.results / "compare.jsonl", {"old": baseline(given.commit, given.baseline_dir), "new": ROOT}
     if file.exists() and not given.resume:
         say(f"earlier results moved to {file.rename(file.with_name(f'compare-{time.time_ns()}.jsonl'))}")
     earlier, old = recorded(file), git(checkouts["old"], "rev-parse", "HEAD")
     if any(run["side"] == "old" and not old.startswith(run["commit"]) for run in earlier):
         sys.exit(f"{file} holds a comparison with another commit; leave out --resume")
-    done = {(run["round"], run["run"], run["side"]) for run in earlier}
-    # Each round has every run, so that an interrupted comparison still fills all rows.
-    due = [(n, run, side) for n in range(1, given.rounds + 1) for run in given.only for side in SIDES if (n, run, side) not in done]
+    due = [name for name in given.only if all(run["run"] != name for run in earlier)]
     for checkout in checkouts.values() if due else []:
         prepare(checkout)
-    failures = sum(not record(file, checkouts[side], round=n, run=run, side=side) for n, run, side in due)
+    failures = sum(not record(file, checkouts, run, given.rounds) for run in due)
     if failures:
         say(f"{failures} runs failed; add --resume to repeat them")
     return show(given) and not failures
@@ -382,13 +432,14 @@ def show(given: argparse.Namespace) -> bool:
     """print the table of a finished, running or interrupted comparison"""
     summary = summarize(recorded(given.results / "compare.jsonl"))
     print(targets_table(summary))
-    return all(verdict(summary, target) == "met" for target in TARGETS if target.run in given.only)
+    asked = {*given.only, *(load.run for run in given.only for load in TURNS.get(run, []))}
+    return all(verdict(summary, target) == "met" for target in TARGETS if target.run in asked)
 
 
 def measure(given: argparse.Namespace) -> bool:
     """measure the loads and committees that the comparison leaves out, on this checkout only (about 15 minutes)"""
     prepare(ROOT)
-    return all([record(given.results / "measure.jsonl", ROOT, run=run, side="new") for run in given.only])
+    return all([record(given.results / "measure.jsonl", {"new": ROOT}, run, 1) for run in given.only])
 
 
 def write(given: argparse.Namespace) -> bool:
@@ -421,7 +472,7 @@ def main(arguments: list[str]) -> int:
         if action is compare:
             command.add_argument("commit", nargs="?", default=BASELINE, help=f"the old build (default: {BASELINE})")
             command.add_argument("--baseline-dir", type=Path, metavar="DIR", help="an existing checkout of that commit")
-            command.add_argument("--rounds", type=int, default=5, help="the table shows the median of the rounds (default: 5)")
+            command.add_argument("--rounds", type=int, default=5, help="a ratio is the median of the rounds' ratios (default: 5)")
             command.add_argument("--resume", action="store_true", help="keep the recorded runs, and make only the missing ones")
     given = parser.parse_args(arguments)
     return 0 if given.action(given) else 1

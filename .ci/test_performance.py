@@ -16,14 +16,19 @@ cd "$(dirname "$0")" && read -r speed rest <speeds && echo "$rest" >speeds && [ 
 echo "a warning of the JVM"
 echo "$*" >arguments
 cost=$((speed > 1 ? 36000 / speed : 0))
-cat <<END
-{"tx_per_second": $speed, "cpu_us_per_tx": $cost, "cores_per_validator": 0.3, "resident_mb": [300, 320],
- "then": {"1": {"tx_per_second": $speed}, "2": {"p50_ms": $cost}, "3": {"p50_ms": $cost}}, "measured_s": 10,
- "written_bytes_per_tx": $cost, "warm_up_written_bytes_per_tx_each_30_s": [1, 1, $cost, $cost],
- "wake_ups_per_second": $cost, "status_cpu_seconds": $cost,
+figures=$(cat <<END
+ "tx_per_second": $speed, "p50_ms": $cost, "cpu_us_per_tx": $cost, "cores_per_validator": 0.3, "resident_mb": [300, 320],
+ "written_bytes_per_tx": $cost, "wake_ups_per_second": $cost, "status_cpu_seconds": $cost,
  "traffic": {"received_kbit": 2400}, "disk_mb_per_day": 200,
- "anonymous_mb_each_30_s": [200], "others_busy": 0.$((speed % 10))}
+ "anonymous_mb_each_30_s": [200], "others_busy": 0.$((speed % 10))
 END
+)
+if [ -f ../turns ]; then
+  for load in 1 2; do echo "Warming up" >&2 && sleep 0.3 && echo "${PWD##*/}$load" >>../turns; done
+fi
+echo "{$figures," '"then": {'
+for load in $(seq 24); do printf '"%s": {%s},' "$load" "$figures"; done
+echo '"end": {}}}'
 """
 
 
@@ -48,10 +53,15 @@ class PerformanceTest(unittest.TestCase):
         with contextlib.redirect_stdout(io.StringIO()) as out:
             return performance.main([*command.split(), "--results", str(self.folder)]), out.getvalue()
 
-    def test_judges_the_ratio_of_the_medians(self):
+    def test_judges_the_median_of_the_rounds_ratios(self):
         code, out = self.run_script("compare --only idle --rounds 3", "100 900 200", "1000 10 9000")
-        self.assertIn("| 180 | 36 | 0.2 | ≤ 0.25 | met | 360 / 40 / 180 |", out)
+        self.assertIn("| 180 | 36 | 0.1 | ≤ 0.25 | met | 360 / 40 / 180 |", out)
         self.assertEqual(0, code)
+
+    def test_the_networks_take_turns(self):
+        (self.folder / "turns").touch()
+        self.run_script("compare --only million", "100", "300")
+        self.assertEqual(["old1", "new1", "old2", "new2"], (self.folder / "turns").read_text().split())
 
     def test_fails_if_a_must_is_missed_or_not_measured(self):
         self.assertEqual(1, self.run_script("compare --only guard --rounds 1", "200", "260")[0])
@@ -71,10 +81,10 @@ class PerformanceTest(unittest.TestCase):
         self.assertIn(f"{self.folder}/new ", (self.folder / "new" / "arguments").read_text())
 
     def test_resumes_with_only_the_failed_run_even_after_a_torn_write(self):
-        self.assertEqual(1, self.run_script("compare --only guard --rounds 3", "100 100 100", "200 0 400")[0])
+        self.assertEqual(1, self.run_script("compare --only million guard", "100 100", "200 0")[0])
         with (self.folder / "compare.jsonl").open("a") as results:
-            results.write('\n{"round": 2, "ru')
-        code, out = self.run_script("compare --only guard --rounds 3 --resume", "", "300")
+            results.write('\n{"run": "gu')
+        code, out = self.run_script("compare --only million guard --resume", "100", "300")
         self.assertIn("| 360 | 120 | 0.333 | ≤ 0.7 | met |", out)
         self.assertEqual(0, code)
 
