@@ -14,11 +14,9 @@ import org.alphadelta.store.disk.Volumes;
 
 /**
  * Adds up what a command is about to write on each volume, so that it can refuse before it starts.
- * It leaves twice the space below which a node stops, because a node may share the volume.
+ * It leaves {@link FreeSpaceCheck#SPARE_MIB}, because a node may share the volume.
  */
 final class Room {
-  private static final long SPARE_MIB = 2 * FreeSpaceCheck.FLOOR_MIB;
-
   private record Need(Path folder, long bytes) {}
 
   private final Map<Object, Need> volumes = new LinkedHashMap<>();
@@ -55,7 +53,7 @@ final class Room {
 
   /** A small volume for a few files, such as {@code signing/}, need only satisfy the node. */
   private static long spareMib(Need need) {
-    return need.bytes() >> 20 == 0 ? FreeSpaceCheck.FLOOR_MIB + 1 : SPARE_MIB;
+    return need.bytes() >> 20 == 0 ? FreeSpaceCheck.FLOOR_MIB + 1 : FreeSpaceCheck.SPARE_MIB;
   }
 
   /** Fails with exit code 12 if a write has failed because a planned volume has filled up since. */

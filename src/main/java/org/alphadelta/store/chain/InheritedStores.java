@@ -38,15 +38,12 @@ public final class InheritedStores {
   /** The {@link DiskFailure#operation} if a copy stops because the disk is nearly full. */
   public static final String FINDING_ROOM = "find room in";
 
-  /** A copy must not use the space that the running chains need, or the node would stop. */
-  private static final int SPARE_MIB = (int) FreeSpaceCheck.FLOOR_MIB + 16;
-
   private final int spareMib;
   private final Disk disk;
   private final HomeLayout home;
 
   public InheritedStores(Disk disk, HomeLayout home) {
-    this(disk, home, SPARE_MIB);
+    this(disk, home, FreeSpaceCheck.SPARE_MIB);
   }
 
   InheritedStores(Disk disk, HomeLayout home, int spareMib) {

@@ -32,6 +32,12 @@ public record FreeSpaceCheck(List<Path> folders, int warnBelowMib) {
    */
   public static final long FLOOR_MIB = 32;
 
+  /**
+   * The MiB that a copy must leave free on a running node's volume. A merge of LevelDB's tables
+   * takes up to 96 for a moment.
+   */
+  public static final int SPARE_MIB = (int) FLOOR_MIB + 96;
+
   private static final long MIB = 1L << 20;
 
   /** The number of files that a volume must have room for. A start creates fewer. */
