@@ -45,6 +45,8 @@ class ChainPairTest extends ActorSystemTest {
   private TestProbe<ActorRef<Submission>> governance;
   private ActorRef<ChainPair.Command> pair;
 
+  private final OpenRelays relays = new OpenRelays();
+
   /** Disk access blocks while the test holds this permit. */
   private final Semaphore disk = new Semaphore(1);
 
@@ -71,7 +73,7 @@ class ChainPairTest extends ActorSystemTest {
                 genesis,
                 Pairs.staying(genesis),
                 new ChainEnvironment(machine, Pairs.settings(Actors.v(1))),
-                new PairLinks(node.getRef(), peers.getRef(), new OpenRelays())));
+                new PairLinks(node.getRef(), peers.getRef(), relays)));
     var links =
         new TermLinks(
             Map.of(),
@@ -103,6 +105,16 @@ class ChainPairTest extends ActorSystemTest {
         .isEqualTo("not-ready");
     assertThat(look(ChainKind.DELTA)).isEmpty();
     assertThat(look(ChainKind.ALPHA)).isPresent();
+  }
+
+  @Test
+  void publishesItsViewExceptWhileActorsAreToldOfTheNext() {
+    LedgerView view = look(ChainKind.ALPHA).orElseThrow();
+    assertThat(relays.view(view.chain())).contains(view);
+    assertThat(relays.view(PAIR.id().chain(ChainKind.DELTA))).isEmpty();
+
+    relays.publish(view, () -> assertThat(relays.view(view.chain())).isEmpty());
+    assertThat(relays.view(view.chain())).contains(view);
   }
 
   /** Delta's first state may have millions of accounts. */
