@@ -98,6 +98,23 @@ class TrueJournalTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"20, VALID", "30, INVALID"})
+  void aRestartedWitnessLetsAMemberConnect(int absent, Verdict verdict) {
+    blocks(2, true);
+    exit("v4", StopCause.KILLED, FIRST);
+    exit("v1", StopCause.KILLED, FIRST);
+    run.pass(1_000);
+    run.add(new Event.NodeStarted("v1"));
+    run.add(new Event.ChainOpened("v1", ALPHA, 0, Optional.empty()));
+    blocks(absent, false);
+    start();
+    blocks(35, true);
+    exit("v4", StopCause.PLANNED, AGAIN, missed("v4", 3, 2 + absent, "down"), STOP);
+    exit("v1", StopCause.PLANNED, AGAIN, STOP);
+    expect(verdict);
+  }
+
+  @ParameterizedTest
   @CsvSource({"mainnet, VALID", "dev, INVALID"})
   void onlyAnotherBuildBeginsAnotherJournal(String build, Verdict verdict) {
     exit("v4", StopCause.PLANNED, FIRST, STOP);

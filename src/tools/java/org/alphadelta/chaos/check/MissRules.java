@@ -49,6 +49,9 @@ record MissRules(RunFacts run, JournalTruth truth, PropertyFindings findings) {
 
   private static final long ABSENT_MILLIS = 15_000;
 
+  /** For this long after its start, a node must not blame a member that it has not heard yet. */
+  private static final long CONNECT_MILLIS = 10_000;
+
   /** Returns whether all honest nodes must have the same block at a height. */
   static boolean isUnique(RunFacts run, ObservedChain chain, long height) {
     return run.isSound(chain.committee(height));
@@ -404,8 +407,15 @@ record MissRules(RunFacts run, JournalTruth truth, PropertyFindings findings) {
     long from = decided(chain, gap.first());
     long until = decided(chain, gap.last());
     long due = until + AFTERMATH_MILLIS;
+    long heard = truth.voted(chain.name(), other).getOrDefault(gap.first() - 1, 0L);
+    long judgedFrom =
+        truth
+            .lifetimes(node)
+            .filter(one -> one.fromMillis() > heard && one.fromMillis() <= from)
+            .mapToLong(one -> one.fromMillis() + CONNECT_MILLIS)
+            .reduce(from, Math::max);
     if (gap.last() - gap.first() < ABSENT_HEIGHTS
-        || until - from < ABSENT_MILLIS
+        || until - judgedFrom < ABSENT_MILLIS
         || !truth.fullyRead().contains(other)
         || run.strikes().onValidator(node, from, due, Part.values())
         || truth.tenures(node).stream()
