@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.Postgres;
 import org.alphadelta.harness.Processes;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.store.disk.HomeLayout;
@@ -71,15 +72,31 @@ class LocalNetworkIT {
     }
   }
 
+  /** Returns the commands that the README shows with their output, from this heading on. */
+  private static List<String> readmeCommands(String heading) throws IOException {
+    return Files.readString(CHECKOUT.resolve("README.md"))
+        .replace("\\\n", "")
+        .lines()
+        .dropWhile(line -> !line.equals(heading))
+        .filter(line -> line.startsWith("$ ./adn "))
+        .map(line -> line.substring(2))
+        .toList();
+  }
+
+  @Test
+  @Tag("full")
+  void theFirstExamplesOfTheReadmeWork() throws Exception {
+    assumeTrue(Postgres.programs().isPresent(), "PostgreSQL is not installed");
+    List<String> readme = readmeCommands("# adn");
+
+    assertThat(type(readme.get(0))).containsPattern("fail-over v1 with kill .* done");
+    assertThat(type(readme.get(1))).contains("ok  v4/equivocate-votes");
+    assertThat(type(readme.get(2))).contains("evidence against v4", "[evidence-alpha 1]");
+  }
+
   @Test
   void theCommandsOfTheReadmeWork() throws Exception {
-    List<String> readme =
-        Files.readString(CHECKOUT.resolve("README.md"))
-            .replace("\\\n", "")
-            .lines()
-            .filter(line -> line.startsWith("$ ./adn "))
-            .map(line -> line.substring(2))
-            .toList();
+    List<String> readme = readmeCommands("## Start a network");
 
     assertThat(type(readme.get(0))).contains(BOB, "genesis/pins.json");
     String url = LiveMember.in(home()).node().toString();

@@ -48,6 +48,7 @@ public record ScenarioSource(String name, String text) {
           "liar-during-an-upgrade",
           "retired-quorum",
           "sentries",
+          "failover",
           "payments",
           "runbooks",
           "to-mainnet",
