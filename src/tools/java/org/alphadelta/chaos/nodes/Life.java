@@ -351,6 +351,8 @@ final class Life {
             alpha,
             driver.chains().height(alpha)
                 + operation.arguments().number("blocks").orElse(WAIT_BLOCKS));
+        Duration until = operation.arguments().duration("until").orElse(Duration.ZERO);
+        Waiting.until(until, ALARM_POLL, () -> run.loop().nowMillis() >= until.toMillis());
       }
     }
   }

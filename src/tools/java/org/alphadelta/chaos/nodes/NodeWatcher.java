@@ -44,6 +44,12 @@ final class NodeWatcher implements AutoCloseable {
   /** A status is dear. The other polls only ask for the next blocks of the newest chains. */
   private static final int POLLS_PER_STATUS = 3;
 
+  /**
+   * After a pruned block, only so many of the newest are fetched. Asking for every height of a long
+   * chain would make a rebuilt node seem to stay behind. The final audit reads the others.
+   */
+  private static final int BLOCKS_AFTER_GAP = 200;
+
   private final RunContext run;
   private final NodeHome node;
   private final NodeRecord record;
@@ -178,6 +184,8 @@ final class NodeWatcher implements AutoCloseable {
           post(() -> record.stored(chain, block));
         } else if (!certain || !mayLackFirstBlocks(chain)) {
           return;
+        } else if (run.homes().isPruned(node.name())) {
+          height = Math.max(height, last - BLOCKS_AFTER_GAP);
         }
       }
     } catch (OperatorError unreachable) {

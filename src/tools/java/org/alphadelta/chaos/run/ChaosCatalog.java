@@ -28,6 +28,7 @@ import org.alphadelta.chaos.scenario.ScenarioReader;
 import org.alphadelta.chaos.search.EngineRunner;
 import org.alphadelta.chaos.search.Runner;
 import org.alphadelta.chaos.workload.Mixed;
+import org.alphadelta.chaos.workload.NewAccounts;
 import org.alphadelta.chaos.workload.Workload;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.SignatureVerifier;
@@ -163,7 +164,8 @@ public record ChaosCatalog(
   }
 
   private Stream<Workload> newWorkloads() {
-    return Stream.concat(Stream.of(new Mixed()), workloads.stream().map(Supplier::get));
+    return Stream.concat(
+        Stream.of(new Mixed(), new NewAccounts()), workloads.stream().map(Supplier::get));
   }
 
   /**

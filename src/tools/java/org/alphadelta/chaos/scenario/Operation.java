@@ -133,6 +133,8 @@ public record Operation(Kind kind, Arguments arguments, Optional<Custom> custom)
         "Lets the chains run.",
         Parameter.optional("blocks", Type.NUMBER, "The number of Alpha blocks. The default is 10."),
         Parameter.optional(
+            "until", Type.DURATION, "Then waits until the run has lasted this long."),
+        Parameter.optional(
             "before-activation",
             Type.NUMBER,
             "First runs at full speed until this many blocks before the activation height."));
