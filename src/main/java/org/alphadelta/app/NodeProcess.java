@@ -72,6 +72,7 @@ import org.alphadelta.runtime.Watchdog;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.Underway;
@@ -217,6 +218,7 @@ final class NodeProcess {
     } catch (OperatorError e) {
       return new Stop(ExitCode.USAGE, String.valueOf(e.getMessage()));
     }
+    new FormatFile(home).raise(disk);
     disk.mkdirs(AtomicFile.directory(home.recentLog()));
     LogAppender.copyTo(home.recentLog());
     ProcessLog.starting(

@@ -90,7 +90,7 @@ public final class Restore {
     if (!Files.exists(saved.config())) {
       throw backup.invalid("it has no configuration");
     }
-    new FormatFile(to.home()).requireCurrent();
+    new FormatFile(to.home()).requireReadable();
     try {
       SignStates.of(saved);
       HomeCheck.pins(saved);
@@ -276,6 +276,7 @@ public final class Restore {
 
   private void writeFiles() throws IOException {
     new FormatFile(home).write(disk);
+    new FormatFile(home).raise(disk);
     states.forEach(state -> FileSignState.overwrite(disk, home, state));
     Set<Path> folders = new TreeSet<>();
     // The main configuration comes last, because it is unreadable without the files that it

@@ -56,7 +56,7 @@ public record RestoreTarget(HomeLayout home, Optional<NetworkId> network, boolea
     if (Files.isRegularFile(home.root())) {
       throw OperatorError.usage(home.root() + " is a file. Choose a new or empty directory.");
     }
-    new FormatFile(home).requireCurrent();
+    new FormatFile(home).requireReadable();
     boolean known =
         Files.exists(home.config())
             || Files.exists(home.journalAnchor())

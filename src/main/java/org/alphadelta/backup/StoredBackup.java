@@ -86,7 +86,7 @@ public final class StoredBackup {
       JsonNode json = Json.parse(content.utf8());
       int format = json.path("format").asInt();
       if (format > 0) {
-        FormatFile.requireCurrent(directory, format);
+        FormatFile.requireReadable(directory, format);
       }
       return Json.read(json, BackupManifest.class);
     } catch (IllegalArgumentException e) {

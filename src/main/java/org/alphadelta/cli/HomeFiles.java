@@ -59,7 +59,7 @@ public final class HomeFiles {
               + " is not a node's home: it has no config/adn.conf. Check the path, or create a "
               + "home with 'adn init'.");
     }
-    new FormatFile(home).requireCurrent();
+    new FormatFile(home).requireReadable();
     return home;
   }
 

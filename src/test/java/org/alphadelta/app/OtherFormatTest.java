@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.backup.StoredBackup;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.governance.Actors;
@@ -52,6 +53,22 @@ class OtherFormatTest extends BackupScene {
         .forEach(name -> Directories.copy(old.resolve(name), fresh.resolve(name)));
     cli.type("genesis import %s --home %s", sole.pair(), fresh).exitsWith(0);
     assertThat(fresh.resolve("format")).hasContent(String.valueOf(FormatFile.CURRENT));
+  }
+
+  @Test
+  void onlyAStartOrARestoreClosesAHomeToTheReleaseBefore() throws IOException {
+    Path format = Files.writeString(old.resolve("format"), "3\n");
+    backUp();
+    assertThat(format).hasContent("3");
+    assertThat(StoredBackup.open(backup).manifest().format()).isEqualTo(3);
+
+    sole.start();
+    sole.stop();
+    assertThat(format).hasContent(String.valueOf(FormatFile.CURRENT));
+
+    Files.writeString(format, "3\n");
+    restore(backup, old).exitsWith(0);
+    assertThat(format).hasContent(String.valueOf(FormatFile.CURRENT));
   }
 
   private static void refuseOtherFormats(Path home, String... commands) throws IOException {

@@ -59,7 +59,7 @@ public record SignerHome(Disk disk, Path root, InstantSource clock) {
                     OperatorError.usage(
                         root
                             + " is not a signer's directory: it has no signer.conf. Check the path, or create one with 'adn signer init'."));
-    new FormatFile(layout()).requireCurrent();
+    new FormatFile(layout()).requireReadable();
     return SignerSettings.parse(settingsFile(), text.utf8());
   }
 

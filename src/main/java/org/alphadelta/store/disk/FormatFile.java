@@ -20,20 +20,26 @@ import org.alphadelta.core.OperatorError;
  * it.
  */
 public record FormatFile(HomeLayout home) {
-  /** The format that this build reads and writes. */
-  public static final int CURRENT = 3;
+  /** The format that this build writes. */
+  public static final int CURRENT = 4;
+
+  /**
+   * The format of 0.2.0, which needs no conversion. That release syncs the accounts with each
+   * block, and would take those of a crashed later release for damaged.
+   */
+  private static final int OLDEST = 3;
 
   private static final int FIRST_RELEASE = 2;
 
   private static final int MAX_BYTES = 4096;
 
   /**
-   * Checks the directory's format, and writes nothing.
+   * Returns the directory's format if this build reads it, and writes nothing.
    *
-   * @throws OperatorError with exit code 11 if an older or a newer version wrote the directory
+   * @throws OperatorError with exit code 11 if it is too old or too new
    * @throws StoreDamage if the file does not hold a number
    */
-  public void requireCurrent() {
+  public int requireReadable() {
     // A node that starts meanwhile writes the file before its data, so look for the file again.
     if (Files.notExists(home.format()) && holdsData() && Files.notExists(home.format())) {
       throw otherVersion(home.root(), "an older", "it has data but no file 'format'");
@@ -44,29 +50,46 @@ public record FormatFile(HomeLayout home) {
       if (!text.matches("[1-9][0-9]{0,8}")) {
         throw new StoreDamage(home.format(), 0, "the file does not hold a format number");
       }
-      requireCurrent(home.root(), Digits.toLong(text));
+      requireReadable(home.root(), Digits.toLong(text));
+      return Digits.toInt(text);
     }
+    return CURRENT;
   }
 
   /** Fails with exit code 11 unless this build reads the format of a directory or a backup. */
-  public static void requireCurrent(Path subject, long format) {
+  public static void requireReadable(Path subject, long format) {
     if (format == FIRST_RELEASE) {
       throw new OperatorError(
           ExitCode.WRONG_BUILD,
           subject
               + " was written by adn 0.1.0, whose chains this version does not continue. Nothing was changed. Keep using 0.1.0, or bring the balances to a new network: see docs/reference/formats.md.");
     }
-    if (format != CURRENT) {
+    if (format < OLDEST || format > CURRENT) {
       throw otherVersion(
           subject,
           format < CURRENT ? "an older" : "a newer",
-          "it has format " + format + ", and this version reads format " + CURRENT);
+          "it has format "
+              + format
+              + ", and this version reads formats "
+              + OLDEST
+              + " to "
+              + CURRENT);
     }
   }
 
   /** Durably records this build's format, unless the directory already names one. */
   public void write(Disk disk) {
     if (!disk.exists(home.format())) {
+      new AtomicFile(disk, home.format()).replace(Bytes.utf8(CURRENT + "\n"));
+    }
+  }
+
+  /**
+   * Durably closes a home of an earlier format to its release. Call it before writing data that
+   * only this format has.
+   */
+  public void raise(Disk disk) {
+    if (disk.exists(home.format()) && requireReadable() < CURRENT) {
       new AtomicFile(disk, home.format()).replace(Bytes.utf8(CURRENT + "\n"));
     }
   }

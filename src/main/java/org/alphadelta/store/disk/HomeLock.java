@@ -105,7 +105,7 @@ public final class HomeLock implements AutoCloseable {
         };
     try {
       FormatFile format = new FormatFile(home);
-      format.requireCurrent();
+      format.requireReadable();
       format.write(new FileDisk());
       return lock;
     } catch (RuntimeException refused) {
