@@ -45,6 +45,11 @@ final class Nodes implements Machines {
   private static final String REPAIR = "(repair)";
   private static final Duration STORM_EVERY = Duration.ofSeconds(2);
 
+  /** A machine that cannot change its role for so long stops (docs/runbooks/resources.md). */
+  private static final long FATAL_HANG_MILLIS = 60_000;
+
+  private static final long SHUTDOWN_MILLIS = 20_000;
+
   /** A Byzantine node is started again after this many exits that nothing explains. */
   private static final int MAX_BYZANTINE_CRASHES = 3;
 
@@ -65,8 +70,11 @@ final class Nodes implements Machines {
   /** Each fault that is on, and the same fault with the machine that it has chosen. */
   private final Map<Rule, Rule> aimed = new LinkedHashMap<>();
 
-  /** The hung disks that have held a sync back. */
-  private final Set<Rule> hanging = new HashSet<>();
+  /** The hung disks that have held a sync back, each with the time of the first. */
+  private final Map<Rule, Long> hanging = new HashMap<>();
+
+  /** The nodes whose disk has just returned, too late to keep them from stopping. */
+  private final Set<String> givingUp = new HashSet<>();
 
   private final Map<String, SupervisedNode> nodes = new LinkedHashMap<>();
   private final Map<Rule, HostFault> active = new LinkedHashMap<>();
@@ -112,7 +120,9 @@ final class Nodes implements Machines {
 
   boolean responds(String machine) {
     SupervisedNode node = get(machine);
-    return node.isUp() && !node.isFrozen() && faultsOf(node).stream().noneMatch(hanging::contains);
+    return node.isUp()
+        && !node.isFrozen()
+        && faultsOf(node).stream().noneMatch(hanging::containsKey);
   }
 
   /**
@@ -258,7 +268,13 @@ final class Nodes implements Machines {
     SupervisedNode node = get(rule.node().orElseThrow());
     active.remove(rule);
     syncsLeft.remove(rule);
-    hanging.remove(rule);
+    Long hungSince = hanging.remove(rule);
+    if (hungSince != null
+        && node.isRunning()
+        && run.loop().nowMillis() - hungSince >= FATAL_HANG_MILLIS) {
+      givingUp.add(node.home().name());
+      run.loop().after(SHUTDOWN_MILLIS, () -> givingUp.remove(node.home().name()));
+    }
     if (fault.needsCluster()) {
       clusters.lift(fault, rule);
     } else if (NodeAgent.FAULTS.contains(fault)) {
@@ -321,7 +337,7 @@ final class Nodes implements Machines {
                       .path()
                       .resolve(rule.arguments().text("directory").orElse(""))
                       .normalize())) {
-        if (hanging.add(rule)) {
+        if (hanging.putIfAbsent(rule, run.loop().nowMillis()) == null) {
           run.loop()
               .execute(() -> fired(rule, "holds back a sync of " + run.computers().name(file)));
         }
@@ -399,10 +415,12 @@ final class Nodes implements Machines {
     String name = node.home().name();
     List<Rule> faults =
         faultsOf(node).stream()
-            .filter(rule -> stops(rule) || hanging.contains(rule))
+            .filter(rule -> stops(rule) || hanging.containsKey(rule))
             .filter(rule -> !syncsLeft.containsKey(rule))
             .toList();
-    if (!faults.isEmpty() || troubledStart.getOrDefault(name, 0) == node.starts()) {
+    if (!faults.isEmpty()
+        || troubledStart.getOrDefault(name, 0) == node.starts()
+        || (exitCode == ExitCode.FAILURE && givingUp.remove(name))) {
       faults.forEach(rule -> node.holdDown(rule.id()));
       return StopCause.DISK_FAULT;
     }
