@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.alphadelta.bootstrap.GenesisFetcher;
 import org.alphadelta.bootstrap.GenesisStore;
 import org.alphadelta.bootstrap.ServedGenesis;
+import org.alphadelta.chain.Activity;
 import org.alphadelta.chain.ChainPair;
 import org.alphadelta.chain.EvidenceKeeper;
 import org.alphadelta.consensus.message.Evidence;
@@ -408,6 +409,9 @@ final class StatusBoard {
 
   private ChainProgress progress(ChainPair.Advanced chain) {
     Committee next = chain.view().head().committee();
+    // A chain whose disk hangs cannot report that the machine has lost its seat.
+    Activity activity =
+        facts.signer().isPresent() ? chain.activity() : chain.activity().withoutKey();
     return new ChainProgress(
         chain.pair(),
         chain.kind(),
@@ -418,10 +422,8 @@ final class StatusBoard {
             .keyIn(next)
             .or(() -> facts.seat().flatMap(standby -> facts.ownKey(next)))
             .flatMap(next::role),
-        chain
-            .activity()
-            .given(
-                chain.liveness().stalled(), chain.freshness().isBehind(chain.clockAheadMillis())),
+        activity.given(
+            chain.liveness().stalled(), chain.freshness().isBehind(chain.clockAheadMillis())),
         chain.bar(),
         chain.round(),
         chain.view().signedHeight(),
