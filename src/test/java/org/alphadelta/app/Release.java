@@ -3,7 +3,6 @@ package org.alphadelta.app;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.base.Suppliers;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,7 +13,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,8 +24,8 @@ import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.OtherBuilds;
 
 /**
- * An installation of the mainnet build, whose sources a test may have changed. It has its own copy
- * of the jar, so no shipped jar holds a rule of a test.
+ * An installation of one build, whose sources a test may have changed. It has its own copy of the
+ * jar, so no shipped jar holds a rule of a test.
  */
 record Release(OtherBuilds installed) {
   private static final Path ROOT = Path.of(System.getProperty("adn.basedir", ""));
@@ -35,7 +35,7 @@ record Release(OtherBuilds installed) {
   private static final String JAVA_OPTIONS =
       "-Xshare:auto -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
 
-  private static final Supplier<Path> BUILT = Suppliers.memoize(Release::build);
+  private static final Map<String, Path> BUILT = new ConcurrentHashMap<>();
 
   private static final Pattern DIFF = Pattern.compile("(?s)```diff\n(.*?)```");
   private static final Pattern FILE = Pattern.compile("(?m)^--- (.*)\n((?:(?!--- ).*\n)*)");
@@ -55,8 +55,13 @@ record Release(OtherBuilds installed) {
    *     hunk
    */
   static Release install(Path directory, String diff) throws IOException {
-    Path built = BUILT.get();
-    Path jars = Files.createDirectories(directory.resolve("mainnet"));
+    return install(directory, "mainnet", diff);
+  }
+
+  /** Installs any build. Its launcher picks that build unless {@code ADN_BUILD} is set. */
+  static Release install(Path directory, String build, String diff) throws IOException {
+    Path built = BUILT.computeIfAbsent(build, Release::build);
+    Path jars = Files.createDirectories(directory.resolve(build));
     Directories.copy(built.resolve("lib").toRealPath(), jars.resolve("lib"));
     Directories.copy(ROOT.resolve("conf"), directory.resolve("conf"));
     Path jar = Files.copy(built.resolve("adn.jar"), jars.resolve("adn.jar"));
@@ -69,10 +74,16 @@ record Release(OtherBuilds installed) {
   }
 
   /** The checkout's launcher builds the jar, unless it is up to date. */
-  private static Path build() {
+  private static Path build(String build) {
     try {
-      new Release(new OtherBuilds(ROOT.resolve("adn"), JAVA_OPTIONS)).run("version");
-      return ROOT.resolve("target/mainnet");
+      run(
+          List.of(
+              "env",
+              "JAVA_HOME=" + System.getProperty("java.home"),
+              "ADN_BUILD=" + build,
+              ROOT.resolve("adn").toString(),
+              "version"));
+      return ROOT.resolve("target").resolve(build);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -135,12 +146,16 @@ record Release(OtherBuilds installed) {
 
   /** Runs a command in a process of its own. It must succeed, and its stdout is returned. */
   String run(String... arguments) throws IOException {
+    return run(command(arguments));
+  }
+
+  private static String run(List<String> command) throws IOException {
     ProcessBuilder builder =
-        new ProcessBuilder(command(arguments)).redirectError(ProcessBuilder.Redirect.INHERIT);
+        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
     builder.environment().keySet().removeIf(name -> name.startsWith("ADN_"));
     Process process = builder.start();
     String out = new String(process.getInputStream().readAllBytes(), UTF_8);
-    assertThat(process.onExit().join().exitValue()).as("%s: %s", List.of(arguments), out).isZero();
+    assertThat(process.onExit().join().exitValue()).as("%s: %s", command, out).isZero();
     return out;
   }
 }

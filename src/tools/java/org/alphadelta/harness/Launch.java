@@ -219,6 +219,17 @@ public record Launch(
     return List.copyOf(command);
   }
 
+  /** Returns the command line for another installation, which brings its own JVM options. */
+  List<String> through(Path otherLauncher, List<String> arguments) {
+    String given = System.getenv().getOrDefault("ADN_JAVA_OPTS", "");
+    return Terminal.words(
+        "env %s %s %s %s",
+        "JAVA_HOME=" + System.getProperty("java.home"),
+        "ADN_JAVA_OPTS=" + QUICK + " " + given,
+        otherLauncher,
+        arguments);
+  }
+
   /** Returns the options with which the launcher script uses an AOT cache or an archive. */
   private static List<String> sharing(Path file, boolean archiveWriter) {
     List<String> sharing = new ArrayList<>();

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -83,13 +84,21 @@ public final class Terminal {
   private final Launch launch;
   private final List<String> variables;
   private final Host host;
+  private final Function<List<String>, Optional<Path>> launchers;
 
-  private Terminal(Path script, Echo echo, Launch launch, List<String> variables, Host host) {
+  private Terminal(
+      Path script,
+      Echo echo,
+      Launch launch,
+      List<String> variables,
+      Host host,
+      Function<List<String>, Optional<Path>> launchers) {
     this.script = script;
     this.echo = echo;
     this.launch = launch;
     this.variables = variables;
     this.host = host;
+    this.launchers = launchers;
   }
 
   /** Creates the script, or continues it if it exists. {@code echo} receives each command. */
@@ -100,7 +109,8 @@ public final class Terminal {
             echo,
             Launch.ofBuiltJar(),
             List.of(),
-            (self, words, command) -> command.apply(words));
+            (self, words, command) -> command.apply(words),
+            words -> Optional.empty());
     if (!Files.exists(script)) {
       Files.createFile(
           script,
@@ -122,12 +132,21 @@ public final class Terminal {
         echo,
         launch,
         Stream.concat(variables.stream(), Stream.of(variable + "=" + value)).toList(),
-        host);
+        host,
+        launchers);
   }
 
   /** Returns a terminal whose adn commands go through a host. */
   public Terminal through(Host next) {
-    return new Terminal(script, echo, launch, variables, next);
+    return new Terminal(script, echo, launch, variables, next, launchers);
+  }
+
+  /**
+   * Returns a terminal that runs other releases. {@code launchers} maps the words of an adn command
+   * to the launcher of an installation, or to empty for this release.
+   */
+  public Terminal using(Function<List<String>, Optional<Path>> launchers) {
+    return new Terminal(script, echo, launch, variables, host, launchers);
   }
 
   /** Returns a terminal with the build that runs this network. */
@@ -145,7 +164,7 @@ public final class Terminal {
    * {@code err}.
    */
   public Outcome type(List<String> words, StringWriter err) {
-    String typed = typed("adn " + SystemCommand.quoted(words));
+    String typed = typed(line(words));
     echo.typed(typed);
     echo.running(err);
     Outcome outcome =
@@ -153,7 +172,7 @@ public final class Terminal {
             this,
             words,
             line ->
-                variables.isEmpty()
+                variables.isEmpty() && launchers.apply(line).isEmpty()
                     ? OperatorCommands.attempt(line, err)
                     : execute(typed, command(line)));
     echo.ended(outcome);
@@ -180,7 +199,7 @@ public final class Terminal {
   /** Notes an adn command that the caller starts in the background itself. */
   public void started(List<String> words, Path log) {
     String output = SystemCommand.quoted(log.toString());
-    note(typed("adn " + SystemCommand.quoted(words) + " >>" + output + " 2>&1 &"));
+    note(typed(line(words) + " >>" + output + " 2>&1 &"));
   }
 
   /**
@@ -227,11 +246,21 @@ public final class Terminal {
         + command;
   }
 
+  private String line(List<String> words) {
+    return SystemCommand.quoted(
+        words("%s %s", launchers.apply(words).orElse(Path.of("adn")), words));
+  }
+
   private List<String> command(List<String> words) {
     List<String> adn =
-        variables.contains("ADN_BUILD=mainnet")
-            ? OtherBuilds.of(launch).mainnet(words.toArray(String[]::new))
-            : launch.adn(words, false);
+        launchers
+            .apply(words)
+            .map(launcher -> launch.through(launcher, words))
+            .orElseGet(
+                () ->
+                    variables.contains("ADN_BUILD=mainnet")
+                        ? OtherBuilds.of(launch).mainnet(words.toArray(String[]::new))
+                        : launch.adn(words, false));
     return Stream.of(List.of("env"), variables, adn).flatMap(List::stream).toList();
   }
 

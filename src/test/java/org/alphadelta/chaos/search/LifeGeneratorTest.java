@@ -102,7 +102,8 @@ class LifeGeneratorTest {
     assertThat(lives)
         .flatMap(Scenario::life)
         .map(Operation::kind)
-        .containsAll(Operation.Kind.builtIn());
+        .containsAll(
+            Operation.Kind.builtIn().stream().filter(kind -> !kind.changesRelease()).toList());
     Set<String> drawn = new TreeSet<>();
     lives.forEach(life -> drawn.addAll(traits(life)));
     assertThat(drawn)

@@ -189,6 +189,7 @@ final class Strikes {
           present(node, Part.STATE, Part.SIGNER, Part.SEAT);
       case LOSE_SIGNER, RESTART -> present(node, Part.STATE, Part.SIGNER);
       case ROTATE, DRILL -> present(node, Part.SIGNER);
+      case UPDATE, ROLL_BACK -> present(node, Part.SIGNER, Part.SEAT);
       case LAG -> List.of(Part.NETWORK);
       case CUSTOM -> present(node, EnumSet.range(Part.PAUSE, Part.STATE).toArray(Part[]::new));
       default -> List.of();

@@ -123,6 +123,10 @@ final class Cluster implements AutoCloseable {
 
   /** Turns the first machine, which has not started yet, into a cluster. */
   void form() {
+    if (run.installations().launcher(name()).isPresent()) {
+      ((Postgres) database).dropSchema();
+      migrate();
+    }
     NodeHome first = machines.getFirst();
     run.terminal()
         .configure(
@@ -133,6 +137,19 @@ final class Cluster implements AutoCloseable {
             "cluster init --home %s --machine %s --no-tls --database %s --listen %s",
             first.path(), first.name(), server(first), address(first));
     machines.stream().skip(1).forEach(machine -> add(machine, first).orThrow());
+  }
+
+  /** Gives the database the schema of the first machine's release. */
+  void migrate() {
+    run.terminal(name())
+        .adn("cluster schema --no-tls --database %s", "127.0.0.1:" + database.port());
+  }
+
+  /** Returns the validator's journal and files as the database has them. */
+  String contents() {
+    return database.query(JOURNAL)
+        + database.query(
+            "SELECT name, size, position, last FROM adn.file ORDER BY 1; TABLE adn.block ORDER BY 1, 2");
   }
 
   /** Creates a machine's home from that of another one. */

@@ -17,6 +17,7 @@ import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.RunHistory;
 import org.alphadelta.chaos.scenario.Draws;
+import org.alphadelta.chaos.scenario.Release;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.ExitCode;
@@ -130,6 +131,14 @@ final class Computers implements Terminal.Host {
         .filter(word -> word.startsWith("/"))
         .map(Path::of)
         .filter(path -> path.normalize().startsWith(directory));
+  }
+
+  /** Returns the machines and signers whose files a command names. */
+  Stream<String> hosts(List<String> command) {
+    return paths(command)
+        .filter(path -> path.normalize().startsWith(directory.resolve("homes")))
+        .map(this::owner)
+        .map(place -> place.isSigner() ? Release.signerOf(place.node()) : place.node());
   }
 
   @Override

@@ -128,7 +128,7 @@ final class Homes {
   }
 
   /** Returns the node of which this one is the twin, or else the node itself. */
-  private static String original(String name) {
+  static String original(String name) {
     return name.endsWith(Adversary.TWIN_SUFFIX)
         ? name.substring(0, name.length() - Adversary.TWIN_SUFFIX.length())
         : name;

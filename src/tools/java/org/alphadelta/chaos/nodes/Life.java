@@ -325,6 +325,7 @@ final class Life {
         maintenance(node).rebuild();
       }
       case MOVE -> maintenance(node).move();
+      case UPDATE, ROLL_BACK -> new NewBinary(run, driver, operation).perform();
       case DROP_CHAINS -> maintenance(node).drop();
       case FAIL_OVER -> {
         if (!driver.stage().hasQuorum(driver.place(node))) {

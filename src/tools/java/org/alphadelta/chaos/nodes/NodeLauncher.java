@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.alphadelta.chaos.behavior.ProcessHost;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.nodes.agent.ChaosNodeSetup;
 import org.alphadelta.chaos.nodes.agent.NodeAgent;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.Release;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.NetworkId;
@@ -53,8 +56,34 @@ final class NodeLauncher implements AutoCloseable {
     archiveWriter =
         nodes.stream()
             .filter(node -> !agents.containsKey(node.name()))
+            .filter(node -> run.installations().launcher(node.name()).isEmpty())
             .filter(node -> !suffers(run.scenario(), node.name(), DAMAGING))
             .findFirst();
+  }
+
+  /** Returns a sentence for each machine that would need an agent inside another release. */
+  static List<String> refusals(Scenario scenario) {
+    Stream<String> updated =
+        scenario.life().stream()
+            .filter(
+                one -> one.kind() == Operation.Kind.UPDATE && !one.release().equals(Release.THIS))
+            .flatMap(
+                one ->
+                    scenario.deployment().machinesOf(one.node(), scenario.network()).stream()
+                        .filter(one::covers));
+    return Stream.concat(
+            scenario.deployment().releases().values().stream().flatMap(one -> one.nodes().stream()),
+            updated)
+        .distinct()
+        .filter(
+            node ->
+                scenario.byzantine().contains(Homes.original(node))
+                    || suffers(scenario, node, NodeAgent.FAULTS))
+        .map(
+            node ->
+                node
+                    + " runs another release, but lies and faults of a disk or clock act only inside this one. Aim them at another node.")
+        .toList();
   }
 
   private static boolean suffers(Scenario scenario, String node, Set<HostFault> faults) {
@@ -70,7 +99,8 @@ final class NodeLauncher implements AutoCloseable {
 
   Process start(NodeHome node) {
     List<String> words = List.of("start", "--home", node.path().toString());
-    if (node.build() == NetworkId.MAINNET) {
+    if (node.build() == NetworkId.MAINNET
+        || run.installations().launcher(node.name()).isPresent()) {
       // The real mainnet jar takes no tools, so only a simulated node can lie there.
       Optional<NodeAgent> inside = agent(node.name()).filter(any -> Simulation.isActive());
       if (inside.isPresent()) {
@@ -82,7 +112,7 @@ final class NodeLauncher implements AutoCloseable {
                 log(node));
       }
       return run.terminal()
-          .on(NetworkId.MAINNET)
+          .on(node.build())
           .start(run.processes(), node.name(), log(node), "%s", words);
     }
     List<String> command =

@@ -74,6 +74,7 @@ public final class RealRun {
   public static List<String> refusals(Scenario scenario) {
     List<String> refusals = new ArrayList<>();
     refusals.addAll(ofDeployment(scenario));
+    refusals.addAll(NodeLauncher.refusals(scenario));
 
     ScenarioGenesisFiles.refusal(scenario).ifPresent(refusals::add);
 
@@ -195,7 +196,12 @@ public final class RealRun {
     Files.createDirectories(directory.resolve("logs"));
     Computers computers = new Computers(scenario, directory, loop, history);
     Logbook logbook = new Logbook(scenario, directory, loop, options.narrator());
-    Terminal terminal = Terminal.open(directory.resolve("commands.sh"), logbook).through(computers);
+    Installations installations = new Installations(scenario, computers);
+    Terminal terminal =
+        Terminal.open(directory.resolve("commands.sh"), logbook)
+            .through(computers)
+            .using(installations::launcherFor);
+    installations.prepare(terminal, networks(scenario).distinct().toList(), options.progress());
     if (networks(scenario).anyMatch(NetworkId.MAINNET::equals)) {
       terminal.on(NetworkId.MAINNET).type("version").orThrow(); // builds it now, if need be
     }
@@ -216,6 +222,7 @@ public final class RealRun {
               processes,
               logbook,
               computers,
+              installations,
               options.jars(),
               options.facts());
       history.subscribe(logbook::follow);

@@ -29,11 +29,17 @@ record RunContext(
     Processes processes,
     Logbook logbook,
     Computers computers,
+    Installations installations,
     List<Path> jars,
     RunFacts facts) {
 
   Terminal terminal() {
     return homes.terminal();
+  }
+
+  /** Returns a terminal with a host's release, for commands that name none of its files. */
+  Terminal terminal(String host) {
+    return terminal().using(words -> installations.launcher(host));
   }
 
   /** Returns the log file of a process. */

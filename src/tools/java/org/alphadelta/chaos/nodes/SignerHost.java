@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.scenario.Release;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.crypto.TokenUri;
@@ -207,7 +208,7 @@ final class SignerHost {
   }
 
   private String name() {
-    return validator.name() + "-signer";
+    return Release.signerOf(validator.name());
   }
 
   void addKey() {

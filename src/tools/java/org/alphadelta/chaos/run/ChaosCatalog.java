@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.run;
 
+import com.google.common.collect.Streams;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -206,7 +207,9 @@ public record ChaosCatalog(
       case SIM ->
           Stream.concat(
                   RealRun.refusals(scenario).stream(),
-                  Stream.concat(
+                  Streams.concat(
+                          scenario.deployment().releases().keySet().stream()
+                              .map(any -> "Another release"),
                           scenario.deployment().tokens().stream().map(any -> "A token"),
                           scenario.life().stream()
                               .flatMap(one -> one.fault().stream())

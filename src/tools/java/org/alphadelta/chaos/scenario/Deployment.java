@@ -21,6 +21,7 @@ import org.alphadelta.core.chain.NetworkId;
  * @param parameters chain parameters of the first genesis, by their option of {@code adn genesis
  *     create}
  * @param sentries for each private validator, the observers behind which it stands
+ * @param releases the other releases that take part, by their names
  */
 public record Deployment(
     NetworkId startsAs,
@@ -31,7 +32,8 @@ public record Deployment(
     int archives,
     List<String> settings,
     SortedMap<String, Long> parameters,
-    SortedMap<String, List<String>> sentries) {
+    SortedMap<String, List<String>> sentries,
+    SortedMap<String, Release> releases) {
 
   /** The blocks that a pruned node keeps of each chain. */
   public static final int KEPT_BLOCKS = 60;
@@ -46,6 +48,7 @@ public record Deployment(
           1,
           List.of(),
           new TreeMap<>(),
+          new TreeMap<>(),
           new TreeMap<>());
 
   /** The chain parameters that are counted in blocks. */
@@ -58,12 +61,22 @@ public record Deployment(
     settings = List.copyOf(settings);
     parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
     sentries = Collections.unmodifiableSortedMap(new TreeMap<>(sentries));
+    releases = Collections.unmodifiableSortedMap(new TreeMap<>(releases));
   }
 
   public Deployment with(
       NetworkId first, boolean relayed, List<String> held, List<String> pruning) {
     return new Deployment(
-        first, relayed, held, pruning, machines, archives, settings, parameters, sentries);
+        first,
+        relayed,
+        held,
+        pruning,
+        machines,
+        archives,
+        settings,
+        parameters,
+        sentries,
+        releases);
   }
 
   /** Returns the machines of a node: itself, and for a clustered v1 also v1b, v1c and so on. */
@@ -87,11 +100,21 @@ public record Deployment(
         archives,
         settings,
         parameters,
-        new TreeMap<>());
+        new TreeMap<>(),
+        releases);
   }
 
   public Deployment withMachines(int count) {
     return new Deployment(
-        startsAs, relays, tokens, pruned, count, archives, settings, parameters, sentries);
+        startsAs,
+        relays,
+        tokens,
+        pruned,
+        count,
+        archives,
+        settings,
+        parameters,
+        sentries,
+        releases);
   }
 }

@@ -154,6 +154,7 @@ final class LifeReader {
                       one.kind() == Operation.Kind.BACKUP
                           && one.backup().equals(operation.backup())),
               node + " has no backup. Put a 'backup' before this.");
+      case UPDATE, ROLL_BACK -> releaseMistake(operation);
       case HIJACK ->
           unless(
               first.committee().hasSigner(node),
@@ -173,6 +174,26 @@ final class LifeReader {
                           "Only relays can cut a machine off from its peers. Remove 'network.relays'."));
       default -> Optional.empty();
     };
+  }
+
+  private Optional<String> releaseMistake(Operation operation) {
+    String node = operation.node();
+    String to = operation.release();
+    List<String> only = operation.arguments().list("only");
+    Set<String> releases = first.deployment().releases().keySet();
+    if (!first.hosts(node).containsAll(only)) {
+      return Optional.of("Choose 'only' from " + String.join(", ", first.hosts(node)) + ".");
+    } else if (operation.kind() == Operation.Kind.ROLL_BACK) {
+      return unless(
+          earlier(one -> one.kind() == Operation.Kind.UPDATE && one.node().equals(node)),
+          node + " has no earlier release. Put an 'update' before this.");
+    } else if (operation.arguments().flag("schema")
+        && !(first.isClustered(node) && only.isEmpty())) {
+      return Optional.of("'schema' needs all machines of a cluster. Remove it, or 'only'.");
+    }
+    return to.equals(Release.THIS)
+        ? unless(!releases.isEmpty(), "An update needs another release. Add 'network.releases'.")
+        : unless(releases.contains(to), "Add the release '" + to + "' to 'network.releases'.");
   }
 
   private static Optional<String> unless(boolean holds, String sentence) {

@@ -2,9 +2,11 @@ package org.alphadelta.chaos.scenario;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -31,7 +33,8 @@ final class NetworkReader {
           "machines",
           "archives",
           "settings",
-          "parameters");
+          "parameters",
+          "releases");
 
   private static final String TWIN = "-twin";
 
@@ -106,7 +109,8 @@ final class NetworkReader {
             field.get("archives").count(0, ScenarioLimits.VALIDATORS).orElse(standard.archives()),
             texts(field.get("settings")),
             parameters,
-            sentries(field.get("sentries"), network));
+            sentries(field.get("sentries"), network),
+            releases(field.get("releases")));
     deployment.settings().stream()
         .filter(setting -> !setting.contains("="))
         .forEach(
@@ -131,6 +135,37 @@ final class NetworkReader {
           validator, list.elements().stream().flatMap(one -> newNode(one).stream()).toList());
     }
     return sentries;
+  }
+
+  private static SortedMap<String, Release> releases(ScenarioKey block) {
+    SortedMap<String, Release> releases = new TreeMap<>();
+    for (String name : block.keys()) {
+      ScenarioKey one = block.get(name).block(List.of("commit", "installation", "nodes"));
+      boolean isCommit = one.get("commit").isGiven();
+      if (name.equals(Release.THIS)) {
+        one.refuse("'this' is the release that runs the scenario. Choose another name.");
+      } else if (one.isBlock() && isCommit == one.get("installation").isGiven()) {
+        one.refuse("Give the release '" + name + "' either a 'commit' or an 'installation'.");
+      }
+      String source = one.get(isCommit ? "commit" : "installation").text().orElse("");
+      releases.put(name, new Release(isCommit, source, texts(one.get("nodes"))));
+    }
+    return releases;
+  }
+
+  /** Checks the nodes of each release. Call it when all nodes have been read. */
+  void checkReleases(ScenarioKey block, Stage first) {
+    List<String> hosts =
+        nodes.stream().flatMap(node -> first.hosts(node).stream()).distinct().toList();
+    Set<String> taken = new HashSet<>();
+    for (String name : first.deployment().releases().keySet()) {
+      ScenarioKey list = block.get(name).get("nodes");
+      for (String host : list.someOf("node", hosts)) {
+        if (!taken.add(host)) {
+          list.refuse(host + " starts with two releases. Remove it from one.");
+        }
+      }
+    }
   }
 
   private static List<String> texts(ScenarioKey list) {

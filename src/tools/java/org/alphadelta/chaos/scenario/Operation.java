@@ -128,6 +128,28 @@ public record Operation(Kind kind, Arguments arguments, Optional<Custom> custom)
     SETTLE("Ends all lags, waits for all payments, and lets the exchange reconcile its ledger."),
     DRILL(
         "Stops validators until the margin and then the quorum is lost, and starts them again. The others must raise the right alarms."),
+    UPDATE(
+        "Installs another release on a node, machine by machine, and then on its signer. It needs real processes.",
+        node(),
+        Parameter.optional(
+            "to",
+            Type.WORD,
+            "One of 'network.releases'. The default is 'this', which runs the scenario."),
+        only(),
+        kill(),
+        Parameter.optional(
+            "schema",
+            Type.FLAG,
+            "Stops all machines of a cluster, and migrates its database, which the new release must ask for.")),
+    ROLL_BACK(
+        "Returns a node and its signer to the release that they ran before. It needs real processes.",
+        node(),
+        only(),
+        kill(),
+        Parameter.optional(
+            "refused",
+            Type.FLAG,
+            "That release must refuse each home with exit code 11 and one line, and change nothing. The newer one then goes on.")),
     CUSTOM("Stands for every operation from a user's jar."),
     WAIT(
         "Lets the chains run.",
@@ -171,6 +193,22 @@ public record Operation(Kind kind, Arguments arguments, Optional<Custom> custom)
     /** Returns whether the operation goes on in the background until the next {@code settle}. */
     public boolean needsSettling() {
       return this == LAG || this == PAY || this == EXCHANGE;
+    }
+
+    /** Returns whether the operation needs {@code network.releases}. */
+    public boolean changesRelease() {
+      return this == UPDATE || this == ROLL_BACK;
+    }
+
+    private static Parameter only() {
+      return Parameter.optional(
+          "only",
+          Type.WORDS,
+          "Some of its machines or its signer, as in [v1b, v1-signer]. The default is all.");
+    }
+
+    private static Parameter kill() {
+      return Parameter.optional("kill", Type.FLAG, "Kills each machine instead of stopping it.");
     }
 
     private static Parameter node() {
@@ -338,6 +376,16 @@ public record Operation(Kind kind, Arguments arguments, Optional<Custom> custom)
   public Optional<ClusterFault> fault() {
     return Labeled.of(ClusterFault.class, arguments.text("fault").orElse("kill"))
         .filter(any -> kind == Kind.FAIL_OVER);
+  }
+
+  /** Returns the release that an {@code update} installs. */
+  public String release() {
+    return arguments.text("to").orElse(Release.THIS);
+  }
+
+  /** Returns whether {@code only} is absent, or names this machine or signer. */
+  public boolean covers(String host) {
+    return arguments.list("only").isEmpty() || arguments.list("only").contains(host);
   }
 
   public boolean inherits() {

@@ -162,6 +162,7 @@ public final class ScenarioReader {
         joiners(nodes, new Cast(everyone, List.of(), true, deployment, life));
     nodes.attackers(root.get("byzantine"), everyone, deployment);
     root.get("network").get("pruned").someOf("node", nodes.nodes());
+    nodes.checkReleases(root.get("network").get("releases"), Stage.first(network, deployment));
     Cast cast =
         new Cast(
             everyone,

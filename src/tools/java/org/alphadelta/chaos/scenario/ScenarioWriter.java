@@ -125,6 +125,16 @@ public final class ScenarioWriter {
     given.parameters().forEach(parameters::add);
     Keys sentries = new Keys();
     given.sentries().forEach((validator, own) -> sentries.add(word(validator), words(own)));
+    Keys releases = new Keys();
+    given
+        .releases()
+        .forEach(
+            (name, one) ->
+                releases.block(
+                    word(name),
+                    new Keys()
+                        .add(one.isCommit() ? "commit" : "installation", word(one.source()))
+                        .unlessEmpty("nodes", one.nodes(), ScenarioWriter::words)));
     return network
         .unless(standard.startsAs(), "starts-as", given.startsAs(), Labeled::label)
         .unless(standard.relays(), "relays", given.relays())
@@ -134,6 +144,7 @@ public final class ScenarioWriter {
         .unless(standard.archives(), "archives", given.archives())
         .unlessEmpty("settings", given.settings(), ScenarioWriter::words)
         .block("sentries", sentries)
+        .block("releases", releases)
         .block("parameters", parameters);
   }
 

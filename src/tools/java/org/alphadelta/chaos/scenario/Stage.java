@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.ProposalTerms;
@@ -134,6 +135,14 @@ public record Stage(
     return committee.hasSigner(node) || deployment.tokens().contains(node);
   }
 
+  /** Returns the machines of a node, and its signer if it has one. Each has its own release. */
+  List<String> hosts(String node) {
+    return Stream.concat(
+            deployment.machinesOf(node, committee).stream(),
+            Stream.of(node).filter(this::hasSigner).map(Release::signerOf))
+        .toList();
+  }
+
   public boolean isClustered(String node) {
     return committee.clustered().contains(node);
   }
@@ -211,6 +220,7 @@ public record Stage(
       case RESTART, JOIN, SETTLE, WAIT, CUSTOM -> Optional.empty();
       case ROTATE, LEAVE, TRANSFER, FOLLOW, STOP, DROP_CHAINS, PAY, EXCHANGE, HIJACK, LOSE_SIGNER ->
           idle;
+      case UPDATE, ROLL_BACK -> idle;
       case DRILL -> unless(open.isEmpty(), "an upgrade is proposed");
       case START -> unless(idle.isPresent(), node + " already runs");
       case LOSE_DISK, MOVE -> homeless;

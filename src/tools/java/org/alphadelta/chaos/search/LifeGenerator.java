@@ -69,6 +69,7 @@ public final class LifeGenerator {
 
   private static final List<Kind> KINDS =
       Kind.builtIn().stream()
+          .filter(kind -> !kind.changesRelease())
           .flatMap(kind -> Collections.nCopies(WEIGHTS.getOrDefault(kind, 1), kind).stream())
           .toList();
 
@@ -264,7 +265,8 @@ public final class LifeGenerator {
             archives,
             List.of(),
             new TreeMap<>(Map.of("voting-period", votingPeriod())),
-            sentries));
+            sentries,
+            new TreeMap<>()));
   }
 
   private boolean fits(Operation operation, LifeModel model) {

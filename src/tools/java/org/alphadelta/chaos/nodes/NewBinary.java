@@ -1,0 +1,176 @@
+package org.alphadelta.chaos.nodes;
+
+import com.google.common.collect.Sets;
+import com.google.common.hash.Hashing;
+import com.google.common.io.MoreFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.Release;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.harness.Terminal;
+
+/** Follows docs/runbooks/new-binary.md for one {@code update} or {@code roll-back}. */
+record NewBinary(RunContext run, OperatorDriver driver, Operation operation) {
+
+  /** Takes the standbys first, then the signing machine, and then the signer. */
+  void perform() {
+    String node = operation.node();
+    NodeHome holder = driver.holder(node);
+    List<NodeHome> machines =
+        driver.machines(node).stream()
+            .filter(one -> target(one.name()).isPresent())
+            .sorted(Comparator.comparing(holder::equals))
+            .toList();
+    Optional<SignerHost> signer =
+        driver
+            .services()
+            .signer(node)
+            .filter(any -> target(Release.signerOf(node)).isPresent() && !has("refused"));
+    if (machines.isEmpty() && signer.isEmpty()) {
+      throw NotDone.mistake("This would change no release of " + node + ". Check 'to' and 'only'.");
+    }
+    if (has("schema")) {
+      migrate(machines);
+    } else {
+      machines.forEach(this::replace);
+    }
+    signer.ifPresent(
+        host -> {
+          install(Release.signerOf(node));
+          host.serve();
+        });
+  }
+
+  private boolean has(String flag) {
+    return operation.arguments().flag(flag);
+  }
+
+  /** Returns the release that a host gets, or empty if it keeps its own. */
+  private Optional<String> target(String host) {
+
+    return (operation.kind() == Operation.Kind.UPDATE
+            ? Optional.of(operation.release())
+            : run.installations().previous(host))
+        .filter(release -> !release.equals(run.installations().release(host)))
+        .filter(any -> operation.covers(host));
+  }
+
+  private void install(String host) {
+    String release = target(host).orElseThrow();
+    run.terminal().comment("Install the release '" + release + "' on " + host + ".");
+    run.installations().install(host, release);
+  }
+
+  private Terminal terminal(NodeHome machine) {
+    return run.terminal(machine.name()).on(machine.build());
+  }
+
+  private void replace(NodeHome machine) {
+    if (driver.stage().isClustered(operation.node())) {
+      insist(machine, "cluster status");
+    }
+    if (operation.kind() == Operation.Kind.UPDATE) {
+      install(machine.name());
+      terminal(machine).adn("config validate --home %s", machine.path());
+      stop(machine);
+    } else {
+      stop(machine);
+      install(machine.name());
+    }
+    if (has("refused")) {
+      expectRefusal(machine, ExitCode.WRONG_BUILD);
+      install(machine.name()); // goes back once more, to the newer release
+    }
+    driver.start(machine);
+    confirm(machine);
+  }
+
+  /** A standby signs first, so that only the database can tell it what has been signed. */
+  private void migrate(List<NodeHome> machines) {
+    Cluster cluster = driver.services().cluster(operation.node());
+    NodeHome first = machines.getFirst();
+    machines.forEach(this::stop);
+    machines.forEach(machine -> install(machine.name()));
+    String before = cluster.contents();
+    expectRefusal(first, ExitCode.USAGE);
+    cluster.migrate();
+    check(
+        first,
+        "schema.keeps-data",
+        cluster.contents().equals(before),
+        "the migration must keep the journal and the signing state");
+    driver.start(first);
+    driver.await(first.name() + " to take the seat", () -> Cluster.holdsSeat(first));
+    machines.forEach(driver::start);
+    machines.forEach(this::confirm);
+  }
+
+  private void stop(NodeHome machine) {
+    driver.end(machine, has("kill") ? SupervisedNode::kill : SupervisedNode::stop);
+  }
+
+  private void confirm(NodeHome machine) {
+    String version = terminal(machine).adn("version").path("version").asText();
+    driver.await(
+        operation.node(),
+        machine.name() + " to run version " + version,
+        () -> machine.member().status().map(StatusJson::version).equals(Optional.of(version)));
+    driver.awaitWorking(List.of(operation.node()));
+    if (driver.isMember(operation.node())) {
+      insist(machine, "signer status");
+    }
+  }
+
+  private void insist(NodeHome machine, String command) {
+    driver.insist(
+        "'adn " + command + "' to succeed on " + machine.name(),
+        () -> driver.type(machine, command));
+  }
+
+  /** Starts a stopped machine, which must exit with one line and leave its home as it was. */
+  private void expectRefusal(NodeHome machine, int exitCode) {
+    String name = machine.name() + "-refused-" + run.loop().nowMillis();
+    Set<String> before = files(machine.path());
+    Process process =
+        terminal(machine)
+            .start(run.processes(), name, run.log(name), "start --home %s", machine.path());
+    driver.await(machine.name() + " to refuse its start", () -> !process.isAlive());
+    List<String> lines = run.logged(name).lines().toList();
+    Set<String> changed = Sets.symmetricDifference(before, files(machine.path()));
+    check(
+        machine,
+        "release.refused",
+        process.exitValue() == exitCode && lines.size() == 1 && changed.isEmpty(),
+        "exit code %s, output %s, changed files %s".formatted(process.exitValue(), lines, changed));
+  }
+
+  private void check(NodeHome machine, String promise, boolean holds, String detail) {
+    driver.record(new Event.Inspected(machine.name(), promise, holds, detail));
+  }
+
+  /** Returns each file's name and checksum. Every start writes its process id into the lock. */
+  private static Set<String> files(Path home) {
+    try (Stream<Path> all = Files.walk(home)) {
+      Set<String> files = new TreeSet<>();
+      for (Path file :
+          all.filter(one -> Files.isRegularFile(one) && !one.endsWith("lock")).toList()) {
+        files.add(
+            home.relativize(file) + " " + MoreFiles.asByteSource(file).hash(Hashing.murmur3_128()));
+      }
+      return files;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
