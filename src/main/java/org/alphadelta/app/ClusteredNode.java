@@ -65,6 +65,7 @@ final class ClusteredNode implements ClusterLine {
   private final HomeLayout home;
   private final Disk disk;
   private final NodeProcess.Definition definition;
+  private final List<String> recovered;
   private final JournalTail journal;
   private final JournalCopier copier;
   private final MachinePoller machines;
@@ -92,6 +93,8 @@ final class ClusteredNode implements ClusterLine {
     MachinePoller.Identity identity =
         new MachinePoller.Identity(keys.node().publicKey(), validator, clusterKey.publicKey());
     database.requireUsable(home, identity);
+    // The poller writes to the home and the database, and a refused start must change neither.
+    this.recovered = checkHome();
     this.machines =
         new MachinePoller(
             database,
@@ -141,7 +144,6 @@ final class ClusteredNode implements ClusterLine {
         copier;
         others;
         machines) {
-      List<String> recovered = checkHome();
       var links =
           new ClusterLinks(
               machines::status,

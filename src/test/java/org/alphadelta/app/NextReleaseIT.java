@@ -47,6 +47,7 @@ class NextReleaseIT {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory;
 
+  /** In the end, the old release on v1b takes over from the next one on v1. */
   @Test
   void informationalEventsPreventNeitherARollBackNorAFailover() throws IOException {
     live(
@@ -59,7 +60,6 @@ class NextReleaseIT {
           { does = roll-back, node = v2, kill = true }
           { does = update, node = v1, to = next }
           { does = roll-back, node = v1, only = v1b }
-          { does = fail-over, node = v1 }
           { does = fail-over, node = v1 }
         ]
         """);
@@ -76,12 +76,12 @@ class NextReleaseIT {
         Verdict.VALID,
         NEW_EVENT.replace("TYPE", "node.greeted.1"),
         """
-        network { governors = 2, clustered = [v1] }
+        network { governors = 2, clustered = [v1], relays = false }
         life = [
           { does = update, node = v2, to = next }
           { does = roll-back, node = v2, kill = true, refused = true }
-          { does = update, node = v1, to = next }
-          { does = roll-back, node = v1, only = v1b, refused = true }
+          { does = update, node = v1, to = next, only = v1b }
+          { does = roll-back, node = v1, refused = true }
         ]
         """);
   }
