@@ -98,7 +98,7 @@ class NextReleaseIT {
             """,
             "network.governors = 2, life = [{ does = update, node = v2, to = next }, { does = wait, blocks = 100 }]");
 
-    assertThat(result.summary()).contains("v1", "v2", "ping");
+    assertThat(result.summary()).contains("no-false-accusation", "malformed", "of ping");
   }
 
   @Test
@@ -118,7 +118,7 @@ class NextReleaseIT {
             "network.governors = 1, life = [{ does = update, node = v1, to = next }]");
 
     assertThat(result.violations("no-crash")).isOne();
-    assertThat(result.summary()).contains("exit code 10", ".state");
+    assertThat(result.summary()).contains("exit code 10", "of sign record");
   }
 
   private Result live(Verdict expected, String diff, String scenario) throws IOException {

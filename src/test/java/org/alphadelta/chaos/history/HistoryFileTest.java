@@ -110,7 +110,7 @@ class HistoryFileTest {
                 "v1",
                 false,
                 List.of(
-                    new Claim.Started("dev", "nothing is recorded"),
+                    new Claim.Started("dev", "0.3.0", "nothing is recorded"),
                     new Claim.Missed(ALPHA, key("v1"), 1, 3, 2, Optional.empty()),
                     new Claim.BlockTime("vote-recorded", FromBlock.Place.onAlpha(1, A), 7))),
             new Event.OperationStarted(1),

@@ -119,7 +119,7 @@ record JournalRules(RunFacts run, JournalTruth truth, PropertyFindings findings)
     String node = process.machine();
     long end = process.untilMillis();
     int code = process.exitCode();
-    Optional<Claim.Stopped> stop = process.first(Claim.Stopped.class);
+    Optional<Claim.Stopped> stop = process.stop();
     stop.ifPresent(
         said -> {
           // A signal may reach a process that has journaled another end.
@@ -127,7 +127,9 @@ record JournalRules(RunFacts run, JournalTruth truth, PropertyFindings findings)
               said.reason().equals(TOLD)
                   ? process.cause() != Event.StopCause.KILLED
                       && process.cause() != Event.StopCause.POWER_LOSS
-                  : said.exitCode() != ExitCode.DONE;
+                  : said.exitCode() != ExitCode.DONE
+                      || (process.isRelease020()
+                          && said.reason().startsWith("restarting to take the seat"));
           expect(
               isTrue
                   && (!run.isSimulated()
@@ -169,7 +171,7 @@ record JournalRules(RunFacts run, JournalTruth truth, PropertyFindings findings)
     long since = before.map(Lifetime::untilMillis).orElse(0L);
     Optional<String> known =
         before
-            .flatMap(one -> one.first(Claim.Stopped.class))
+            .flatMap(Lifetime::stop)
             .map(stop -> "exit code " + stop.exitCode() + ", " + stop.reason());
     boolean hasOtherJournal =
         truth.wasWiped(node, since, process.fromMillis())
@@ -181,7 +183,8 @@ record JournalRules(RunFacts run, JournalTruth truth, PropertyFindings findings)
                 .filter(last -> !last.build().equals(start.build()))
                 .isPresent();
     boolean isTrue;
-    if (said.startsWith("unknown")) {
+    if (said.startsWith("unknown")
+        || (process.isRelease020() && said.startsWith("no end is recorded"))) {
       isTrue = known.isEmpty() || hasOtherJournal;
     } else if (said.startsWith("nothing is recorded")) {
       isTrue = before.isEmpty() || hasOtherJournal;

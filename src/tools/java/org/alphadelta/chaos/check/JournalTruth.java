@@ -47,6 +47,24 @@ final class JournalTruth {
       Event.StopCause cause,
       int exitCode,
       List<Claim> claims) {
+    /** Returns whether it ran 0.2.0, which restarts its node inside the process for a takeover. */
+    boolean isRelease020() {
+      return first(Claim.Started.class)
+          .filter(start -> start.version().equals("0.2.0"))
+          .isPresent();
+    }
+
+    /** Returns the stop of its last node. */
+    Optional<Claim.Stopped> stop() {
+      return isRelease020()
+          ? claims.reversed().stream()
+              .takeWhile(one -> !(one instanceof Claim.Started))
+              .filter(Claim.Stopped.class::isInstance)
+              .map(Claim.Stopped.class::cast)
+              .findFirst()
+          : first(Claim.Stopped.class);
+    }
+
     <T> Optional<T> first(Class<T> type) {
       return claims.stream().filter(type::isInstance).map(type::cast).findFirst();
     }

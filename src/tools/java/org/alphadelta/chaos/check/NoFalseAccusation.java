@@ -8,7 +8,7 @@ final class NoFalseAccusation extends NamedProperty.GapTolerant {
   NoFalseAccusation() {
     super(
         "no-false-accusation",
-        "No honest node records evidence against an honest validator, or evidence that proves nothing. In the engine simulator, no honest node disconnects an honest peer either, unless messages are corrupted.");
+        "No honest node records evidence against an honest validator, or evidence that proves nothing. In the engine simulator, and with two releases, no honest node disconnects an honest peer either, unless messages are corrupted.");
   }
 
   @Override
@@ -17,7 +17,7 @@ final class NoFalseAccusation extends NamedProperty.GapTolerant {
       findings.checked();
       check(recorded, run, findings);
     } else if (event instanceof Event.PeerDisconnected(String node, String peer, String reason)
-        && run.isEngineOnly()
+        && (run.isEngineOnly() || !run.scenario().deployment().releases().isEmpty())
         && run.isHonest(node)) {
       findings.checked();
       if (run.isHonest(peer)

@@ -12,7 +12,7 @@ import org.alphadelta.core.chain.FromBlock;
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "claim")
 public sealed interface Claim {
-  record Started(String build, String lastEnd) implements Claim {}
+  record Started(String build, String version, String lastEnd) implements Claim {}
 
   record Stopped(int exitCode, String reason) implements Claim {}
 

@@ -86,7 +86,8 @@ final class JournalClaims {
     String kind = EventCodecs.kind(record.manifest());
     long millis = run.loop().fromWall(CODECS.occurredMillis(record));
     return switch (known.event()) {
-      case NodeEvent.NodeStarted e -> List.of(new Claim.Started(e.build(), stable(e.lastEnd())));
+      case NodeEvent.NodeStarted e ->
+          List.of(new Claim.Started(e.build(), e.version(), stable(e.lastEnd())));
       case NodeEvent.NodeStopped e -> List.of(new Claim.Stopped(e.exitCode(), stable(e.reason())));
       case NodeEvent.SeatTaken e ->
           List.of(new Claim.Seat(millis, e.machine(), true, stable(e.reason())));
