@@ -669,7 +669,9 @@ final class GovernanceOperations {
             .filter(one -> run.homes().draft(one.terms().alphaExpectedHash()).isPresent())
             .mapToLong(one -> one.terms().activationHeight())
             .reduce(height() + periods.votingPeriod() + periods.notice(), Math::max);
-    long height = Math.min(earliest + MARGIN_BLOCKS + spareBlocks, height() + periods.horizon());
+    // Another release starts a JVM for the draft, for a signer's approval, and for two submissions.
+    long margin = MARGIN_BLOCKS * (run.scenario().deployment().releases().isEmpty() ? 1 : 4);
+    long height = Math.min(earliest + margin + spareBlocks, height() + periods.horizon());
     Path terms = folder.resolve("upgrade.terms");
     if (Files.exists(terms)) {
       run.terminal().shell("rm %s %<s.json", terms);
