@@ -79,26 +79,21 @@ public final class Terminal {
     Outcome run(Terminal terminal, List<String> words, Function<List<String>, Outcome> command);
   }
 
+  /** Where an adn command runs, and with which release. */
+  private record Route(Host host, Function<List<String>, Optional<Path>> launchers) {}
+
   private final Path script;
   private final Echo echo;
   private final Launch launch;
   private final List<String> variables;
-  private final Host host;
-  private final Function<List<String>, Optional<Path>> launchers;
+  private final Route route;
 
-  private Terminal(
-      Path script,
-      Echo echo,
-      Launch launch,
-      List<String> variables,
-      Host host,
-      Function<List<String>, Optional<Path>> launchers) {
+  private Terminal(Path script, Echo echo, Launch launch, List<String> variables, Route route) {
     this.script = script;
     this.echo = echo;
     this.launch = launch;
     this.variables = variables;
-    this.host = host;
-    this.launchers = launchers;
+    this.route = route;
   }
 
   /** Creates the script, or continues it if it exists. {@code echo} receives each command. */
@@ -109,8 +104,7 @@ public final class Terminal {
             echo,
             Launch.ofBuiltJar(),
             List.of(),
-            (self, words, command) -> command.apply(words),
-            words -> Optional.empty());
+            new Route((self, words, command) -> command.apply(words), words -> Optional.empty()));
     if (!Files.exists(script)) {
       Files.createFile(
           script,
@@ -132,13 +126,12 @@ public final class Terminal {
         echo,
         launch,
         Stream.concat(variables.stream(), Stream.of(variable + "=" + value)).toList(),
-        host,
-        launchers);
+        route);
   }
 
   /** Returns a terminal whose adn commands go through a host. */
   public Terminal through(Host next) {
-    return new Terminal(script, echo, launch, variables, next, launchers);
+    return new Terminal(script, echo, launch, variables, new Route(next, route.launchers));
   }
 
   /**
@@ -146,7 +139,7 @@ public final class Terminal {
    * to the launcher of an installation, or to empty for this release.
    */
   public Terminal using(Function<List<String>, Optional<Path>> launchers) {
-    return new Terminal(script, echo, launch, variables, host, launchers);
+    return new Terminal(script, echo, launch, variables, new Route(route.host, launchers));
   }
 
   /** Returns a terminal with the build that runs this network. */
@@ -168,11 +161,11 @@ public final class Terminal {
     echo.typed(typed);
     echo.running(err);
     Outcome outcome =
-        host.run(
+        route.host.run(
             this,
             words,
             line ->
-                variables.isEmpty() && launchers.apply(line).isEmpty()
+                variables.isEmpty() && route.launchers.apply(line).isEmpty()
                     ? OperatorCommands.attempt(line, err)
                     : execute(typed, command(line)));
     echo.ended(outcome);
@@ -248,12 +241,13 @@ public final class Terminal {
 
   private String line(List<String> words) {
     return SystemCommand.quoted(
-        words("%s %s", launchers.apply(words).orElse(Path.of("adn")), words));
+        words("%s %s", route.launchers.apply(words).orElse(Path.of("adn")), words));
   }
 
   private List<String> command(List<String> words) {
     List<String> adn =
-        launchers
+        route
+            .launchers
             .apply(words)
             .map(launcher -> launch.through(launcher, words))
             .orElseGet(
