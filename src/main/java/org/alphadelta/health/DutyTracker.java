@@ -138,6 +138,13 @@ public final class DutyTracker {
     signerHeights.put(chain, height);
   }
 
+  /** The node hears a quorum. An isolation whose stretch has ended explains no later miss. */
+  public void connected(ChainKind kind) {
+    if (!isMissing(kind) && episode(kind).isReported(MissCause.PEERS)) {
+      episodes.put(kind, episode(kind).without(MissCause.PEERS));
+    }
+  }
+
   private Episode episode(ChainKind kind) {
     return episodes.getOrDefault(kind, Episode.NONE);
   }

@@ -90,6 +90,10 @@ public record Episode(List<Seen> seen, long untilMillis) {
         untilMillis);
   }
 
+  boolean isReported(MissCause cause) {
+    return find(cause).filter(one -> one.millis() == 0).isPresent();
+  }
+
   /** Returns the obstacle that lasted longest. Its detail names the others. */
   Seen verdict(long heights) {
     Seen main =

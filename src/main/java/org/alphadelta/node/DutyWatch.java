@@ -105,6 +105,9 @@ final class DutyWatch {
     ChainId chain = found.pair().chain(found.kind());
     ChainPair.Advanced last = chains.get(chain);
     if (last != null) {
+      if (isolation().isEmpty()) {
+        tracker.connected(found.kind());
+      }
       tracker.unvoted(
           chain, found.gap(), last.view().head().committees(), last.withheldHeight(), now());
       send(false); // at once, because the next vote erases the gap from the signing state
@@ -122,8 +125,7 @@ final class DutyWatch {
             .filter(seat -> seat.held() && !seat.heldHere() && seat.trouble().isEmpty())
             .isPresent();
     Optional<String> isolation =
-        keys.filter(any -> !chains.isEmpty() && now > connectingMillis)
-            .flatMap(own -> setup.chains().heights().isolation(own));
+        isolation().filter(any -> !chains.isEmpty() && now > connectingMillis);
     Episode.obstacle(facts, isolation, millis)
         .filter(seen -> keys.isPresent() || seen.cause() == MissCause.DATABASE)
         .ifPresent(seen -> observeOnBoth(seen, now));
@@ -138,6 +140,10 @@ final class DutyWatch {
         tracker.observe(chain.kind(), new Episode.Seen(MissCause.BEHIND, "", millis), now);
       }
     }
+  }
+
+  private Optional<String> isolation() {
+    return keys.flatMap(setup.chains().heights()::isolation);
   }
 
   /** Call this once a second. */

@@ -60,6 +60,7 @@ class DutyTrackerTest {
       a first duty long after the start | first:300:300 | late:300:300
       a takeover after the database | database:80:95 first:80:101 | database:80:101
       catching up | peers:200:203 behind:203:240 gap:200:240 gap:242:242 | peers:200:240 peers:242:242
+      peers that are back | peers:200:203 connected:204:204 gap:200:204 connected:206:206 gap:206:206 | peers:200:204 late:206:206
       a signer that is back | signer:200:201 gap:200:201 gap:204:204 | signer:200:201 late:204:204
       an obstacle that is overcome | paused:200:203 behind:203:230 present:204:229 gap:230:231 | behind:230:231
       a vote before the obstacle | paused:200:203 present:204:205 gap:206:207 | paused:206:207
@@ -155,6 +156,7 @@ class DutyTrackerTest {
               COMMITTEES,
               0,
               now);
+      case "connected" -> tracker.connected(ChainKind.ALPHA);
       case "absent", "present", "cut" -> {
         var votes =
             Map.of(v(1), !what.equals("cut"), v(2), true, v(3), true, v(4), what.equals("present"));
