@@ -35,6 +35,7 @@ class OtherFormatTest extends BackupScene {
 
     Files.writeString(old.resolve("format"), "two\n");
     refused("start", old, ExitCode.SAFETY_STOP);
+    refused("journal verify", old, ExitCode.NO);
   }
 
   @Test

@@ -34,6 +34,7 @@ import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.StoreDamage;
 
 /**
  * A journal that a command has opened for reading.
@@ -168,8 +169,18 @@ public record Journal(
     if (AdminAccess.isGuest(directory, context.shell())) {
       return ofNode(AdminAccess.publicPort(directory, context.shell()));
     }
-    HomeLayout home = HomeFiles.existing(directory);
+    HomeLayout home = existing(directory);
     return open(home, context).named(() -> KnownNames.stored(home));
+  }
+
+  /** For a reader of the journal, damage is a verdict and no safety stop. */
+  private static HomeLayout existing(Path directory) {
+    try {
+      return HomeFiles.existing(directory);
+    } catch (StoreDamage format) {
+      throw new OperatorError(
+          ExitCode.NO, format.getMessage() + ". See docs/reference/formats.md.");
+    }
   }
 
   private static Journal open(HomeLayout home, CliContext context) throws IOException {
