@@ -51,6 +51,7 @@ class LocalNetworkIT {
         directory.resolve("adn"),
         StandardCopyOption.COPY_ATTRIBUTES);
     Files.createSymbolicLink(directory.resolve("conf"), CHECKOUT.resolve("conf"));
+    Files.createSymbolicLink(directory.resolve("deploy"), CHECKOUT.resolve("deploy"));
     for (String build : List.of(BUILD, "mainnet")) {
       Files.createSymbolicLink(directory.resolve(build), CHECKOUT.resolve("target").resolve(build));
     }
