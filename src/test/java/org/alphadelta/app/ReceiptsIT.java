@@ -26,6 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ReceiptsIT {
   private static final int PAYMENTS = 300;
 
+  /** After so many refusals, the admin port slows a token down to protect the journal. */
+  private static final int REFUSALS_PER_START = 100;
+
   @TempDir private Path directory;
 
   @Test
@@ -43,10 +46,13 @@ class ReceiptsIT {
       sole.approve();
       sole.runTo(activation);
       sole.until("/network/delta/block/1?generation=1", answer -> answer.status() == 200);
-      sole.stop();
-      sole.start();
-      sole.until("/network/delta/block/1?generation=1", answer -> answer.status() == 200);
+
       for (int i = 0; i < PAYMENTS; i++) {
+        if (i % REFUSALS_PER_START == 0) {
+          sole.stop();
+          sole.start();
+          sole.until("/network/delta/block/1?generation=1", answer -> answer.status() == 200);
+        }
         assertThat(pay(sole, i).path("code").asText()).isEqualTo("nonce-used");
       }
       JsonNode exported =
