@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.api.json.NodeApi.PeerJson;
 import org.alphadelta.api.json.NodeApi.PeersJson;
@@ -175,11 +176,15 @@ class SurvivorIT extends OnSimulatedCluster {
   private void proposeThroughTheStandby(Mishap mishap, Runnable then) {
     String events = "SELECT count(*) FROM adn.event_journal WHERE persistence_id = 'validators'";
     String before = database.query(events);
+    AtomicInteger writes = new AtomicInteger(); // The first only records who has asked.
     Runnable repair =
         disturb(
             mishap,
             2_000,
-            request -> request.hasSeat() && request.sql().contains("INSERT INTO event_journal"));
+            request ->
+                request.hasSeat()
+                    && request.sql().contains("INSERT INTO event_journal")
+                    && writes.incrementAndGet() > 1);
     CompletableFuture<Throwable> failure =
         CompletableFuture.supplyAsync(
             () -> catchThrowable(() -> adn(m2, "validator propose parameters --transfer-fee 2")));
