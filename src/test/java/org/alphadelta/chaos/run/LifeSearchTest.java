@@ -208,7 +208,7 @@ class LifeSearchTest {
     for (int seed = 0; seed < 20; seed++) {
       uniform.addAll(Features.planned(LifeGenerator.draw(CATALOG.names(), seed, seed % 3 == 2)));
     }
-    assertThat(guided).hasSizeGreaterThan(uniform.size() * 5 / 4);
+    assertThat(guided.size()).isGreaterThan(uniform.size() * 5 / 4);
   }
 
   private static Explorer explorer(Runner runner) {

@@ -44,6 +44,9 @@ public final class LifeGuide implements Explorer.Guide {
   /** How many lives are drawn for each one that runs. */
   private static final int CANDIDATES = 100;
 
+  /** New pairs get rare as a search goes on. */
+  private static final int LATER_CANDIDATES = 300;
+
   /** The life after this many is to make up for the themes that they have all left out. */
   private static final int REMEMBERED = 4;
 
@@ -153,7 +156,7 @@ public final class LifeGuide implements Explorer.Guide {
     }
     List<Scenario> lives =
         Stream.generate(() -> LifeGenerator.draw(catalog, dice.seed(), hasCluster))
-            .limit(CANDIDATES)
+            .limit(begun < DENSE_LIVES ? CANDIDATES : LATER_CANDIDATES)
             .toList();
     Map<Scenario, Set<String>> pairs = Maps.toMap(lives, Features::planned);
     pairs.values().forEach(drawn::addAll);
