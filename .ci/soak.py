@@ -60,13 +60,13 @@ MEASURES = {
     # Bounded caches take hours to fill at this load.
     "heap": Measure("heap after a full collection, MiB", 4),
     # Each chain has a write buffer of 18 MiB.
-    "resident": Measure("resident memory, MiB", 36),
+    "resident": Measure("resident memory without mapped tables, MiB", 36),
     # The clients' connections come and go, and so do the threads of pools.
     "files": Measure("open files and sockets", 8),
     "threads": Measure("threads", 4),
     # A transfer leaves an account, up to four outdated copies of it, a copy in the snapshot, and its id.
     "chains": Measure("disk: chains and snapshots, MiB", 36, per_transfer=1 / 1024),
-    # The journal records each fault, and the recent log takes up to 2 MiB.
+    # The journal records each fault, and a mempool's file grows for 20,000 records before it is compacted.
     "records": Measure("disk: journal and all else, MiB", 2),
     "database": Measure("disk: the cluster's database, MiB", 8),
     # That is one block interval.
@@ -126,6 +126,12 @@ def minute(folder: Path) -> float:
     return last(r'"millis":(\d+),', output("tail", "-n2", folder / "run/history.jsonl")) / 60_000
 
 
+def resident(smaps: str) -> float:
+    """Returns the resident MiB without LevelDB's mapped tables, which are page cache and grow with the disk. A deleted table counts."""
+    mappings = re.findall(r"(?m)^(.*)\nSize:(?:.*\n)+?Rss: +(\d+)", smaps)
+    return sum(int(size) for name, size in mappings if not name.endswith(".sst")) / 1024
+
+
 def sample(folder: Path, node: str, pid: int, collects: bool) -> Json:
     """Measures a node, with sizes in MiB. If it `collects` the garbage, it also saves the largest classes in heap/."""
     home = folder / "run/homes" / node
@@ -144,7 +150,7 @@ def sample(folder: Path, node: str, pid: int, collects: bool) -> Json:
         "generation": generation,
         "pruned": height > 2 and get(port, "/devnet/alpha/block/2")[0] in (404, 410),
         "cpu_seconds": last(r"^process_cpu_seconds_total (.+)", metrics),
-        "resident": last(r"VmRSS:\s+(\d+)", status) / 1024,
+        "resident": resident(Path(f"/proc/{pid}/smaps").read_text()),
         "threads": last(r"Threads:\s+(\d+)", status),
         "files": len(os.listdir(f"/proc/{pid}/fd")),
         "chains": disk.get("chains", 0) + disk.get("state", 0),

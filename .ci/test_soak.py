@@ -49,6 +49,11 @@ class SoakTest(unittest.TestCase):
         self.assertTrue(findings(healthy(), LOGS | {"v4": ""}))
         self.assertTrue(findings([one for one in healthy() if one["node"] != "v2" or one["minute"] < 56]))
 
+    def test_only_live_tables_are_left_out_of_resident_memory(self):
+        mappings = {"": 1024, "/1.sst": 2048, "/2.sst (deleted)": 4096}
+        smaps = "".join(f"0-1 r--s {name}\nSize: 9 kB\nKernelPageSize: 4 kB\nRss: {size} kB\n" for name, size in mappings.items())
+        self.assertEqual(5, soak.resident(smaps))
+
     def test_the_short_form_has_every_step(self):
         between = soak.scenario(4).split("does = upgrade")[1]
         self.assertEqual([], [one for step in soak.STEPS for one in step if one not in between])
