@@ -38,7 +38,10 @@ record NewBinary(RunContext run, OperatorDriver driver, Operation operation) {
             .signer(node)
             .filter(any -> target(Release.signerOf(node)).isPresent() && !has("refused"));
     if (machines.isEmpty() && signer.isEmpty()) {
-      throw NotDone.mistake("This would change no release of " + node + ". Check 'to' and 'only'.");
+      throw NotDone.mistake(
+          "This would change no release of "
+              + node
+              + ". Check 'to', 'only', and the release's 'nodes'.");
     }
     if (has("schema")) {
       migrate(machines);
@@ -58,7 +61,6 @@ record NewBinary(RunContext run, OperatorDriver driver, Operation operation) {
 
   /** Returns the release that a host gets, or empty if it keeps its own. */
   private Optional<String> target(String host) {
-
     return (operation.kind() == Operation.Kind.UPDATE
             ? Optional.of(operation.release())
             : run.installations().previous(host))
