@@ -33,7 +33,7 @@ def mounts(name):
 
 
 def validator(name, arguments):
-    container = Container(bundle, arguments, SERVICES[name]["environment"], ADDRESSES[name])
+    container = Container(bundle, arguments, SERVICES[name].get("environment", {}), ADDRESSES[name])
     for mount in mounts(name):
         container.mount(*mount)
     for target, options in (entry.split(":") for entry in SERVICES[name]["tmpfs"]):

@@ -44,12 +44,13 @@ def found_network(governors, init):
     for n, home in enumerate(homes):
         ports = f"--p2p-host {HOST} --p2p-port {4130 + n} --rest-host {HOST} --rest-port {4180 + n}"
         members += " --governor " + adn(f"init --home {home} --network devnet --peer {HOST}:4130 {ports}")["validator"]["address"]
-    # The pin file names only the governors, so a genesis without the new key already gives the right one.
+    # The command needs a pin file before its key exists, so it gets that of a draft.
     create = "genesis create --network devnet --generation 0 --block-interval-ms 1000 --delta-min-alpha-blocks 2 --yes" + members
     adn(create + " --out draft")
     shell("cp draft/pins.json .")
     print("$", init)
     adn(f"{create} --out genesis --public " + adn(init.removeprefix("adn "))["validator"]["address"])
+    shell("cp genesis/pins.json .; cp pins.json node1/config/")
     for home in homes:
         shell(f"cp pins.json {home}/config/")
         adn(f"genesis import genesis/genesis.pair --home {home}")
