@@ -387,7 +387,7 @@ class ClusteredValidatorIT extends OnPostgres {
         SoleValidator.command("cluster", "seat", "release", "--home", sole.home().toString());
         until(() -> node.log().contains("the node cannot change its role"));
       } finally {
-        hang.destroy();
+        hang.destroyForcibly(); // An orderly strace can keep a node that is exiting as a zombie.
       }
       assertThat(node.awaitEnd()).isEqualTo(1);
     }
