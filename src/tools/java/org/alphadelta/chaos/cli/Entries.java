@@ -120,6 +120,7 @@ final class Entries {
           case "restore" -> "{ does = backup, node = v3 }, ";
           case "lag" -> "{ does = join, node = v3 }, ";
           case "settle" -> "{ does = pay, node = v3 }, ";
+          case "roll-back" -> "{ does = update, node = v3 }, ";
           case "start" -> "{ does = stop, node = v3 }, ";
           default -> "";
         };
@@ -131,6 +132,8 @@ final class Entries {
     return switch (entry.name()) {
       case "lose-signer", "hijack" -> List.of("network.remote-signers = [v3]", life);
       case "lag" -> List.of("network.governors = 2", life);
+      case "update", "roll-back" ->
+          List.of("network.releases.old { installation = \"/opt/adn\", nodes = [v3] }", life);
       case "fail-over" -> List.of("network.clustered = [v3]", life);
       case "set-parameters" -> List.of("life = [{ does = set-parameters, transfer-fee = 5 }]");
       case "restart" ->

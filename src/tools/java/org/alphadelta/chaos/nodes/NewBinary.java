@@ -1,8 +1,6 @@
 package org.alphadelta.chaos.nodes;
 
 import com.google.common.collect.Sets;
-import com.google.common.hash.Hashing;
-import com.google.common.io.MoreFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,7 +15,9 @@ import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Release;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Sha256;
 import org.alphadelta.harness.Terminal;
 
 /** Follows docs/runbooks/new-binary.md for one {@code update} or {@code roll-back}. */
@@ -167,8 +167,7 @@ record NewBinary(RunContext run, OperatorDriver driver, Operation operation) {
       Set<String> files = new TreeSet<>();
       for (Path file :
           all.filter(one -> Files.isRegularFile(one) && !one.endsWith("lock")).toList()) {
-        files.add(
-            home.relativize(file) + " " + MoreFiles.asByteSource(file).hash(Hashing.murmur3_128()));
+        files.add(home.relativize(file) + " " + Sha256.plain(Bytes.of(Files.readAllBytes(file))));
       }
       return files;
     } catch (IOException e) {
