@@ -81,7 +81,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   private volatile Optional<Map.Entry<Hash, Committee>> lastCommittee = Optional.empty();
 
   /** The state that {@link #append} returned last. Its cache holds the next block's recipients. */
-  private Optional<ChainState> newest = Optional.empty();
+  private volatile Optional<ChainState> newest = Optional.empty();
 
   /** The hash of the block that {@link #append} stored last. */
   private Optional<Hash> newestHash = Optional.empty();
@@ -321,9 +321,10 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     }
     height = header.height();
     newestHash = Optional.of(block.block().hash());
-    newest = Optional.of(after.in(state.trees(height)));
-    collectIfDue(LevelState.number(newest.get().trees().getFirst().root()));
-    return newest.get();
+    ChainState appended = after.in(state.trees(height));
+    newest = Optional.of(appended);
+    collectIfDue(LevelState.number(appended.trees().getFirst().root()));
+    return appended;
   }
 
   private void collectIfDue(long newestPage) {
@@ -656,6 +657,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     } catch (UnsafeState | DiskFailure unwritable) {
       // Nothing is lost: the next opening restores the pages, as after a crash.
     } finally {
+      clearCaches();
       try {
         pages.records().close();
       } finally {
@@ -671,8 +673,14 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   public void releaseIfUnused() {
     boolean released = pages.records().releaseIfUnused();
     if (database.releaseIfUnused() && released) {
-      state.clearCache();
+      clearCaches();
     }
+  }
+
+  /** A chain's origin refers to its store for as long as the node runs, also after an upgrade. */
+  private void clearCaches() {
+    newest = Optional.empty();
+    state.clearCache();
   }
 
   private boolean isStored(Header header) {

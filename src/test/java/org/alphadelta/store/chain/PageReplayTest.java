@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ImmutableList;
 import java.io.IOException;
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -46,11 +48,11 @@ class PageReplayTest {
     }
   }
 
-  private void append(LevelBlockStore store, ChainOrigin origin, List<CertifiedBlock> blocks) {
+  private ChainHead append(LevelBlockStore store, ChainOrigin origin, List<CertifiedBlock> blocks) {
     ChainHead head = ChainHead.restore(store.initialize(origin), store);
     LedgerStep step =
         Ledger.apply(head, TestChains.batch(blocks), chains.view, TestChains.VERIFIER);
-    ((LedgerStep.Applied) step).storeIn(store);
+    return ((LedgerStep.Applied) step).storeIn(store);
   }
 
   private void grow(LevelBlockStore store, long height, int batch) {
@@ -156,6 +158,29 @@ class PageReplayTest {
     }
     assertThat(files.savedHeight()).isEqualTo(most + 2);
     assertRecovers(files, most + 2);
+  }
+
+  @Test
+  void aReleasedOrClosedStoreHoldsNoCachedAccounts() {
+    pay(2);
+    LevelBlockStore store = open(Retention.STANDARD);
+    WeakReference<ChainState> state;
+    try (store) {
+      state = appendBlock(store, 0);
+      store.releaseIfUnused();
+      store.releaseIfUnused();
+      System.gc();
+      assertThat(state.get()).isNull();
+      state = appendBlock(store, 1);
+    }
+    System.gc();
+    assertThat(state.get()).isNull();
+    Reference.reachabilityFence(store);
+  }
+
+  private WeakReference<ChainState> appendBlock(LevelBlockStore store, int index) {
+    return new WeakReference<>(
+        append(store, chains.alpha.origin(), List.of(chains.alphaBlocks.get(index))).state());
   }
 
   @Test
