@@ -66,5 +66,6 @@ class ReleaseScenariosTest {
               assertThat(error.exitCode()).isEqualTo(ExitCode.USAGE);
               assertThat(error.lines()).singleElement().asString().contains(subject);
             });
+    assertThat(directory).isEmptyDirectory();
   }
 }

@@ -34,10 +34,25 @@ final class Installations {
   }
 
   /**
-   * Finds the scenario's releases, and builds them for these networks if need be.
+   * Checks that the scenario's releases exist, and writes nothing.
    *
-   * @throws OperatorError with exit code 2 if a commit or an installation does not exist
+   * @throws OperatorError with exit code 2 for the first missing commit or installation
    */
+  static void requireReleases(Scenario scenario) {
+    scenario
+        .deployment()
+        .releases()
+        .forEach(
+            (name, release) -> {
+              if (release.isCommit()) {
+                requireCommit(release.source());
+              } else {
+                requireLauncher(name, Path.of(release.source()));
+              }
+            });
+  }
+
+  /** Finds the scenario's releases, and builds them for these networks if need be. */
   void prepare(Terminal terminal, List<NetworkId> networks, Consumer<String> progress) {
     scenario
         .deployment()
@@ -48,12 +63,7 @@ final class Installations {
                   release.isCommit()
                       ? checkOut(release.source(), terminal, progress)
                       : Path.of(release.source());
-              Path launcher = folder.toAbsolutePath().resolve("adn");
-              if (!Files.isRegularFile(launcher) || !Files.isExecutable(launcher)) {
-                throw OperatorError.usage(
-                    "The release '%s' has no launcher %s. Name the folder of an unpacked package or of a checkout."
-                        .formatted(name, launcher));
-              }
+              Path launcher = requireLauncher(name, folder);
               launchers.put(name, launcher);
               release.nodes().forEach(host -> installed.put(host, name));
               networks.forEach(
@@ -66,27 +76,42 @@ final class Installations {
             });
   }
 
-  private static Path checkOut(String revision, Terminal terminal, Consumer<String> progress) {
-    Path repository = Path.of(Launch.ofBuiltJar().launcher()).toAbsolutePath().resolveSibling("");
-    String commit;
+  private static Path requireLauncher(String name, Path folder) {
+    Path launcher = folder.toAbsolutePath().resolve("adn");
+    if (!Files.isRegularFile(launcher) || !Files.isExecutable(launcher)) {
+      throw OperatorError.usage(
+          "The release '%s' has no launcher %s. Name the folder of an unpacked package or of a checkout."
+              .formatted(name, launcher));
+    }
+    return launcher;
+  }
+
+  private static Path repository() {
+    return Path.of(Launch.ofBuiltJar().launcher()).toAbsolutePath().resolveSibling("");
+  }
+
+  private static String requireCommit(String revision) {
     try {
-      commit =
-          SystemCommand.run(
-              Terminal.words(
-                  "git -C %s rev-parse -q --verify --end-of-options %s",
-                  repository, revision + "^{commit}"));
+      return SystemCommand.run(
+          Terminal.words(
+              "git -C %s rev-parse -q --verify --end-of-options %s",
+              repository(), revision + "^{commit}"));
     } catch (IllegalStateException unknown) {
       throw OperatorError.usage(
           "Git finds no commit '%s' in %s. Fetch it, or name an 'installation'."
-              .formatted(revision, repository));
+              .formatted(revision, repository()));
     }
-    Path folder = repository.resolve("target/releases").resolve(commit);
+  }
+
+  private static Path checkOut(String revision, Terminal terminal, Consumer<String> progress) {
+    String commit = requireCommit(revision);
+    Path folder = repository().resolve("target/releases").resolve(commit);
     if (Files.notExists(folder)) {
       progress.accept("building " + revision + " in " + folder);
       // The folder appears whole, even if two runs want it at once.
       terminal.shell(
           "mkdir -p %1$s.$$; git -C %2$s archive %3$s | tar -xC %1$s.$$; mv -T %1$s.$$ %1$s || rm -r %1$s.$$",
-          folder, repository, commit);
+          folder, repository(), commit);
     }
     return folder;
   }

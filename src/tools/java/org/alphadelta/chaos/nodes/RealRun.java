@@ -164,17 +164,28 @@ public final class RealRun {
   }
 
   /**
-   * Runs the scenario on the calling thread, which also calls the history's readers.
+   * Checks that this machine can run a scenario, and writes nothing.
    *
-   * @return a function that adds a diagnosis to the checker's result
-   * @throws OperatorError if the scenario has {@link #refusals}, or a node does not start
+   * @throws OperatorError with exit code 2 if there are {@link #refusals} or {@link #lacks}, or if
+   *     a release does not exist
    */
-  public static UnaryOperator<Result> run(Scenario scenario, RunHistory history, Options options) {
+  public static void requirePossible(Scenario scenario) {
     List<String> reasons =
         Stream.concat(refusals(scenario).stream(), lacks(scenario).stream()).toList();
     if (!reasons.isEmpty()) {
       throw new OperatorError(ExitCode.USAGE, reasons);
     }
+    Installations.requireReleases(scenario);
+  }
+
+  /**
+   * Runs the scenario on the calling thread, which also calls the history's readers.
+   *
+   * @return a function that adds a diagnosis to the checker's result
+   * @throws OperatorError if {@link #requirePossible} fails, or a node does not start
+   */
+  public static UnaryOperator<Result> run(Scenario scenario, RunHistory history, Options options) {
+    requirePossible(scenario);
     try {
       return supervise(scenario, history, options)::explain;
     } catch (MissionFailed e) {
