@@ -44,13 +44,10 @@ final class Dismissals {
   }
 
   /** Notes the chains that the signer has begun to serve. */
-  void update() {
+  synchronized void update() {
     for (ChainId chain : chains.list().chains()) {
-      if (chain.kind() == ChainKind.ALPHA) {
-        chains
-            .guard(chain)
-            .ifPresent(
-                guard -> heights.computeIfAbsent(chain, first -> rememberedSince(guard.record())));
+      if (chain.kind() == ChainKind.ALPHA && !heights.containsKey(chain)) {
+        chains.guard(chain).ifPresent(guard -> heights.put(chain, rememberedSince(guard.record())));
       }
     }
   }
