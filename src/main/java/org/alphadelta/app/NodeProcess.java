@@ -26,6 +26,7 @@ import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.chain.ChainSettings;
 import org.alphadelta.chain.MemberHeights;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.Failures;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.IpfsKeys;
 import org.alphadelta.config.NodeConfig;
@@ -72,6 +73,7 @@ import org.alphadelta.runtime.Watchdog;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
@@ -251,6 +253,14 @@ final class NodeProcess {
       return unopened(system, new Stop(e.exitCode(), String.valueOf(e.getMessage())));
     } catch (CompletionException e) {
       return unopened(system, unopened(e));
+    } catch (IOException | RuntimeException e) {
+      // Akka would take the process's exit for a signal, and the journal would say so.
+      Stop own = asReported(e);
+      Stop first = unopened(system, own);
+      if (first.equals(own)) {
+        throw e;
+      }
+      return first;
     }
     try (HeapWatchdog watch =
         HeapWatchdog.start(line -> ProcessLog.halting(HeapWatchdog.EXIT_CODE, line))) {
@@ -348,6 +358,15 @@ final class NodeProcess {
   private static Stop unopened(CompletionException failure) {
     Throwable cause = failure.getCause() == null ? failure : failure.getCause();
     return new Stop(ExitCode.FAILURE, "the node did not start: " + cause);
+  }
+
+  /** Returns the exit code and the words with which {@code adn start} reports an exception. */
+  private static Stop asReported(Exception failure) {
+    OperatorError told =
+        Failures.told(
+            failure instanceof DiskFailure ofDisk ? StartCommand.asWhileRunning(ofDisk) : failure);
+    // The journal's sentences end a reason themselves.
+    return new Stop(told.exitCode(), String.join(" ", told.lines()).replaceFirst("\\.$", ""));
   }
 
   private void open(ActorSystem<Node.Command> system, NodeSetup setup, RestSettings restSettings)

@@ -109,7 +109,7 @@ final class StartCommand extends AdnCommand {
    * Gives a failing disk the exit code that it has in a running node. A wrong path, a full disk and
    * a cluster's database keep theirs.
    */
-  private static RuntimeException asWhileRunning(DiskFailure failure) {
+  static RuntimeException asWhileRunning(DiskFailure failure) {
     if (Failures.told(failure).exitCode() != ExitCode.FAILURE
         || Throwables.getCausalChain(failure).stream().anyMatch(SQLException.class::isInstance)) {
       return failure;

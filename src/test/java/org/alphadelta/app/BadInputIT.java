@@ -201,6 +201,18 @@ class BadInputIT {
         home.toString());
   }
 
+  @Test
+  void theJournalSaysWhyAStartFailedAtItsLastStep() throws IOException {
+    Path home = home("last-step");
+    Files.createDirectories(home.resolve("run/admin.json.new/in-the-way"));
+
+    Adn.Outcome start = Adn.process("start", "--home", home.toString());
+
+    assertThat(start.exitCode()).isNotZero();
+    assertThat(Adn.run("journal", "show", "--home", home.toString()).out())
+        .containsPattern("Stopped with exit code " + start.exitCode() + ": .*admin.json");
+  }
+
   @Tag("full")
   @ParameterizedTest
   @CsvSource({"adn.p2p.host", "adn.rest.host"})
