@@ -3,16 +3,29 @@ package org.alphadelta.app;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.HeldSeat;
 import org.alphadelta.cluster.MachinePoller;
 import org.alphadelta.cluster.SeatLost;
 import org.alphadelta.cluster.SeatWatch;
 import org.alphadelta.cluster.SharedHome;
+import org.alphadelta.consensus.message.PolkaCertificate;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.signer.SignerChannels;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
@@ -37,12 +50,16 @@ final class SeatCandidate {
    */
   private static final Duration OTHERS_FIRST = Duration.ofSeconds(1);
 
+  /** Within this time, each running machine has had its turn to end a pause. */
+  private static final Duration ALL_TURNS = OTHERS_FIRST.multipliedBy(3);
+
   private final HomeLayout home;
   private final Disk disk;
   private final Database database;
   private final MachinePoller machines;
   private final MonotonicClock clock = MonotonicClock.system();
   private final ValidatorKeys validator;
+  private long retryAtMillis = Long.MIN_VALUE;
 
   /**
    * A seat (the right to sign) that this machine has taken, and the files that it shares through
@@ -110,18 +127,61 @@ final class SeatCandidate {
    * A machine with newer signing states than the database goes first, or it would pause signing
    * again. So does the last holder, whose log may have the only copy of a locked block.
    */
-  private void resumeWithSigner(SeatWatch.Paused paused) throws SQLException {
+  private void resumeWithSigner(SeatWatch.Paused paused)
+      throws SQLException, IOException, InterruptedException {
     int turn =
         (paused instanceof SeatWatch.Remind ? 0 : 1)
             + (SharedHome.hasUndecidedHeight(disk, home) ? 0 : 1);
-    if (clock.millis() - paused.sinceMillis() < turn * OTHERS_FIRST.toMillis()) {
+    if (clock.millis() - paused.sinceMillis() < turn * OTHERS_FIRST.toMillis()
+        || clock.millis() < retryAtMillis) {
       return;
     }
+    Map<ChainId, PolkaCertificate> needed = soleLocks();
+    Optional<ChainId> lacking;
     try (HeldSeat seat = database.take(validator.identity(), paused.look())) {
-      share(seat).resumeWithSigner();
-      LogCode.SEAT_SIGNATURES_CHECKED.log(
-          "signing resumes, because the remote signer has every signature");
+      lacking = share(seat).resumeWithSigner(needed);
     }
+    if (lacking.isPresent()) {
+      retryAtMillis = clock.millis() + ALL_TURNS.toMillis();
+      throw new IOException(
+          "this machine lacks the last block that the remote signer has signed on "
+              + lacking.get().kind().label()
+              + ". Start the machine that held the seat last. If it is lost, see docs/tasks/remote-signer.md");
+    }
+    LogCode.SEAT_SIGNATURES_CHECKED.log(
+        "signing resumes, because the remote signer has every signature");
+  }
+
+  /**
+   * Returns a sole validator's locks on blocks that this machine has not stored. In a larger
+   * committee, the others have such a block or decide another (consensus rule 23).
+   */
+  private Map<ChainId, PolkaCertificate> soleLocks() throws IOException, InterruptedException {
+    Map<ChainId, PolkaCertificate> locks = new LinkedHashMap<>();
+    if (machines.committees().stream().noneMatch(committee -> committee.size() == 1)) {
+      return locks;
+    }
+    SignerChannels signer = SignerChannels.of(Optional.of(validator)).orElseThrow();
+    Map<ChainId, Long> stored = machines.heights().heights();
+    Optional<GenesisPairId> current = new ChainPointer(disk, home.follower()).read();
+    try {
+      for (GenesisPair pair : ChainDirectory.all(disk, home.follower())) {
+        if (current.filter(id -> id.isLaterThan(pair.id())).isPresent()) {
+          continue;
+        }
+        for (ChainKind kind : ChainKind.values()) {
+          ChainId chain = pair.id().chain(kind);
+          signer
+              .lock(pair.of(kind).header(), pair.committee())
+              .get()
+              .filter(lock -> lock.height() > stored.getOrDefault(chain, Long.MAX_VALUE))
+              .ifPresent(lock -> locks.put(chain, lock));
+        }
+      }
+    } catch (SignerUnavailable | ExecutionException away) {
+      throw new IOException("the remote signer does not say which blocks it has signed", away);
+    }
+    return locks;
   }
 
   private SharedHome share(HeldSeat seat) {

@@ -11,6 +11,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.alphadelta.consensus.engine.ConsensusLog;
+import org.alphadelta.consensus.engine.LogEntry;
+import org.alphadelta.consensus.message.PolkaCertificate;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.consensus.signing.SignRecord;
@@ -223,8 +226,14 @@ public final class SharedHome {
    * Ends recovery from a database rollback at once, for a validator with a remote signer. The
    * signer has every signature and the lock, so no report is needed and no height is forbidden. The
    * locked block itself is only in the consensus log, and no peer may have it.
+   *
+   * @param needed the signer's locks on blocks that neither this machine's store nor another
+   *     validator can supply
+   * @return the chain whose log lacks such a block. Signing then stays paused, because a term would
+   *     replace the log that the last holder may still bring.
    */
-  public void resumeWithSigner() {
+  public Optional<ChainId> resumeWithSigner(Map<ChainId, PolkaCertificate> needed)
+      throws IOException {
     store.entries();
     Map<String, Bytes> differing = differing();
     for (Path log : undecidedLogs(copies)) {
@@ -234,7 +243,33 @@ public final class SharedHome {
       }
     }
     uploadLost();
+    for (var lock : needed.entrySet()) {
+      Optional<Path> log = copies.log(lock.getKey());
+      if (log.isEmpty() || !covers(log.get(), lock.getValue())) {
+        store.giveUp();
+        return Optional.of(lock.getKey());
+      }
+    }
     trust();
+    return Optional.empty();
+  }
+
+  /** Returns whether a consensus log has a locked block, or has gone on to a later height. */
+  private boolean covers(Path path, PolkaCertificate lock) throws IOException {
+    FileConsensusLog log = FileConsensusLog.open(local, path);
+    try {
+      ConsensusLog.Entries entries = log.entries();
+      for (var next = entries.next(); next.isPresent(); next = entries.next()) {
+        if ((next.get() instanceof LogEntry.Built built && built.value().equals(lock.value()))
+            || (next.get() instanceof LogEntry.BodyReceived body
+                && body.value().equals(lock.value()))) {
+          return true;
+        }
+      }
+      return log.height() > lock.height();
+    } finally {
+      log.close();
+    }
   }
 
   /** Ends the pause. No term can journal its event before that has succeeded. */

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.alphadelta.consensus.message.PolkaCertificate;
 import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Hash;
@@ -14,6 +15,8 @@ import org.alphadelta.core.Printable;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.ledger.ChainOrigin;
 
@@ -60,6 +63,30 @@ public final class SignerChannels {
   /** Returns the signing states as the signer last reported them. */
   public List<SignRecord> states() {
     return channels.values().stream().flatMap(channel -> channel.state().stream()).toList();
+  }
+
+  /**
+   * Asks for the signer's lock on a chain, which needs no channel. The result is empty if there is
+   * none, or if the signer no longer signs at its height. It fails if the connection ends first.
+   *
+   * @throws SignerUnavailable if the request was not sent
+   */
+  public CompletableFuture<Optional<PolkaCertificate>> lock(
+      GenesisHeader genesis, Committee founders) {
+    return session
+        .get()
+        .orElseThrow(() -> new SignerUnavailable("The remote signer is not connected."))
+        .ask(new SignerMessage.Recall(genesis, founders, List.of(), Optional.empty()))
+        .thenApply(
+            answer ->
+                answer instanceof SignerMessage.State state
+                    ? lock(state.record())
+                    : Optional.empty());
+  }
+
+  private static Optional<PolkaCertificate> lock(SignRecord state) {
+    long last = state.lastHeight().orElse(Long.MAX_VALUE);
+    return state.memory().lock().filter(lock -> state.bar().isEmpty() && lock.height() <= last);
   }
 
   /** Returns why the signer never signs on a chain again, if it has said so. */

@@ -12,7 +12,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.consensus.engine.LogEntry;
 import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.PolkaCertificate;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.SigningStep;
@@ -20,7 +22,9 @@ import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.consensus.signing.SigningVerdict;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
@@ -97,12 +101,34 @@ class RestoredDatabaseIT extends OnPostgres {
     assertThat(SharedHome.hasUndecidedHeight(new FileDisk(), one.home())).isTrue();
     assertThat(SharedHome.hasUndecidedHeight(new FileDisk(), two.home())).isFalse();
 
-    one.beside(one.take()).resumeWithSigner();
+    one.beside(one.take()).resumeWithSigner(Map.of());
 
     new FileDisk().mkdirs(two.home().chains().resolve("devnet-g0-00000000"));
     assertThat(beginHeight(two, 3)).isEqualTo(2);
-    one.beside(one.take()).resumeWithSigner();
+    one.beside(one.take()).resumeWithSigner(Map.of());
     assertThat(beginHeight(one, 4)).isEqualTo(3);
+  }
+
+  /** The restored log has the lock's height, but ends before the block. */
+  @Test
+  void onlyAMachineWithTheLockedBlockResumesASoleValidator() throws Exception {
+    Bytes block = Bytes.utf8("block");
+    var lock = Map.of(Machine.CHAIN, new PolkaCertificate(1, 0, Sha256.plain(block), List.of()));
+    one.signs(one.take()).create();
+    beginHeight(one, 1);
+    server().save();
+    FileConsensusLog log = one.log(one.shares(one.take()));
+    log.append(new LogEntry.Built(0, Sha256.plain(block), block));
+    log.sync();
+    log.close();
+    server().restore();
+    new FileDisk().mkdirs(two.home().chains().resolve("devnet-g0-00000000"));
+
+    assertThat(two.beside(two.take()).resumeWithSigner(lock)).contains(Machine.CHAIN);
+    assertThat(one.beside(one.take()).resumeWithSigner(lock)).isEmpty();
+    assertThat(two.beside(two.take()).resumeWithSigner(lock)).as("now from the database").isEmpty();
+    beginHeight(two, 2);
+    assertThat(two.beside(two.take()).resumeWithSigner(lock)).as("decided since").isEmpty();
   }
 
   /** Takes the seat, begins a height, and returns the height that the log had before. */
