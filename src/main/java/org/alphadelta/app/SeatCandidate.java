@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -19,6 +20,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.GenesisPair;
@@ -26,6 +28,7 @@ import org.alphadelta.log.LogCode;
 import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.chain.StoredBlocks;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
@@ -158,11 +161,11 @@ final class SeatCandidate {
    */
   private Map<ChainId, PolkaCertificate> soleLocks() throws IOException, InterruptedException {
     Map<ChainId, PolkaCertificate> locks = new LinkedHashMap<>();
-    if (machines.committees().stream().noneMatch(committee -> committee.size() == 1)) {
+    List<Committee> committees = machines.heights().committees(); // empty until the chains are open
+    if (!committees.isEmpty() && committees.stream().allMatch(committee -> committee.size() > 1)) {
       return locks;
     }
     SignerChannels signer = SignerChannels.of(Optional.of(validator)).orElseThrow();
-    Map<ChainId, Long> stored = machines.heights().heights();
     Optional<GenesisPairId> current = new ChainPointer(disk, home.follower()).read();
     try {
       for (GenesisPair pair : ChainDirectory.all(disk, home.follower())) {
@@ -170,18 +173,23 @@ final class SeatCandidate {
           continue;
         }
         for (ChainKind kind : ChainKind.values()) {
-          ChainId chain = pair.id().chain(kind);
           signer
               .lock(pair.of(kind).header(), pair.committee())
               .get()
-              .filter(lock -> lock.height() > stored.getOrDefault(chain, Long.MAX_VALUE))
-              .ifPresent(lock -> locks.put(chain, lock));
+              .filter(
+                  lock -> lock.signatures().size() == 1 && lock.height() > stored(pair.id(), kind))
+              .ifPresent(lock -> locks.put(pair.id().chain(kind), lock));
         }
       }
     } catch (SignerUnavailable | ExecutionException away) {
       throw new IOException("the remote signer does not say which blocks it has signed", away);
     }
     return locks;
+  }
+
+  private long stored(GenesisPairId pair, ChainKind kind) {
+    return Optional.ofNullable(machines.heights().heights().get(pair.chain(kind)))
+        .orElseGet(() -> StoredBlocks.height(home.blocks(pair, kind)));
   }
 
   private SharedHome share(HeldSeat seat) {

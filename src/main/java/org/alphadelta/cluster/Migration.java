@@ -209,7 +209,7 @@ public final class Migration {
       try (HeldSeat seat = database.take(validator, look)) {
         SharedHome shared = new SharedHome(disk, home, seat);
         if (database.hasRemoteSigner()) {
-          shared.resumeWithSigner();
+          shared.resumeWithSigner(Map.of()); // a command has no link to the signer
         } else {
           shared.remind();
         }

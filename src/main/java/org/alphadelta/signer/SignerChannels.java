@@ -67,7 +67,8 @@ public final class SignerChannels {
 
   /**
    * Asks for the signer's lock on a chain, which needs no channel. The result is empty if there is
-   * none, or if the signer no longer signs at its height. It fails if the connection ends first.
+   * none, or if the signer no longer signs at its height. It fails if the signer is busy, or the
+   * connection ends first.
    *
    * @throws SignerUnavailable if the request was not sent
    */
@@ -79,9 +80,13 @@ public final class SignerChannels {
         .ask(new SignerMessage.Recall(genesis, founders, List.of(), Optional.empty()))
         .thenApply(
             answer ->
-                answer instanceof SignerMessage.State state
-                    ? lock(state.record())
-                    : Optional.empty());
+                switch (answer) {
+                  case SignerMessage.State state -> lock(state.record());
+                  case SignerMessage.Refused refused
+                      when refused.code().equals(SignerMessage.Refused.BUSY) ->
+                      throw new SignerUnavailable(refused.text());
+                  default -> Optional.empty();
+                });
   }
 
   private static Optional<PolkaCertificate> lock(SignRecord state) {

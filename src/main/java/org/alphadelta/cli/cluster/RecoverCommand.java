@@ -121,10 +121,10 @@ final class RecoverCommand extends DatabaseCommand {
                     + ", and perhaps later, in "
                     + file));
     lines.add(
-        found.isComplete()
-            ? "No report is missing. The running machines now resume signing by themselves."
-            : database.hasRemoteSigner()
-                ? "The remote signer has every signature. Signing resumes as soon as one machine runs."
+        database.hasRemoteSigner()
+            ? "The remote signer has every signature. Signing resumes as soon as one machine runs. A sole validator may need the last holder."
+            : found.isComplete()
+                ? "No report is missing. The running machines now resume signing by themselves."
                 : "To resume signing, start the missing machines, or run 'adn signer recover --node URL'.");
 
     print(
