@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Mode;
@@ -48,6 +49,15 @@ class SimulatorsIT {
       assertThat(history(runner)).isEqualTo(here);
     }
     assertThat(workers()).isEmpty();
+  }
+
+  @Test
+  void readsALineWithSeveralHugeFrames() {
+    record Line(String text) {}
+    Line sent = new Line("0".repeat(23_000_000));
+
+    assertThat(Simulators.read(Json.tree(sent).toString(), Line.class).text())
+        .hasSameSizeAs(sent.text());
   }
 
   private List<Entry> history(Runner runner) {

@@ -105,7 +105,8 @@ public final class HistoryJson {
     return object().put(EVENT, EVENTS.inverse().get(event.getClass()));
   }
 
-  static Optional<ObjectNode> parse(String text) {
+  /** Returns a JSON object, whose strings may have any length, or empty for any other text. */
+  public static Optional<ObjectNode> parse(String text) {
     try {
       return MAPPER.readTree(text) instanceof ObjectNode line
           ? Optional.of(line)

@@ -95,13 +95,13 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
             }
             case NOTE -> runner.notes().accept(text);
             case ENTRIES ->
-                Json.read(text, Reports.class).entries().stream()
+                Simulators.read(text, Reports.class).entries().stream()
                     .map(one -> new Entry(one.index(), one.millis(), HistoryJson.read(one.event())))
                     .forEach(runner.watcher());
           }
           return String.valueOf(runner.interrupted().getAsBoolean());
         };
-    Ending ending = Json.read(simulators.run(jars, scenario.seed(), outside), Ending.class);
+    Ending ending = Simulators.read(simulators.run(jars, scenario.seed(), outside), Ending.class);
     return ending.result().orElseThrow(() -> new OperatorError(ending.exitCode(), ending.errors()));
   }
 

@@ -16,6 +16,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BinaryOperator;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.chaos.history.HistoryJson;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.simulator.Sandbox;
@@ -93,7 +94,7 @@ public final class Simulators implements AutoCloseable {
         System.err.println(line); // from the JVM itself
         continue;
       }
-      Message call = Json.read(line, Message.class);
+      Message call = read(line, Message.class);
       switch (call.topic()) {
         case ENDED -> {
           return call.text();
@@ -105,6 +106,18 @@ public final class Simulators implements AutoCloseable {
       }
     }
     throw new IOException("it has exited with code " + worker.onExit().join().exitValue());
+  }
+
+  /**
+   * Reads what a run has sent. An attacker's frames can make that longer than {@link Json} allows.
+   *
+   * @throws IllegalStateException if it is not JSON, which ends only this run
+   */
+  static <T> T read(String text, Class<T> type) {
+    return Json.read(
+        HistoryJson.parse(text)
+            .orElseThrow(() -> new IllegalStateException("The simulator has sent a broken line.")),
+        type);
   }
 
   /** A worker ignores Ctrl-C, so that its parent can end the run in good order. */
