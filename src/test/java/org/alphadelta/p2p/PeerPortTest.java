@@ -13,8 +13,10 @@ import org.alphadelta.p2p.socket.AcceptPause;
 import org.alphadelta.wire.ListenAddress;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 @Tag("slow")
+@Isolated // a process that another test starts holds a copy of the listening socket for a moment
 class PeerPortTest {
   private static final String HERE = "127.0.3.1";
 
