@@ -38,6 +38,7 @@ import org.alphadelta.runtime.ChildFailures;
 import org.alphadelta.runtime.CommandResult;
 import org.alphadelta.runtime.LocalMessage;
 import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.runtime.RequestDeadline;
 import org.alphadelta.runtime.SignatureChecks;
 import org.alphadelta.runtime.WithTimers;
 import org.alphadelta.store.disk.DiskFailure;
@@ -125,7 +126,8 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   public record Keep(Map<Cid, Long> pinned) implements Command {}
 
   /** Stores a parameter file from the operator. */
-  public record Pin(Bytes content, ActorRef<CommandResult> replyTo) implements Command {}
+  public record Pin(Bytes content, RequestDeadline deadline, ActorRef<CommandResult> replyTo)
+      implements Command {}
 
   /** Fetches a snapshot, or the accounts that a genesis references by their root hash. */
   record FetchState(StateFetcher.Command wanted) implements Command {}
@@ -358,6 +360,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
         subscriber = Optional.of(to);
         to.tell(new GenesisFetcher.Reconsider());
       }
+      case Pin late when late.deadline().hasPassed() -> late.replyTo().tell(CommandResult.TOO_LATE);
       case Pin pin -> {
         pin.replyTo().tell(files.pin(pin.content()));
         toleratingDiskFailure(files::update);

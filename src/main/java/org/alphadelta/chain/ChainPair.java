@@ -37,6 +37,7 @@ import org.alphadelta.runtime.ChildFailures;
 import org.alphadelta.runtime.CommandResult;
 import org.alphadelta.runtime.LocalMessage;
 import org.alphadelta.runtime.Replies;
+import org.alphadelta.runtime.RequestDeadline;
 import org.alphadelta.runtime.Stop;
 import org.alphadelta.runtime.Term;
 import org.alphadelta.runtime.Watchdog;
@@ -85,10 +86,15 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   public record Moved(FollowPolicy followPolicy) implements Command {}
 
   /** Signs and submits a transaction. */
-  public record Submit(ChainKind kind, Draft draft, Optional<ActorRef<CommandResult>> replyTo)
+  public record Submit(
+      ChainKind kind,
+      Draft draft,
+      RequestDeadline deadline,
+      Optional<ActorRef<CommandResult>> replyTo)
       implements Command {
+    /** Submits a decision that the validator has already journaled, and so has no deadline. */
     public Submit(ChainKind kind, Payload payload, Optional<ActorRef<CommandResult>> replyTo) {
-      this(kind, Draft.of(payload), replyTo);
+      this(kind, Draft.of(payload), RequestDeadline.NEVER, replyTo);
     }
   }
 

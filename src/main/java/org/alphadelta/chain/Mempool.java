@@ -46,6 +46,7 @@ import org.alphadelta.ledger.pool.TransactionTracker;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.runtime.CommandResult;
 import org.alphadelta.runtime.LocalMessage;
+import org.alphadelta.runtime.RequestDeadline;
 import org.alphadelta.runtime.Term;
 import org.alphadelta.runtime.WithTimers;
 
@@ -94,7 +95,8 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   record StopSigning(Runnable then) implements Command {}
 
   /** Completes and signs a draft, and adds the transaction. */
-  record Submit(Draft draft, Optional<ActorRef<CommandResult>> replyTo) implements Command {}
+  record Submit(Draft draft, RequestDeadline deadline, Optional<ActorRef<CommandResult>> replyTo)
+      implements Command {}
 
   /** Asks for the pending transactions that a compact block names. */
   record Match(CompactBlock compact, ActorRef<Matched> replyTo) implements Command {}

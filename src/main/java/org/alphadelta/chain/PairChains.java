@@ -62,7 +62,10 @@ final class PairChains {
     find(submit.kind())
         .filter(chain -> !isResting)
         .ifPresentOrElse(
-            chain -> chain.mempool().tell(new Mempool.Submit(submit.draft(), submit.replyTo())),
+            chain ->
+                chain
+                    .mempool()
+                    .tell(new Mempool.Submit(submit.draft(), submit.deadline(), submit.replyTo())),
             () -> submit.replyTo().ifPresent(to -> to.tell(notOpen(submit.kind()))));
   }
 

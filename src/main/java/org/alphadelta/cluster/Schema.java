@@ -17,7 +17,7 @@ public final class Schema {
   public static final String MIGRATIONS = "adn-schema";
 
   static final String NAME = "adn";
-  public static final int VERSION = 7;
+  public static final int VERSION = 8;
 
   private Schema() {}
 

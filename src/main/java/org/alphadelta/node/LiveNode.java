@@ -41,6 +41,7 @@ import org.alphadelta.metrics.NodeMetrics;
 import org.alphadelta.runtime.CommandResult;
 import org.alphadelta.runtime.Hang;
 import org.alphadelta.runtime.Replies;
+import org.alphadelta.runtime.RequestDeadline;
 import org.alphadelta.runtime.StreamStates;
 import org.alphadelta.store.genesis.ParameterStore;
 
@@ -217,18 +218,23 @@ public final class LiveNode implements NodePort {
   }
 
   @Override
-  public CompletionStage<CommandResult> castVote(Hash proposal, Ballot ballot) {
-    return ask(replyTo -> new NodeQueries.Cast(proposal, ballot, replyTo));
+  public CompletionStage<CommandResult> castVote(
+      Hash proposal, Ballot ballot, RequestDeadline deadline) {
+    RequestDeadline due = deadline.atMost(ASK_TIMEOUT);
+    return ask(replyTo -> new NodeQueries.Cast(proposal, ballot, due, replyTo));
   }
 
   @Override
-  public CompletionStage<CommandResult> submit(ChainKind kind, Draft draft) {
-    return ask(replyTo -> new NodeQueries.Submit(kind, draft, replyTo));
+  public CompletionStage<CommandResult> submit(
+      ChainKind kind, Draft draft, RequestDeadline deadline) {
+    RequestDeadline due = deadline.atMost(ASK_TIMEOUT);
+    return ask(replyTo -> new NodeQueries.Submit(kind, draft, due, replyTo));
   }
 
   @Override
-  public CompletionStage<CommandResult> pinParameters(Bytes content) {
-    return ask(services.genesisStore(), replyTo -> new GenesisStore.Pin(content, replyTo));
+  public CompletionStage<CommandResult> pinParameters(Bytes content, RequestDeadline deadline) {
+    RequestDeadline due = deadline.atMost(ASK_TIMEOUT);
+    return ask(services.genesisStore(), replyTo -> new GenesisStore.Pin(content, due, replyTo));
   }
 
   @Override
@@ -240,13 +246,15 @@ public final class LiveNode implements NodePort {
 
   @Override
   public CompletionStage<CommandResult> followUpgrade(
-      UpgradeCertificate certificate, boolean skipsClosing) {
-    return ask(replyTo -> new NodeQueries.FollowUpgrade(certificate, skipsClosing, replyTo));
+      UpgradeCertificate certificate, boolean skipsClosing, RequestDeadline deadline) {
+    RequestDeadline due = deadline.atMost(ASK_TIMEOUT);
+    return ask(replyTo -> new NodeQueries.FollowUpgrade(certificate, skipsClosing, due, replyTo));
   }
 
   @Override
-  public CompletionStage<CommandResult> retryUpgrade() {
-    return ask(NodeQueries.RetryUpgrade::new);
+  public CompletionStage<CommandResult> retryUpgrade(RequestDeadline deadline) {
+    RequestDeadline due = deadline.atMost(ASK_TIMEOUT);
+    return ask(replyTo -> new NodeQueries.RetryUpgrade(due, replyTo));
   }
 
   @Override

@@ -27,10 +27,15 @@ import org.alphadelta.ledger.pool.TransactionFate;
 import org.alphadelta.metrics.NodeMetrics;
 import org.alphadelta.runtime.CommandResult;
 import org.alphadelta.runtime.Hang;
+import org.alphadelta.runtime.RequestDeadline;
 
 /**
  * The interface of a running node for the public and admin HTTP ports. No method blocks. A returned
  * stage fails only if the node times out or is stopping.
+ *
+ * <p>A command that takes a {@link RequestDeadline} is never begun after that deadline, or after
+ * its stage has failed. If the stage fails, the command may have been begun, so its outcome is
+ * unknown.
  */
 public interface NodePort {
   /**
@@ -99,23 +104,23 @@ public interface NodePort {
    */
   CompletionStage<Optional<Account>> available(ChainId chain, PublicKey sender);
 
-  CompletionStage<CommandResult> castVote(Hash proposal, Ballot ballot);
+  CompletionStage<CommandResult> castVote(Hash proposal, Ballot ballot, RequestDeadline deadline);
 
   /**
    * Signs a transaction with one of this validator's keys and submits it. Use {@link #castVote} for
    * votes on upgrades, because they must be journaled first. A validator change, or a vote on one,
    * is journaled and resent by this method.
    */
-  CompletionStage<CommandResult> submit(ChainKind kind, Draft draft);
+  CompletionStage<CommandResult> submit(ChainKind kind, Draft draft, RequestDeadline deadline);
 
   /** Retries a blocked upgrade now. An accepted result carries the proposal id. */
-  CompletionStage<CommandResult> retryUpgrade();
+  CompletionStage<CommandResult> retryUpgrade(RequestDeadline deadline);
 
   /**
    * Stores a parameter file locally and serves it to peers. An accepted result carries the file's
    * digest.
    */
-  CompletionStage<CommandResult> pinParameters(Bytes content);
+  CompletionStage<CommandResult> pinParameters(Bytes content, RequestDeadline deadline);
 
   /**
    * Begins an upgrade of the current chains on the operator's choice, with or without a Yes. The
@@ -126,7 +131,7 @@ public interface NodePort {
    *     It counts once the status shows the upgrade.
    */
   CompletionStage<CommandResult> followUpgrade(
-      UpgradeCertificate certificate, boolean skipsClosing);
+      UpgradeCertificate certificate, boolean skipsClosing, RequestDeadline deadline);
 
   /** Returns a stored parameter file. Unlike the other methods, this one waits for the disk. */
   Optional<Bytes> parameterFile(Cid cid);

@@ -24,6 +24,7 @@ import org.alphadelta.node.NodePort.Offence;
 import org.alphadelta.p2p.mesh.Peers;
 import org.alphadelta.runtime.CommandResult;
 import org.alphadelta.runtime.Replies;
+import org.alphadelta.runtime.RequestDeadline;
 import org.alphadelta.runtime.UpgradeProtocol;
 import org.alphadelta.voting.CertificateAssembler;
 import org.alphadelta.voting.ChangeVoter;
@@ -61,17 +62,27 @@ record NodeQueries(
 
   /** A request that only the actors of a term can carry out. */
   sealed interface OfTerm extends Query {
+    RequestDeadline deadline();
+
     ActorRef<CommandResult> replyTo();
   }
 
-  record Cast(Hash proposal, Ballot ballot, ActorRef<CommandResult> replyTo) implements OfTerm {}
+  record Cast(
+      Hash proposal, Ballot ballot, RequestDeadline deadline, ActorRef<CommandResult> replyTo)
+      implements OfTerm {}
 
-  record Submit(ChainKind kind, Draft draft, ActorRef<CommandResult> replyTo) implements OfTerm {}
+  record Submit(
+      ChainKind kind, Draft draft, RequestDeadline deadline, ActorRef<CommandResult> replyTo)
+      implements OfTerm {}
 
-  record RetryUpgrade(ActorRef<CommandResult> replyTo) implements OfTerm {}
+  record RetryUpgrade(RequestDeadline deadline, ActorRef<CommandResult> replyTo)
+      implements OfTerm {}
 
   record FollowUpgrade(
-      UpgradeCertificate certificate, boolean skipsClosing, ActorRef<CommandResult> replyTo)
+      UpgradeCertificate certificate,
+      boolean skipsClosing,
+      RequestDeadline deadline,
+      ActorRef<CommandResult> replyTo)
       implements OfTerm {}
 
   /** The root actor's own periodic request to evaluate the conditions. It gets no reply. */
@@ -98,6 +109,8 @@ record NodeQueries(
       case AskGenesis ask -> askGenesis(ask);
       case AskView request -> request(request);
       case Broadcast broadcast -> broadcast(broadcast);
+      case OfTerm request when request.deadline().hasPassed() ->
+          request.replyTo().tell(CommandResult.TOO_LATE);
       case OfTerm request ->
           terms
               .running()
@@ -112,14 +125,15 @@ record NodeQueries(
 
   private void answer(OfTerm request, TermActors term) {
     switch (request) {
-      case Cast(Hash proposal, Ballot ballot, var replyTo) ->
-          term.governor().tell(new Governor.Cast(proposal, ballot, replyTo));
-      case Submit(var kind, Draft draft, var replyTo)
+      case Cast(Hash proposal, Ballot ballot, var deadline, var replyTo) ->
+          term.governor().tell(new Governor.Cast(proposal, ballot, deadline, replyTo));
+      case Submit(var kind, Draft draft, var deadline, var replyTo)
           when draft.payload() instanceof Payload.ProposeChange asked ->
-          term.changeVoter().tell(new ChangeVoter.Propose(asked.change(), replyTo));
-      case Submit(var kind, Draft draft, var replyTo)
+          term.changeVoter().tell(new ChangeVoter.Propose(asked.change(), deadline, replyTo));
+      case Submit(var kind, Draft draft, var deadline, var replyTo)
           when draft.payload() instanceof Payload.VoteOnChange vote ->
-          term.changeVoter().tell(new ChangeVoter.Vote(vote.change(), vote.ballot(), replyTo));
+          term.changeVoter()
+              .tell(new ChangeVoter.Vote(vote.change(), vote.ballot(), deadline, replyTo));
       case Submit submit -> submit(submit);
       case FollowUpgrade follow -> followUpgrade(follow, term);
       case RetryUpgrade retry -> retry.replyTo().tell(retryUpgrade(term));
@@ -195,7 +209,9 @@ record NodeQueries(
           .tell(CommandResult.notReady("The node does not run the source chains of this upgrade."));
     } else {
       term.assembler()
-          .tell(new CertificateAssembler.Follow(follow.certificate(), follow.replyTo()));
+          .tell(
+              new CertificateAssembler.Follow(
+                  follow.certificate(), follow.deadline(), follow.replyTo()));
       if (follow.skipsClosing()
           && board.upgrade().equals(Optional.of(follow.certificate().proposal()))) {
         pairs.running().ifPresent(pair -> pair.tell(new ChainPair.ClosedElsewhere()));
@@ -218,7 +234,10 @@ record NodeQueries(
             pair ->
                 pair.tell(
                     new ChainPair.Submit(
-                        submit.kind(), submit.draft(), Optional.of(submit.replyTo()))),
+                        submit.kind(),
+                        submit.draft(),
+                        submit.deadline(),
+                        Optional.of(submit.replyTo()))),
             () ->
                 submit
                     .replyTo()

@@ -5,6 +5,9 @@ import org.alphadelta.core.Rejection;
 
 /** The result of an operator's command: accepted or refused. */
 public sealed interface CommandResult {
+  /** The refusal of a command whose {@link RequestDeadline} has passed. */
+  CommandResult TOO_LATE = new Refused(RequestDeadline.PASSED);
+
   /** Returns the refusal of a command that may succeed later. */
   static CommandResult notReady(String message) {
     return new Refused(Rejection.of("not-ready", message));

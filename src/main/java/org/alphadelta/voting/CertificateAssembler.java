@@ -20,6 +20,7 @@ import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.runtime.BoundedMap;
 import org.alphadelta.runtime.CommandResult;
 import org.alphadelta.runtime.Replies;
+import org.alphadelta.runtime.RequestDeadline;
 import org.alphadelta.runtime.UpgradeProtocol;
 import org.alphadelta.runtime.WithTimers;
 
@@ -58,7 +59,8 @@ public final class CertificateAssembler
    * choice is accepted once the genesis store trusts that upgrade. The operator's command repeats
    * it until the upgrade actor has journaled it.
    */
-  public record Follow(UpgradeCertificate certificate, ActorRef<CommandResult> replyTo)
+  public record Follow(
+      UpgradeCertificate certificate, RequestDeadline deadline, ActorRef<CommandResult> replyTo)
       implements Command {}
 
   /** Messages that the actor sends to itself. */
@@ -147,6 +149,8 @@ public final class CertificateAssembler
       case Opened opened -> pairs.put(opened.pair(), opened.chains());
       case Reached reached -> reached(reached);
       case Left left -> approvals = approvals.leave(left.source());
+      case Follow late when late.deadline().hasPassed() ->
+          late.replyTo().tell(CommandResult.TOO_LATE);
       case Follow follow -> follow.replyTo().tell(follow(follow.certificate()));
       case Ratifier.Approved approved -> approved(approved.pair(), approved.decision().proposal());
       case Held held -> {

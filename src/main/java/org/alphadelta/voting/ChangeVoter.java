@@ -47,6 +47,7 @@ import org.alphadelta.runtime.Journaling;
 import org.alphadelta.runtime.LocalMessage;
 import org.alphadelta.runtime.NodeEnvironment;
 import org.alphadelta.runtime.Replies;
+import org.alphadelta.runtime.RequestDeadline;
 import org.alphadelta.signer.SignerChannels;
 
 /**
@@ -71,11 +72,13 @@ public final class ChangeVoter
       implements Command {}
 
   /** Asks to propose a change, or to request this validator's own. */
-  public record Propose(ValidatorChange change, ActorRef<CommandResult> replyTo)
+  public record Propose(
+      ValidatorChange change, RequestDeadline deadline, ActorRef<CommandResult> replyTo)
       implements Command {}
 
   /** Asks to vote Yes or No on a change. */
-  public record Vote(Hash change, Ballot ballot, ActorRef<CommandResult> replyTo)
+  public record Vote(
+      Hash change, Ballot ballot, RequestDeadline deadline, ActorRef<CommandResult> replyTo)
       implements Command {}
 
   /** The mempool or the signer has refused an operator's command, so it must not be resent. */
@@ -157,6 +160,10 @@ public final class ChangeVoter
       case Observe observe when observe.head().kind() == ChainKind.DELTA ->
           observeDelta(journal, observe);
       case Observe observe -> observeAlpha(journal, observe);
+      case Propose late when late.deadline().hasPassed() ->
+          reply(late.replyTo(), CommandResult.TOO_LATE);
+      case Vote late when late.deadline().hasPassed() ->
+          reply(late.replyTo(), CommandResult.TOO_LATE);
       case Propose propose -> propose(journal, propose);
       case Vote vote -> vote(journal, vote);
       case SignerAnswered answered -> signerAnswered(journal, answered);

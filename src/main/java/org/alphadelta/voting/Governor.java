@@ -45,6 +45,7 @@ import org.alphadelta.runtime.JournaledBehavior;
 import org.alphadelta.runtime.Journaling;
 import org.alphadelta.runtime.LocalMessage;
 import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.runtime.RequestDeadline;
 import org.alphadelta.runtime.UpgradeProtocol;
 import org.alphadelta.runtime.WithTimers;
 import org.alphadelta.signer.SignerChannels;
@@ -67,7 +68,8 @@ public final class Governor
       implements Command {}
 
   /** Casts the operator's vote on a proposal. */
-  public record Cast(Hash proposal, Ballot ballot, ActorRef<CommandResult> replyTo)
+  public record Cast(
+      Hash proposal, Ballot ballot, RequestDeadline deadline, ActorRef<CommandResult> replyTo)
       implements Command {}
 
   /** A parameter file has been verified against its content id and stored. */
@@ -261,6 +263,10 @@ public final class Governor
       Journaled<GovernorEvent, GovernorState> journal,
       Cast cast,
       Consumer<Rejection> whenPostponed) {
+    if (cast.deadline().hasPassed()) {
+      refuse(cast, RequestDeadline.PASSED);
+      return Effect().none();
+    }
     Optional<Signer> self = environment.validator();
     Optional<Observe> chain = chainOf(cast.proposal());
     if (self.isEmpty() || chain.isEmpty()) {

@@ -78,6 +78,7 @@ import org.alphadelta.runtime.CommandResult;
 import org.alphadelta.runtime.Hang;
 import org.alphadelta.runtime.Journaled;
 import org.alphadelta.runtime.Pairs;
+import org.alphadelta.runtime.RequestDeadline;
 import org.alphadelta.voting.Governor;
 
 /**
@@ -271,12 +272,14 @@ public final class FakeNode implements NodePort {
   }
 
   @Override
-  public CompletionStage<CommandResult> castVote(Hash proposal, Ballot ballot) {
+  public CompletionStage<CommandResult> castVote(
+      Hash proposal, Ballot ballot, RequestDeadline deadline) {
     return verdict("vote " + ballot + " on " + proposal, proposal);
   }
 
   @Override
-  public CompletionStage<CommandResult> submit(ChainKind kind, Draft draft) {
+  public CompletionStage<CommandResult> submit(
+      ChainKind kind, Draft draft, RequestDeadline deadline) {
     lastDraft = draft;
     return switch (draft.payload()) {
       case Payload.SubmitProposal p ->
@@ -305,7 +308,7 @@ public final class FakeNode implements NodePort {
   }
 
   @Override
-  public CompletionStage<CommandResult> pinParameters(Bytes content) {
+  public CompletionStage<CommandResult> pinParameters(Bytes content, RequestDeadline deadline) {
     return verdict("pin " + content.length() + " bytes", Sha256.plain(content));
   }
 
@@ -316,12 +319,12 @@ public final class FakeNode implements NodePort {
 
   @Override
   public CompletionStage<CommandResult> followUpgrade(
-      UpgradeCertificate certificate, boolean skipsClosing) {
-    return retryUpgrade();
+      UpgradeCertificate certificate, boolean skipsClosing, RequestDeadline deadline) {
+    return retryUpgrade(deadline);
   }
 
   @Override
-  public CompletionStage<CommandResult> retryUpgrade() {
+  public CompletionStage<CommandResult> retryUpgrade(RequestDeadline deadline) {
     return verdict("retry", world.proposal.id());
   }
 

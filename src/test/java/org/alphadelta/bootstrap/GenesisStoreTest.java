@@ -1,5 +1,6 @@
 package org.alphadelta.bootstrap;
 
+import org.alphadelta.runtime.RequestDeadline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -199,7 +200,7 @@ class GenesisStoreTest extends RestartedActorTest {
   @Test
   void aFileThatWasStoredIsFetchedAgainThoughNobodyNeedsIt() throws IOException {
     TestProbe<CommandResult> operator = life.probe();
-    genesisStore.tell(new GenesisStore.Pin(FILE, operator.getRef()));
+    genesisStore.tell(new GenesisStore.Pin(FILE, RequestDeadline.NEVER, operator.getRef()));
     operator.receiveMessage();
     Files.delete(environment.home().parameters(CID));
     givesItBack(peer("having"), environment.home().parameters(CID));
@@ -295,7 +296,7 @@ class GenesisStoreTest extends RestartedActorTest {
   void servesAFileThatTheOperatorPinned() {
     TestProbe<CommandResult> operator = life.probe();
     fetch(CID);
-    genesisStore.tell(new GenesisStore.Pin(FILE, operator.getRef()));
+    genesisStore.tell(new GenesisStore.Pin(FILE, RequestDeadline.NEVER, operator.getRef()));
     operator.expectMessage(new CommandResult.Accepted(CID.digest()));
     stored.expectMessage(new GenesisStore.Stored(CID, FILE.length()));
     FakePeer peer = peer("asking");
@@ -340,7 +341,7 @@ class GenesisStoreTest extends RestartedActorTest {
   @Test
   void aParameterFileOverTheCapIsRefused() {
     TestProbe<CommandResult> operator = life.probe();
-    genesisStore.tell(new GenesisStore.Pin(Bytes.of(new byte[(2 << 20) + 1]), operator.getRef()));
+    genesisStore.tell(new GenesisStore.Pin(Bytes.of(new byte[(2 << 20) + 1]), RequestDeadline.NEVER, operator.getRef()));
     assertThat(operator.receiveMessage().toString()).contains("parameters-too-large");
   }
 

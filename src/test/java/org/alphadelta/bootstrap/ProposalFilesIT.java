@@ -1,5 +1,6 @@
 package org.alphadelta.bootstrap;
 
+import org.alphadelta.runtime.RequestDeadline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -449,7 +450,7 @@ class ProposalFilesIT extends RestartedActorTest {
     TestProbe<CommandResult> operator = life.probe();
     supplied
         .files()
-        .forEach(cid -> store.tell(new GenesisStore.Pin(files.get(cid), operator.getRef())));
+        .forEach(cid -> store.tell(new GenesisStore.Pin(files.get(cid), RequestDeadline.NEVER, operator.getRef())));
     operator.receiveSeveralMessages(2);
     state().keep(roots.get(2));
     OpenProposal lying = proposal(roots.get(2), 2);

@@ -1,5 +1,6 @@
 package org.alphadelta.chain;
 
+import org.alphadelta.runtime.RequestDeadline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
@@ -196,7 +197,7 @@ class MempoolTest extends ActorSystemTest {
   @Test
   void aClientStillLearnsOfADropAfterTheMempoolOfALeftChainHasStopped() {
     mempool.tell(
-        new Mempool.Submit(Draft.of(TestChains.pay(Actors.v(4), 1)), Optional.of(sender.getRef())));
+        new Mempool.Submit(Draft.of(TestChains.pay(Actors.v(4), 1)), RequestDeadline.NEVER, Optional.of(sender.getRef())));
     sender.receiveMessage();
     SignedTransaction waiting = pay(1, 0);
     OpenRelays relays = new OpenRelays();
@@ -221,9 +222,9 @@ class MempoolTest extends ActorSystemTest {
   @Test
   void ownTransactionsTakeTheNextSequenceNumbers() {
     mempool.tell(
-        new Mempool.Submit(Draft.of(TestChains.pay(Actors.v(4), 1)), Optional.of(sender.getRef())));
+        new Mempool.Submit(Draft.of(TestChains.pay(Actors.v(4), 1)), RequestDeadline.NEVER, Optional.of(sender.getRef())));
     mempool.tell(
-        new Mempool.Submit(Draft.of(TestChains.pay(Actors.v(4), 1)), Optional.of(sender.getRef())));
+        new Mempool.Submit(Draft.of(TestChains.pay(Actors.v(4), 1)), RequestDeadline.NEVER, Optional.of(sender.getRef())));
     assertThat(sender.receiveMessage()).isEqualTo(new CommandResult.Accepted(pay(1, 0).id()));
     assertThat(sender.receiveMessage()).isEqualTo(new CommandResult.Accepted(pay(1, 1).id()));
   }
@@ -232,7 +233,7 @@ class MempoolTest extends ActorSystemTest {
   private String submit(Hash genesis, int key, long sequence, Payload payload) {
     var draft =
         new Draft(Optional.of(genesis), Optional.of(Actors.v(key)), Optional.of(sequence), payload);
-    mempool.tell(new Mempool.Submit(draft, Optional.of(sender.getRef())));
+    mempool.tell(new Mempool.Submit(draft, RequestDeadline.NEVER, Optional.of(sender.getRef())));
     return switch (sender.receiveMessage()) {
       case CommandResult.Accepted(Hash id) -> id.hex();
       case CommandResult.Refused refused -> refused.code();
@@ -262,8 +263,7 @@ class MempoolTest extends ActorSystemTest {
                 Optional.empty(),
                 Optional.of(Actors.v(2)),
                 Optional.empty(),
-                TestChains.pay(Actors.v(4), 1)),
-            Optional.of(sender.getRef()));
+                TestChains.pay(Actors.v(4), 1)), RequestDeadline.NEVER, Optional.of(sender.getRef()));
     mempool.tell(submit);
     assertThat(sender.expectMessageClass(CommandResult.Refused.class).code())
         .isEqualTo("not-own-key");
@@ -431,7 +431,7 @@ class MempoolTest extends ActorSystemTest {
 
     peer("from", PeerClass.MEMBER).says(gossip(pay(2, 0)));
     assertThat(pinned.hears(TransactionGossip.class)).isEqualTo(gossip(pay(2, 0)));
-    mempool.tell(new Mempool.Submit(Draft.of(TestChains.pay(Actors.v(4), 1)), Optional.empty()));
+    mempool.tell(new Mempool.Submit(Draft.of(TestChains.pay(Actors.v(4), 1)), RequestDeadline.NEVER, Optional.empty()));
     awaitWaiting(2);
     settle();
 

@@ -1,5 +1,6 @@
 package org.alphadelta.node;
 
+import org.alphadelta.runtime.RequestDeadline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -147,7 +148,7 @@ class UpgradeOrdersTest {
 
   private CommandResult retry() {
     TestProbe<CommandResult> answer = node.kit.createTestProbe();
-    node.guardian.tell(new Node.Asked(new NodeQueries.RetryUpgrade(answer.getRef())));
+    node.guardian.tell(new Node.Asked(new NodeQueries.RetryUpgrade(RequestDeadline.NEVER, answer.getRef())));
     return answer.receiveMessage();
   }
 

@@ -1,5 +1,6 @@
 package org.alphadelta.voting;
 
+import org.alphadelta.runtime.RequestDeadline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
@@ -122,7 +123,7 @@ class CertificateAssemblerTest extends ActorSystemTest {
   @Test
   void followsOnlyACertificateThatTheStoreHolds() {
     TestProbe<CommandResult> operator = life.probe();
-    var follow = new CertificateAssembler.Follow(CERTIFICATE, operator.getRef());
+    var follow = new CertificateAssembler.Follow(CERTIFICATE, RequestDeadline.NEVER, operator.getRef());
     opened();
 
     assembler.tell(follow);

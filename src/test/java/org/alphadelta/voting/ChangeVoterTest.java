@@ -1,5 +1,6 @@
 package org.alphadelta.voting;
 
+import org.alphadelta.runtime.RequestDeadline;
 import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -59,7 +60,7 @@ class ChangeVoterTest extends RestartedActorTest {
   @Test
   void resendsAProposalAfterARestartUntilItIsOnChain() {
     observe(CAUGHT_UP);
-    changeVoter.tell(new ChangeVoter.Propose(REMOVE, operator.getRef()));
+    changeVoter.tell(new ChangeVoter.Propose(REMOVE, RequestDeadline.NEVER, operator.getRef()));
     Payload sent = submitted().draft().payload();
     assertThat(kinds()).containsExactly("ChangeRequested");
 
@@ -79,7 +80,7 @@ class ChangeVoterTest extends RestartedActorTest {
   @Test
   void neverResendsACommandThatItsOperatorSawRefused() {
     observe(CAUGHT_UP);
-    changeVoter.tell(new ChangeVoter.Propose(REMOVE, operator.getRef()));
+    changeVoter.tell(new ChangeVoter.Propose(REMOVE, RequestDeadline.NEVER, operator.getRef()));
     ActorRef<CommandResult> first = submitted().replyTo().orElseThrow();
     chains.alphaTo(chains.alpha.height() + SentTransactions.RESEND_BLOCKS);
     observe(CAUGHT_UP);
@@ -97,9 +98,9 @@ class ChangeVoterTest extends RestartedActorTest {
   void keepsItsFirstVoteAndGivesItUpWhenVotingEnds() {
     ChangeProposal open = proposed(2, REMOVE);
     observe(CAUGHT_UP);
-    changeVoter.tell(new ChangeVoter.Vote(open.id(), Ballot.YES, operator.getRef()));
+    changeVoter.tell(new ChangeVoter.Vote(open.id(), Ballot.YES, RequestDeadline.NEVER, operator.getRef()));
     submitted();
-    changeVoter.tell(new ChangeVoter.Vote(open.id(), Ballot.NO, operator.getRef()));
+    changeVoter.tell(new ChangeVoter.Vote(open.id(), Ballot.NO, RequestDeadline.NEVER, operator.getRef()));
     assertThat(operator.expectMessageClass(CommandResult.Refused.class).code())
         .isEqualTo(ChangeVoterState.STILL_SENDING);
 
@@ -114,13 +115,13 @@ class ChangeVoterTest extends RestartedActorTest {
   void aYesBarsANoUntilTheSignerHasDismissedIt() {
     ChangeProposal open = proposed(2, REMOVE);
     observe(CAUGHT_UP);
-    changeVoter.tell(new ChangeVoter.Vote(open.id(), Ballot.YES, operator.getRef()));
+    changeVoter.tell(new ChangeVoter.Vote(open.id(), Ballot.YES, RequestDeadline.NEVER, operator.getRef()));
     submitted();
     DismissingKey key = new DismissingKey(v(1));
     self = key;
     restart();
     observe(BEHIND);
-    ChangeVoter.Vote no = new ChangeVoter.Vote(open.id(), Ballot.NO, operator.getRef());
+    ChangeVoter.Vote no = new ChangeVoter.Vote(open.id(), Ballot.NO, RequestDeadline.NEVER, operator.getRef());
     changeVoter.tell(no);
     assertThat(operator.expectMessageClass(CommandResult.Refused.class).code())
         .isEqualTo("yes-is-final");
@@ -224,7 +225,7 @@ class ChangeVoterTest extends RestartedActorTest {
 
   /** The refusal of an impossible vote shows that the voter has handled all earlier messages. */
   private void assertSendsNothing() {
-    changeVoter.tell(new ChangeVoter.Vote(PAIR.id().alpha(), Ballot.YES, operator.getRef()));
+    changeVoter.tell(new ChangeVoter.Vote(PAIR.id().alpha(), Ballot.YES, RequestDeadline.NEVER, operator.getRef()));
     operator.expectMessageClass(CommandResult.Refused.class);
     pair.expectNoMessage(Duration.ZERO);
   }

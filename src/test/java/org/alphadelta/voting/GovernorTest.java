@@ -1,5 +1,6 @@
 package org.alphadelta.voting;
 
+import org.alphadelta.runtime.RequestDeadline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.FishingOutcomes;
@@ -179,7 +180,7 @@ class GovernorTest extends RestartedActorTest {
   }
 
   private void cast(Hash of, Ballot ballot) {
-    governor.tell(new Governor.Cast(of, ballot, operator()));
+    governor.tell(new Governor.Cast(of, ballot, RequestDeadline.NEVER, operator()));
   }
 
   private ActorRef<CommandResult> operator() {

@@ -2,6 +2,7 @@ package org.alphadelta.api.routes;
 
 import static org.alphadelta.api.http.RouteTable.await;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +41,7 @@ import org.alphadelta.log.LogLevels;
 import org.alphadelta.node.NodePort;
 import org.alphadelta.node.PairSelector;
 import org.alphadelta.runtime.CommandResult;
+import org.alphadelta.runtime.RequestDeadline;
 
 /**
  * The routes of the admin port, through which the operator makes the node sign transactions with
@@ -102,13 +104,13 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
                 "/parameters",
                 "Store a parameter file and serve it to peers",
                 PARAMETERS,
-                call -> node.pinParameters(call.body())),
+                call -> node.pinParameters(call.body(), deadline())),
             post(
                 "retryUpgrade",
                 "/upgrades/retry",
                 "Retry a blocked upgrade",
                 HttpOperation.Body.NONE,
-                call -> node.retryUpgrade()),
+                call -> node.retryUpgrade(deadline())),
             post(
                     "followUpgrade",
                     "/upgrades/follow",
@@ -162,24 +164,25 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
 
   private CompletionStage<CommandResult> vote(Call call) {
     VoteRequestJson vote = call.json(VoteRequestJson.class);
-    return node.castVote(vote.proposal(), vote.ballot());
+    return node.castVote(vote.proposal(), vote.ballot(), deadline());
   }
 
   private CompletionStage<CommandResult> propose(Call call) {
     Bytes bytes = call.json(ProposalRequestJson.class).terms();
     ProposalTerms terms = ChainRoutes.decoded(ProposalTerms.CODEC.decode(bytes));
-    return node.submit(ChainKind.ALPHA, Draft.of(new Payload.SubmitProposal(terms)));
+    return node.submit(ChainKind.ALPHA, Draft.of(new Payload.SubmitProposal(terms)), deadline());
   }
 
   private CompletionStage<CommandResult> follow(Call call) {
     return node.followUpgrade(
         ChainRoutes.decoded(UpgradeCertificate.CODEC.decode(call.body())),
-        call.flag("skip_closing"));
+        call.flag("skip_closing"),
+        deadline());
   }
 
   private CompletionStage<CommandResult> withdraw(Call call) {
     return node.submit(
-        ChainKind.ALPHA, Draft.of(new Payload.WithdrawProposal(call.hash("proposal"))));
+        ChainKind.ALPHA, Draft.of(new Payload.WithdrawProposal(call.hash("proposal"))), deadline());
   }
 
   private Answer transfer(Call call) {
@@ -199,7 +202,8 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
         new Draft(
             transfer.genesisHash(), sender, sequence, maxFee.map(terms::withMaxFee).orElse(terms));
     return ChainRoutes.verdict(
-        await(node.submit(transfer.chain(), draft)), id -> missedSplit(transfer.chain(), id));
+        await(node.submit(transfer.chain(), draft, deadline())),
+        id -> missedSplit(transfer.chain(), id));
   }
 
   private static long fee(TransferPublic transfer, LedgerView view) {
@@ -235,6 +239,10 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
     long lastValidHeight = atLeast(0, "last_valid_height", transfer.lastValidHeight().orElse(0L));
     long maxFee = atLeast(0, "max_fee", transfer.maxFee().orElse(0L));
     return new TransferPublic(recipient, amount, memo, nonce, lastValidHeight, idempotent, maxFee);
+  }
+
+  static RequestDeadline deadline() {
+    return RequestDeadline.after(Duration.ofSeconds(5));
   }
 
   private static long atLeast(long least, String name, long value) {

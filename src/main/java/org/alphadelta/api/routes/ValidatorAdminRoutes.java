@@ -228,7 +228,7 @@ record ValidatorAdminRoutes(NodeClient client) {
   private Hash send(Payload payload) {
     return switch (client
         .node()
-        .submit(ChainKind.ALPHA, Draft.of(payload))
+        .submit(ChainKind.ALPHA, Draft.of(payload), AdminRoutes.deadline())
         .toCompletableFuture()
         .join()) {
       case CommandResult.Accepted(Hash transaction) -> transaction;

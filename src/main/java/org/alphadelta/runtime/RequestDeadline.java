@@ -1,0 +1,46 @@
+package org.alphadelta.runtime;
+
+import java.time.Duration;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.Rejection;
+
+/**
+ * The time after which an operator's request must not be begun. It travels with the request through
+ * every queue, so that a request whose caller has given up cannot take effect much later.
+ *
+ * <p>Check it just before the first lasting step, such as a signature or a journal write. Work that
+ * has begun is finished, however long that takes.
+ *
+ * @param atMillis a time of {@code clock}
+ */
+public record RequestDeadline(MonotonicClock clock, long atMillis) {
+
+  /** For work that the node does by itself, or has already begun. */
+  public static final RequestDeadline NEVER = new RequestDeadline(() -> 0, Long.MAX_VALUE);
+
+  /** The reason for which a request is refused after its deadline. */
+  public static final Rejection PASSED =
+      Rejection.of(
+          "deadline-passed",
+          "The node could not begin the request in time, so nothing was done. See 'adn status', and try again.");
+
+  /** Returns the deadline that is {@code time} from now, on this process's monotonic clock. */
+  public static RequestDeadline after(Duration time) {
+    MonotonicClock clock = MonotonicClock.system();
+    return new RequestDeadline(clock, clock.millis() + time.toMillis());
+  }
+
+  public boolean hasPassed() {
+    return clock.millis() >= atMillis;
+  }
+
+  /** Returns the time until the deadline, or zero if it has passed. */
+  public Duration remaining() {
+    return Duration.ofMillis(Math.max(0, atMillis - clock.millis()));
+  }
+
+  /** Returns this deadline, or the one that is {@code time} from now if that is earlier. */
+  public RequestDeadline atMost(Duration time) {
+    return remaining().compareTo(time) <= 0 ? this : after(time);
+  }
+}
