@@ -15,14 +15,14 @@ import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.store.signing.SigningFolder;
 
 /**
- * The raised watermarks and the barred chains of this validator, for status and governance. A
- * home's states are read once, because no command changes them while the node runs. A remote signer
- * reports its own.
+ * The raised watermarks and the barred chains of this validator, for its status. A home's states
+ * are read once, because no command changes them while the node runs. A remote signer reports its
+ * own.
  */
 public record RaisedWatermarks(List<SignRecord> stored, Optional<SignerChannels> signer) {
   static final RaisedWatermarks NONE = new RaisedWatermarks(List.of(), Optional.empty());
 
-  public static RaisedWatermarks of(NodeEnvironment node) {
+  static RaisedWatermarks of(NodeEnvironment node) {
     Optional<ValidatorId> self = node.keys().map(ValidatorKeys::identity);
     List<SignRecord> stored =
         new SigningFolder(node.home())
@@ -35,7 +35,7 @@ public record RaisedWatermarks(List<SignRecord> stored, Optional<SignerChannels>
   }
 
   /** Returns the signing states as their owner has them. */
-  public List<SignRecord> records() {
+  private List<SignRecord> records() {
     return signer.map(SignerChannels::states).orElse(stored);
   }
 

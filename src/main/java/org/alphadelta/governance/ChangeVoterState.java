@@ -12,7 +12,6 @@ import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.governance.ChangeEvent.BallotAbandoned;
 import org.alphadelta.governance.ChangeEvent.BallotCast;
 import org.alphadelta.governance.ChangeEvent.BallotCounted;
-import org.alphadelta.governance.ChangeEvent.ChangeClosed;
 import org.alphadelta.governance.ChangeEvent.ChangeProposed;
 import org.alphadelta.governance.ChangeEvent.ChangeRequested;
 import org.alphadelta.governance.ChangeEvent.DeltaFollowed;
@@ -28,7 +27,8 @@ import org.pcollections.TreePMap;
  * @param recorded for each change, the number of its {@link ChangeEvent#steps} in the journal
  * @param followed for each chain, the number of changes that Delta has followed
  * @param requests the own proposal and the own request that are not on chain yet
- * @param ballots the own votes that are not on chain yet, by change
+ * @param ballots the own Yes votes that are not on chain yet, by change. A No is signed only once,
+ *     so it is not kept.
  */
 public record ChangeVoterState(
     TreePMap<Hash, Integer> recorded,
@@ -59,7 +59,9 @@ public record ChangeVoterState(
               Stream.concat(without(e.chain(), e.change()).stream(), Stream.of(e)).toList(),
               ballots);
       case RequestAbandoned e -> with(without(e.chain(), e.change()), ballots);
-      case BallotCast e -> with(requests, ballots.plus(e.id(), e));
+      case BallotCast e ->
+          with(
+              requests, e.ballot() == Ballot.YES ? ballots.plus(e.id(), e) : ballots.minus(e.id()));
       case BallotAbandoned e -> with(requests, ballots.minus(e.id()));
       case DeltaFollowed e ->
           new ChangeVoterState(recorded, counted(followed, e.chain()), requests, ballots);
@@ -154,7 +156,7 @@ public record ChangeVoterState(
 
   /** Returns whether this validator is sending a Yes on a change. */
   public boolean isSendingYes(Hash change) {
-    return ballot(change).filter(own -> own.ballot() == Ballot.YES).isPresent();
+    return ballots.containsKey(change);
   }
 
   /** Returns whether the same vote is already being sent. */
@@ -221,12 +223,9 @@ public record ChangeVoterState(
   }
 
   private static boolean fulfils(Step step, BallotCast own) {
-    return (step instanceof BallotCounted e
-            && e.voter().equals(own.voter())
-            && e.ballot() == own.ballot())
-        || (step instanceof ChangeClosed end
-            && end.status() == ChangeStatus.WITHDRAWN
-            && own.ballot() == Ballot.NO);
+    return step instanceof BallotCounted e
+        && e.voter().equals(own.voter())
+        && e.ballot() == own.ballot();
   }
 
   /** The chain allows a validator one open proposal and one open request. */

@@ -318,15 +318,15 @@ public final class GovernanceRejections {
   }
 
   /**
-   * Rejects a repeated request to vote or to report readiness. This validator has already recorded
-   * the first request in its journal and sent the transaction.
+   * Rejects a repeated request to report readiness. This validator has already recorded the first
+   * request in its journal and sent the transaction.
    */
-  static Rejection alreadyDecided(Hash proposal, String decision) {
+  static Rejection alreadyDecided(Hash proposal) {
     return Rejection.of(
         ALREADY_DECIDED,
         lenientFormat(
-            "This validator has already sent its decision (%s) on proposal %s. Wait for a block to"
+            "This validator has already sent its readiness report on proposal %s. Wait for a block to"
                 + " include it.",
-            decision, proposal));
+            proposal));
   }
 }

@@ -144,16 +144,19 @@ public final class GovernorState {
   }
 
   /**
-   * Returns the votes that this validator has recorded in its journal but that are not on chain
-   * yet. The caller must send them, even after a restart. {@code height} is the earliest height
-   * that can include them. A vote that the chain would refuse is left out.
+   * Returns the Yes votes that this validator has recorded in its journal but that are not on chain
+   * yet. The caller must sign and send them, even after a restart. {@code height} is the earliest
+   * height that can include them.
+   *
+   * <p>A No or an Abstain is never signed again. This journal may be an old copy, whose vote the
+   * operator has since replaced. That cannot happen to a Yes, which is final.
    */
-  public List<VoteCast> votesToSend(
+  public List<VoteCast> yesVotesToSend(
       Hash chain, GovernanceState state, PublicKey self, long height) {
     return state.open().stream()
         .filter(p -> height <= p.votingEndsHeight())
         .flatMap(p -> ownVote(p.id()).stream())
-        .filter(v -> v.chain().equals(chain))
+        .filter(v -> v.ballot() == Ballot.YES && v.chain().equals(chain))
         .filter(
             v ->
                 state
@@ -204,7 +207,7 @@ public final class GovernorState {
       return new Refused(refused.rejection());
     }
     if (decided.filter(b -> b == c.ballot()).isPresent()) {
-      return new Refused(GovernanceRejections.alreadyDecided(c.proposal(), c.ballot().label()));
+      return new Decided(List.of()); // the first attempt may never have reached the chain
     }
     Hash chain = c.context().chain().genesis();
     List<GovernorEvent> events = new ArrayList<>();
@@ -239,7 +242,7 @@ public final class GovernorState {
 
   private GovernorDecision attestReadiness(GovernorCommand.AttestReadiness c) {
     if (attested.containsKey(c.proposal())) {
-      return new Refused(GovernanceRejections.alreadyDecided(c.proposal(), "readiness"));
+      return new Refused(GovernanceRejections.alreadyDecided(c.proposal()));
     }
     GenesisRebuilt own = rebuilt.get(c.proposal());
     if (own == null) {

@@ -52,9 +52,9 @@ import org.alphadelta.signer.SignerChannels;
 
 /**
  * Takes part in validator changes for this node. It journals each step of every change once. It
- * journals the operator's proposals, votes and requests before it sends them, and resends them
- * until they are on chain or impossible. On a newcomer, it confirms that the node is in sync. On a
- * validator, it confirms a proposed version of the rules if this build has it. Confirmations are
+ * journals the operator's proposals, votes and requests before it sends them. It resends all but a
+ * No until they are on chain or impossible. On a newcomer, it confirms that the node is in sync. On
+ * a validator, it confirms a proposed version of the rules if this build has it. Confirmations are
  * not journaled, so an older build never resends one. {@link ChangeVoterState} has the rules.
  */
 public final class ChangeVoter

@@ -132,7 +132,6 @@ public final class Governor
   private final NodeEnvironment environment;
   private final GovernorDuties duties;
   private final FollowUpEvents followUps;
-  private final ForgottenVotes forgotten;
 
   /** The newest state of each local Alpha chain, least recently updated first. */
   private final BoundedMap<Hash, Observe> chains = new BoundedMap<>(MAX_CHAINS);
@@ -181,11 +180,10 @@ public final class Governor
     this.selfRef = context.getSelf();
     this.context = context;
     this.links = links;
-    this.forgotten = new ForgottenVotes(environment);
+
     this.duties =
         new GovernorDuties(
             environment,
-            forgotten,
             links,
             context.messageAdapter(
                 GenesisStore.Report.class,
@@ -320,12 +318,13 @@ public final class Governor
 
   /**
    * Answers a vote that the operator repeats after approving it at the signer. The node may have
-   * resent it by then.
+   * resent a Yes by then.
    *
    * @return false if the vote is no repeat
    */
   private boolean answerRepeat(GovernorState state, Observe chain, PublicKey voter, Cast cast) {
-    if (isUnsent(state, chain.snapshot(), voter, cast.proposal(), cast.ballot())) {
+    if (cast.ballot() == Ballot.YES
+        && hasUnsentYes(state, chain.snapshot(), voter, cast.proposal())) {
       duties.sendVote(chain, cast);
       return true;
     }
@@ -351,7 +350,7 @@ public final class Governor
   private boolean askSigner(
       GovernorState state, GovernanceSnapshot snapshot, PublicKey voter, Cast cast) {
     Optional<SignerChannels> signer = SignerChannels.of(environment.keys());
-    if (signer.isEmpty() || !isUnsent(state, snapshot, voter, cast.proposal(), Ballot.YES)) {
+    if (signer.isEmpty() || !hasUnsentYes(state, snapshot, voter, cast.proposal())) {
       return false;
     }
     var dismiss = new GovernorCommand.DismissYes(snapshot.chain(), voter, cast.proposal());
@@ -373,17 +372,13 @@ public final class Governor
         journal, answered.dismiss(), after -> selfRef.tell(cast), refused -> refuse(cast, refused));
   }
 
-  /** Returns whether this very vote is in the journal, but not on the chain yet. */
-  private static boolean isUnsent(
-      GovernorState state,
-      GovernanceSnapshot snapshot,
-      PublicKey voter,
-      Hash proposal,
-      Ballot ballot) {
+  /** Returns whether a Yes is in the journal, but not on the chain yet. */
+  private static boolean hasUnsentYes(
+      GovernorState state, GovernanceSnapshot snapshot, PublicKey voter, Hash proposal) {
     return state
-        .votesToSend(snapshot.chain(), snapshot.state(), voter, snapshot.height() + 1)
+        .yesVotesToSend(snapshot.chain(), snapshot.state(), voter, snapshot.height() + 1)
         .stream()
-        .anyMatch(vote -> vote.proposal().equals(proposal) && vote.ballot() == ballot);
+        .anyMatch(vote -> vote.proposal().equals(proposal));
   }
 
   private SortedMap<Hash, Rejection> obstacles() {
@@ -480,7 +475,7 @@ public final class Governor
       GovernorDecision.Decided decided,
       Consumer<GovernorState> then) {
     List<GovernorEvent> events = new ArrayList<>(decided.events());
-    events.addAll(forgotten.adopted(journal.state(), events, snapshots()));
+
     events.addAll(followUps.of(journal.state(), events, snapshots()));
     return persist(
         journal,

@@ -29,7 +29,7 @@ import org.alphadelta.voting.Governor.Observe;
 
 /**
  * Performs the side effects of the {@link Governor}'s journaled decisions. It fetches parameter
- * files (the inputs of a proposed genesis). It resends this validator's votes and readiness
+ * files (the inputs of a proposed genesis). It resends this validator's Yes votes and readiness
  * statements (confirmations of the new genesis hashes) until a block includes them. It tells the
  * upgrade actor which proposals this validator supports.
  */
@@ -40,7 +40,6 @@ final class GovernorDuties {
 
   private Optional<GenesisStore.Track> tracked = Optional.empty();
   private final NodeEnvironment environment;
-  private final ForgottenVotes forgotten;
 
   /** For each chain, the effective height of the last change that the genesis store was told. */
   private final Map<Hash, Long> reported = new HashMap<>();
@@ -50,12 +49,10 @@ final class GovernorDuties {
    * notified when a requested parameter file has been stored.
    */
   GovernorDuties(
-      NodeEnvironment environment,
-      ForgottenVotes forgotten,
-      Links links,
-      ActorRef<GenesisStore.Report> parameters) {
+      NodeEnvironment environment, Links links, ActorRef<GenesisStore.Report> parameters) {
+
     this.environment = environment;
-    this.forgotten = forgotten;
+
     this.links = links;
     this.parameters = parameters;
   }
@@ -155,7 +152,7 @@ final class GovernorDuties {
   private void act(GovernorState state, Observe chain, PublicKey self) {
     GovernanceSnapshot snapshot = chain.snapshot();
     state
-        .votesToSend(snapshot.chain(), snapshot.state(), self, snapshot.height() + 1)
+        .yesVotesToSend(snapshot.chain(), snapshot.state(), self, snapshot.height() + 1)
         .forEach(vote -> send(chain, new Payload.CastVote(vote.proposal(), vote.ballot())));
     state
         .readinessToSend(
@@ -178,7 +175,7 @@ final class GovernorDuties {
 
   private void send(Observe chain, Payload payload) {
     long height = chain.snapshot().height();
-    if (!forgotten.areAhead(chain.snapshot()) && sent.isDue(payload, height)) {
+    if (sent.isDue(payload, height)) {
       sent.sent(payload, height);
       chain.replyTo().tell(new Submission(payload, Optional.empty()));
     }

@@ -138,7 +138,9 @@ class GovernorStateTest {
   void noAndAbstainNeedNoParameters() {
     observe();
     take(decideVote(Ballot.NO));
-    assertThat(code(decideVote(Ballot.NO))).isEqualTo("already-decided");
+    assertThat(decideVote(Ballot.NO))
+        .as("a repeat is signed, but is no new decision")
+        .isEqualTo(new GovernorDecision.Decided(List.of()));
     take(decideVote(Ballot.ABSTAIN));
   }
 
@@ -174,12 +176,12 @@ class GovernorStateTest {
     observe();
     prepare();
     take(decideVote(Ballot.YES));
-    assertThat(state.votesToSend(CHAIN, polls.state, v(2), 11)).hasSize(1);
-    assertThat(state.votesToSend(id, polls.state, v(2), 11)).isEmpty();
-    assertThat(state.votesToSend(CHAIN, polls.state, v(2), 35)).hasSize(1);
-    assertThat(state.votesToSend(CHAIN, polls.state, v(2), 36)).isEmpty();
+    assertThat(state.yesVotesToSend(CHAIN, polls.state, v(2), 11)).hasSize(1);
+    assertThat(state.yesVotesToSend(id, polls.state, v(2), 11)).isEmpty();
+    assertThat(state.yesVotesToSend(CHAIN, polls.state, v(2), 35)).hasSize(1);
+    assertThat(state.yesVotesToSend(CHAIN, polls.state, v(2), 36)).isEmpty();
     polls.vote(v(2), id, Ballot.YES);
-    assertThat(state.votesToSend(CHAIN, polls.state, v(2), 12)).isEmpty();
+    assertThat(state.yesVotesToSend(CHAIN, polls.state, v(2), 12)).isEmpty();
   }
 
   @Test
@@ -192,10 +194,10 @@ class GovernorStateTest {
     observe();
 
     assertThat(observe()).as("the changed vote is journaled once").isEmpty();
-    assertThat(state.votesToSend(CHAIN, polls.state, v(2), 11)).isEmpty();
+    assertThat(state.yesVotesToSend(CHAIN, polls.state, v(2), 11)).isEmpty();
     assertThat(code(decideVote(Ballot.NO))).isEqualTo("too-many-vote-changes");
     take(decideVote(Ballot.YES));
-    assertThat(state.votesToSend(CHAIN, polls.state, v(2), 11)).hasSize(1);
+    assertThat(state.yesVotesToSend(CHAIN, polls.state, v(2), 11)).hasSize(1);
   }
 
   @Test

@@ -1,6 +1,5 @@
 package org.alphadelta.voting;
 
-import org.alphadelta.runtime.RequestDeadline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
@@ -25,6 +24,7 @@ import org.alphadelta.runtime.ActorSystemTest;
 import org.alphadelta.runtime.CommandResult;
 import org.alphadelta.runtime.Deliveries;
 import org.alphadelta.runtime.Pairs;
+import org.alphadelta.runtime.RequestDeadline;
 import org.alphadelta.runtime.UpgradeProtocol;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -121,9 +121,18 @@ class CertificateAssemblerTest extends ActorSystemTest {
   }
 
   @Test
+  void doesNotBeginToFollowAfterTheDeadline() {
+    TestProbe<CommandResult> operator = life.probe();
+    RequestDeadline passed = RequestDeadline.after(Duration.ZERO);
+    assembler.tell(new CertificateAssembler.Follow(CERTIFICATE, passed, operator.getRef()));
+    operator.expectMessage(CommandResult.TOO_LATE);
+  }
+
+  @Test
   void followsOnlyACertificateThatTheStoreHolds() {
     TestProbe<CommandResult> operator = life.probe();
-    var follow = new CertificateAssembler.Follow(CERTIFICATE, RequestDeadline.NEVER, operator.getRef());
+    var follow =
+        new CertificateAssembler.Follow(CERTIFICATE, RequestDeadline.NEVER, operator.getRef());
     opened();
 
     assembler.tell(follow);

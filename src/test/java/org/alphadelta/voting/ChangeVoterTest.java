@@ -1,6 +1,5 @@
 package org.alphadelta.voting;
 
-import org.alphadelta.runtime.RequestDeadline;
 import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,6 +30,7 @@ import org.alphadelta.runtime.ActorSystemRun;
 import org.alphadelta.runtime.CommandResult;
 import org.alphadelta.runtime.NodeEnvironment;
 import org.alphadelta.runtime.Pairs;
+import org.alphadelta.runtime.RequestDeadline;
 import org.alphadelta.runtime.RestartedActorTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -98,9 +98,11 @@ class ChangeVoterTest extends RestartedActorTest {
   void keepsItsFirstVoteAndGivesItUpWhenVotingEnds() {
     ChangeProposal open = proposed(2, REMOVE);
     observe(CAUGHT_UP);
-    changeVoter.tell(new ChangeVoter.Vote(open.id(), Ballot.YES, RequestDeadline.NEVER, operator.getRef()));
+    changeVoter.tell(
+        new ChangeVoter.Vote(open.id(), Ballot.YES, RequestDeadline.NEVER, operator.getRef()));
     submitted();
-    changeVoter.tell(new ChangeVoter.Vote(open.id(), Ballot.NO, RequestDeadline.NEVER, operator.getRef()));
+    changeVoter.tell(
+        new ChangeVoter.Vote(open.id(), Ballot.NO, RequestDeadline.NEVER, operator.getRef()));
     assertThat(operator.expectMessageClass(CommandResult.Refused.class).code())
         .isEqualTo(ChangeVoterState.STILL_SENDING);
 
@@ -112,16 +114,47 @@ class ChangeVoterTest extends RestartedActorTest {
   }
 
   @Test
+  void aNoIsNeverSignedAgainUnasked() {
+    ChangeProposal open = proposed(2, REMOVE);
+    observe(CAUGHT_UP);
+    changeVoter.tell(
+        new ChangeVoter.Vote(open.id(), Ballot.NO, RequestDeadline.NEVER, operator.getRef()));
+    submitted();
+    restart();
+    observe(CAUGHT_UP);
+    assertSendsNothing();
+
+    changeVoter.tell(
+        new ChangeVoter.Vote(open.id(), Ballot.YES, RequestDeadline.NEVER, operator.getRef()));
+    assertThat(submitted().draft().payload())
+        .isEqualTo(new Payload.VoteOnChange(open.id(), Ballot.YES));
+  }
+
+  @Test
+  void aCommandAfterItsDeadlineIsNotBegun() {
+    ChangeProposal open = proposed(2, REMOVE);
+    observe(CAUGHT_UP);
+    RequestDeadline passed = RequestDeadline.after(Duration.ZERO);
+    changeVoter.tell(new ChangeVoter.Vote(open.id(), Ballot.YES, passed, operator.getRef()));
+    operator.expectMessage(CommandResult.TOO_LATE);
+    changeVoter.tell(new ChangeVoter.Propose(REMOVE, passed, operator.getRef()));
+    operator.expectMessage(CommandResult.TOO_LATE);
+    assertThat(kinds()).containsExactly("ChangeProposed");
+  }
+
+  @Test
   void aYesBarsANoUntilTheSignerHasDismissedIt() {
     ChangeProposal open = proposed(2, REMOVE);
     observe(CAUGHT_UP);
-    changeVoter.tell(new ChangeVoter.Vote(open.id(), Ballot.YES, RequestDeadline.NEVER, operator.getRef()));
+    changeVoter.tell(
+        new ChangeVoter.Vote(open.id(), Ballot.YES, RequestDeadline.NEVER, operator.getRef()));
     submitted();
     DismissingKey key = new DismissingKey(v(1));
     self = key;
     restart();
     observe(BEHIND);
-    ChangeVoter.Vote no = new ChangeVoter.Vote(open.id(), Ballot.NO, RequestDeadline.NEVER, operator.getRef());
+    ChangeVoter.Vote no =
+        new ChangeVoter.Vote(open.id(), Ballot.NO, RequestDeadline.NEVER, operator.getRef());
     changeVoter.tell(no);
     assertThat(operator.expectMessageClass(CommandResult.Refused.class).code())
         .isEqualTo("yes-is-final");
@@ -225,7 +258,9 @@ class ChangeVoterTest extends RestartedActorTest {
 
   /** The refusal of an impossible vote shows that the voter has handled all earlier messages. */
   private void assertSendsNothing() {
-    changeVoter.tell(new ChangeVoter.Vote(PAIR.id().alpha(), Ballot.YES, RequestDeadline.NEVER, operator.getRef()));
+    changeVoter.tell(
+        new ChangeVoter.Vote(
+            PAIR.id().alpha(), Ballot.YES, RequestDeadline.NEVER, operator.getRef()));
     operator.expectMessageClass(CommandResult.Refused.class);
     pair.expectNoMessage(Duration.ZERO);
   }

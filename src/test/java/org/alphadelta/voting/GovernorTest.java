@@ -1,6 +1,5 @@
 package org.alphadelta.voting;
 
-import org.alphadelta.runtime.RequestDeadline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.FishingOutcomes;
@@ -9,6 +8,7 @@ import akka.actor.typed.ActorRef;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,17 +18,13 @@ import org.alphadelta.Records;
 import org.alphadelta.bootstrap.GenesisStore;
 import org.alphadelta.bootstrap.ServedGenesis;
 import org.alphadelta.chain.Submission;
-import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.BlockId;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisHeader;
-import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.ChangedUpgrade;
 import org.alphadelta.genesis.GenesisPair;
@@ -45,11 +41,10 @@ import org.alphadelta.runtime.CommandResult;
 import org.alphadelta.runtime.Deliveries;
 import org.alphadelta.runtime.NodeEnvironment;
 import org.alphadelta.runtime.Pairs;
+import org.alphadelta.runtime.RequestDeadline;
 import org.alphadelta.runtime.RestartedActorTest;
 import org.alphadelta.runtime.UpgradeProtocol;
-import org.alphadelta.signer.client.SignerLink;
 import org.alphadelta.store.genesis.ParameterStore;
-import org.alphadelta.store.signing.FileSignState;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -321,72 +316,41 @@ class GovernorTest extends RestartedActorTest {
   }
 
   @Test
-  void aRestoredJournalDoesNotUndoAVoteThatCameAfterIt() {
+  void anOldJournalDoesNotUndoAVoteThatCameAfterIt() {
     observe();
     cast(proposal, Ballot.NO);
     orders();
-    // The backup ends here. The validator goes on, and its vote changes on the chain.
+    // A backup or a replica ends here. The validator goes on, and its vote changes on the chain.
     Pairs.include(chains, SELF, new Payload.CastVote(proposal, Ballot.NO));
-    long raised = Pairs.snapshot(SOURCE, chains).height() + 2;
-    FileSignState.overwrite(
-        environment.disk(),
-        environment.home(),
-        SignRecord.fresh(SOURCE.id().chain(ChainKind.ALPHA), new ValidatorId(Actors.v(SELF)))
-            .covering(raised));
     restart();
     Pairs.include(chains, SELF, new Payload.CastVote(proposal, Ballot.ABSTAIN));
     observe();
-    chains.alphaBlock();
-    observe();
     assertThat(orders()).noneMatch(Submission.class::isInstance);
-    assertThat(life.journal(Streams.GOVERNOR))
-        .contains(new GovernorEvent.VoteCast(SOURCE.alpha().hash(), proposal, Ballot.ABSTAIN));
   }
 
   @Test
-  void aNodeWithASignerAdoptsItsNewerVoteWithoutAWatermark() throws IOException {
+  void aNoThatHasNotReachedTheChainIsSignedAgainOnlyIfTheOperatorAsks() {
     observe();
     cast(proposal, Ballot.NO);
     orders();
-    try (SignerLink link =
-        new SignerLink(
-            environment.home(), List.of(Actors.v(SELF)), NodeTls.of(Actors.pair(8)), Actors.v(9))) {
-      environment = environment.withKeys(Optional.of(link.keys()));
-      restart();
-      observe();
-      assertThat(orders())
-          .as("before the signer's height is known")
-          .noneMatch(Submission.class::isInstance);
-      Pairs.include(chains, SELF, new Payload.CastVote(proposal, Ballot.ABSTAIN));
-      observe();
-      orders();
-      assertThat(life.journal(Streams.GOVERNOR))
-          .contains(new GovernorEvent.VoteCast(SOURCE.alpha().hash(), proposal, Ballot.ABSTAIN));
-
-      cast(proposal, Ballot.ABSTAIN);
-      assertThat(next())
-          .as("a repeated vote that is counted")
-          .isInstanceOf(CommandResult.Accepted.class);
-    }
-  }
-
-  @Test
-  void aRestoredJournalSendsNoVoteBelowTheWatermark() {
-    observe();
-    cast(proposal, Ballot.NO);
-    orders();
-    long raised = Pairs.snapshot(SOURCE, chains).height() + 1;
-    FileSignState.overwrite(
-        environment.disk(),
-        environment.home(),
-        SignRecord.fresh(SOURCE.id().chain(ChainKind.ALPHA), new ValidatorId(Actors.v(SELF)))
-            .covering(raised));
     restart();
     observe();
     assertThat(orders()).noneMatch(Submission.class::isInstance);
-    chains.alphaBlock();
+
+    cast(proposal, Ballot.NO);
+    assertThat(order())
+        .isEqualTo(
+            new Submission(new Payload.CastVote(proposal, Ballot.NO), Optional.of(operator())));
+  }
+
+  @Test
+  void aVoteAfterItsDeadlineIsNotCast() {
     observe();
-    assertThat(orders()).anyMatch(Submission.class::isInstance);
+    orders();
+    governor.tell(
+        new Governor.Cast(proposal, Ballot.NO, RequestDeadline.after(Duration.ZERO), operator()));
+    assertThat(next()).isEqualTo(CommandResult.TOO_LATE);
+    assertThat(life.journal(Streams.GOVERNOR)).noneMatch(GovernorEvent.VoteCast.class::isInstance);
   }
 
   @Test
