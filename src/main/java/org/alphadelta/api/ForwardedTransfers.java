@@ -17,8 +17,9 @@ import org.alphadelta.ledger.pool.TransactionFate;
 import org.alphadelta.node.NodePort;
 
 /**
- * Gives a standby's mempool each transfer that the holder has signed for it, before the client has
- * its answer. The transfer then survives the holder. A failure here never changes that answer.
+ * Gives a standby's mempool each transfer that the holder has signed and stored for it, before the
+ * client has its answer. The client can then follow the transfer on the machine that it has asked.
+ * A failure here never changes that answer.
  */
 record ForwardedTransfers(NodePort node) {
   private static final List<String> PATH = List.of("v1", "admin", "transfers");

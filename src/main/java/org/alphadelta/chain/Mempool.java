@@ -88,7 +88,9 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
    */
   record Add(Batch batch, Consumer<List<Check>> then) implements Command {}
 
-  /** From now on, drafts are signed with this term's keys. */
+  /**
+   * From now on, drafts are signed with this term's keys. It follows the first {@link Advanced}.
+   */
   record SignFor(Term term) implements Command {}
 
   /** Refuses the queued drafts and all later ones, and runs {@code then}. */
@@ -312,6 +314,11 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   private void signFor(Optional<Term> now) {
     boolean signed = keys().isPresent();
     term = now;
+    pool.ifPresent(PendingTransactions::endTerm);
+    if (keys().isPresent()) {
+      pool.orElseThrow().beginTerm(now.orElseThrow(), state.orElseThrow());
+      gathering.ifPresent(this::gather);
+    }
     if (signed != keys().isPresent()) {
       announceRole();
     }
@@ -383,7 +390,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
 
   private void submit(Submit submit) {
     Optional<ValidatorKeys> keys = keys();
-    if (keys.isEmpty() || pool.isEmpty()) {
+    if (keys.isEmpty()) {
       String why = "This node cannot sign: it has no validator key, or the chain is not open yet.";
       submit.replyTo().ifPresent(to -> to.tell(CommandResult.notReady(why)));
       return;
@@ -428,8 +435,12 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     }
 
     @Override
-    public CommandResult add(SignedTransaction signed) {
-      return result(signed, Mempool.this.add(new Batch(List.of(signed), OWN)).getFirst());
+    public Optional<CommandResult> add(SignedTransaction signed) {
+      PendingTransactions held = pool.orElseThrow();
+      boolean clientsWaited = held.hasTransfersOfClients();
+      Optional<Check> check = held.addOwn(signed);
+      check.ifPresent(one -> onAdded(new Batch(List.of(signed), OWN), List.of(one), clientsWaited));
+      return check.map(one -> result(signed, one));
     }
   }
 
@@ -437,6 +448,13 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     PendingTransactions held = pool.orElseThrow();
     boolean clientsWaited = held.hasTransfersOfClients();
     List<Check> checks = held.add(batch);
+    onAdded(batch, checks, clientsWaited);
+    return checks;
+  }
+
+  /** Passes the new transactions of a batch on to the relay, and to a proposer that waits. */
+  private void onAdded(Batch batch, List<Check> checks, boolean clientsWaited) {
+    PendingTransactions held = pool.orElseThrow();
     List<SignedTransaction> fresh = new ArrayList<>();
     for (int i = 0; i < checks.size(); i++) {
       if (checks.get(i) instanceof Check.Applies) {
@@ -450,7 +468,6 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       announce(held.paced(fresh, batch.source()), batch.source(), held.size() == fresh.size());
       gathering.ifPresent(this::gather);
     }
-    return checks;
   }
 
   /**

@@ -7,7 +7,6 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.RemoteSigner;
-import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
@@ -23,6 +22,9 @@ import org.alphadelta.runtime.CommandResult;
  * Signs the validator's own transactions one after the other, because each takes the sequence
  * number after the one before. A local key signs at once. The answer of a remote signer is polled,
  * so that the mempool never waits for it.
+ *
+ * <p>A signature leaves this class only through {@link Pool#add}, which stores it in the {@link
+ * Outbox} first.
  */
 final class OwnTransactions {
   /** The most transactions that wait for a remote signer. */
@@ -48,7 +50,8 @@ final class OwnTransactions {
     /** Returns the sender's last pending transaction. */
     Optional<SignedTransaction> last(PublicKey sender);
 
-    CommandResult add(SignedTransaction signed);
+    /** Stores and adds a transaction. Returns empty if it is unknown whether it was stored. */
+    Optional<CommandResult> add(SignedTransaction signed);
   }
 
   private record Waiting(Signer signer, Mempool.Submit submit) {}
@@ -120,52 +123,62 @@ final class OwnTransactions {
   /** Signs what it can. Returns whether transactions still wait, and another call is needed. */
   boolean proceed() {
     while (!waiting.isEmpty()) {
-      Optional<CommandResult> result = attempt(waiting.getFirst());
-      if (result.isEmpty()) {
+      if (!tryToFinish(waiting.getFirst())) {
         return true;
       }
       sent = Optional.empty();
-      reply(waiting.removeFirst().submit(), result.get());
+      waiting.removeFirst();
     }
     return false;
   }
 
-  private Optional<CommandResult> attempt(Waiting first) {
-    Payload payload = first.submit().draft().payload();
+  /** Signs and submits the first draft, or refuses it. Returns false while the signer is busy. */
+  private boolean tryToFinish(Waiting first) {
+    Mempool.Submit submit = first.submit();
+    if (submit.deadline().hasPassed()) {
+      reply(submit, CommandResult.TOO_LATE);
+      return true;
+    }
     try {
-      if (!(first.signer() instanceof RemoteSigner remote)) {
-        Transaction draft = pool.complete(first.signer(), first.submit().draft());
-        return Optional.of(pool.add(SignedTransaction.sign(draft, first.signer())));
-      }
-      if (sent.isEmpty()) {
-        Optional<CommandResult> repeated = pendingVote(remote, payload);
-        if (repeated.isPresent()) {
-          return repeated;
-        }
-        Transaction draft = pool.complete(remote, first.submit().draft());
-        sent =
-            Optional.of(
-                new Sent(draft, remote.request(draft.signingBytes(), pool.context(payload))));
-      }
-      Transaction transaction = sent.get().transaction();
-      Optional<Signature> signature = sent.get().request().poll();
-      return signature.map(one -> pool.add(new SignedTransaction(transaction, one)));
+      Optional<SignedTransaction> signed = sign(first.signer(), submit.draft());
+      // Without a result there is no reply, and the caller's timeout reports an unknown outcome.
+      signed.flatMap(pool::add).ifPresent(result -> reply(submit, result));
+      return signed.isPresent();
     } catch (SignerUnavailable away) {
-      return Optional.of(CommandResult.notReady(String.valueOf(away.getMessage())));
+      reply(submit, CommandResult.notReady(String.valueOf(away.getMessage())));
     } catch (SignerRefused refused) {
-      return Optional.of(
+      reply(
+          submit,
           refused.awaitsToken()
               ? CommandResult.notReady(refused.rejection().message())
               : new CommandResult.Refused(refused.rejection()));
     }
+    return true;
   }
 
-  /** After an approval at the signer, both the node and its operator send the vote again. */
-  private Optional<CommandResult> pendingVote(Signer sender, Payload payload) {
-    return payload instanceof Payload.CastVote
-        ? pool.last(sender.publicKey())
-            .filter(last -> last.transaction().payload().equals(payload))
-            .map(last -> new CommandResult.Accepted(last.id()))
+  /** Returns empty until a remote signer has answered. */
+  private Optional<SignedTransaction> sign(Signer signer, Draft draft) {
+    if (sent.isEmpty()) {
+      Optional<SignedTransaction> repeated = pendingVote(signer, draft.payload());
+      if (repeated.isPresent()) {
+        return repeated;
+      }
+      Transaction transaction = pool.complete(signer, draft);
+      if (!(signer instanceof RemoteSigner remote)) {
+        return Optional.of(SignedTransaction.sign(transaction, signer));
+      }
+      Optional<Bytes> context = pool.context(draft.payload());
+      sent =
+          Optional.of(new Sent(transaction, remote.request(transaction.signingBytes(), context)));
+    }
+    Transaction transaction = sent.get().transaction();
+    return sent.get().request().poll().map(one -> new SignedTransaction(transaction, one));
+  }
+
+  /** A vote that is repeated while it is pending gets the same bytes, and no second signature. */
+  private Optional<SignedTransaction> pendingVote(Signer sender, Payload payload) {
+    return payload instanceof Payload.CastVote || payload instanceof Payload.VoteOnChange
+        ? pool.last(sender.publicKey()).filter(last -> last.transaction().payload().equals(payload))
         : Optional.empty();
   }
 

@@ -1,5 +1,6 @@
 package org.alphadelta.chain;
 
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.BlockContext;
@@ -29,15 +31,21 @@ import org.alphadelta.ledger.pool.TransactionTracker;
 import org.alphadelta.metrics.GaugeShare;
 import org.alphadelta.metrics.MempoolMetrics;
 import org.alphadelta.metrics.MempoolMetrics.Origin;
+import org.alphadelta.runtime.Term;
 import org.alphadelta.store.chain.MempoolFile;
 
 /**
  * The state of a {@link Mempool}. It keeps the {@link TransactionPool}, its {@link
- * TransactionTracker} and the {@link MempoolFile} in step. Each method writes its changes to the
- * file before it returns, so before a client learns of them.
+ * TransactionTracker}, the {@link MempoolFile} and the term's {@link Outbox} in step. Each method
+ * writes its changes to the files before it returns, so before a client learns of them.
  */
 final class PendingTransactions implements AutoCloseable {
+  /** See {@link MempoolFile#MempoolFile}. */
+  private static final int SLACK_RECORDS = 20_000;
+
   private final SignatureVerifier verifier;
+  private final InstantSource wallClock;
+  private final long lifetimeMillis;
   private final MonotonicClock clock;
   private final List<TransactionFate> unsaved = new ArrayList<>();
   private final UnpaidGossip unpaid = new UnpaidGossip();
@@ -48,9 +56,13 @@ final class PendingTransactions implements AutoCloseable {
   private Optional<Share> debtor = Optional.empty();
 
   private final MempoolFile file;
+  private final ChainId chain;
   private final ChainKind kind;
   private final MempoolMetrics metrics;
   private final GaugeShare size;
+
+  /** Present while a term signs. */
+  private Optional<Outbox> outbox = Optional.empty();
 
   /** Restores the transactions that clients submitted before the node last stopped. */
   PendingTransactions(
@@ -58,19 +70,44 @@ final class PendingTransactions implements AutoCloseable {
     ChainSettings settings = environment.settings();
     this.verifier = environment.node().verifier();
     this.clock = environment.monotonic();
-    this.kind = next.chain().kind();
+    this.wallClock = environment.clock();
+    this.lifetimeMillis = settings.mempoolLifetime().toMillis();
+    this.chain = next.chain();
+    this.kind = chain.kind();
     this.metrics = environment.node().metrics().mempool();
     this.size = metrics.opened(kind, settings.mempoolMaxTransactions());
-    this.tracker = new TransactionTracker(settings.mempoolLifetime().toMillis(), unsaved::add);
+    this.tracker = new TransactionTracker(lifetimeMillis, unsaved::add);
     this.pool = new TransactionPool(settings.mempoolMaxTransactions(), state, next, this::dropped);
     this.file =
         new MempoolFile(
             environment.node().disk(),
-            environment.node().home().mempool(next.chain()),
-            environment.clock());
-    for (TransactionFate fate : file.read(warning)) {
+            environment.node().home().mempool(chain),
+            wallClock,
+            SLACK_RECORDS);
+    restore(file.read(warning), state, environment::holds);
+  }
+
+  /**
+   * Lets a term sign. The transactions that earlier terms have left pending enter the mempool
+   * first, so that the next one gets the sequence number after them.
+   *
+   * @param state the state after the newest block
+   */
+  void beginTerm(Term term, ChainState state) {
+    outbox = Optional.of(new Outbox(term, chain, wallClock, () -> tracker.local(clock.millis())));
+    restore(outbox.get().read(), state, sender -> true);
+  }
+
+  /** Closes the term's outbox. Its transactions stay pending here, and are still offered. */
+  void endTerm() {
+    outbox.ifPresent(Outbox::close);
+    outbox = Optional.empty();
+  }
+
+  private void restore(List<TransactionFate> fates, ChainState state, Predicate<PublicKey> own) {
+    for (TransactionFate fate : fates) {
       switch (fate) {
-        case TransactionFate.Pending pending -> restore(pending, state, environment::holds);
+        case TransactionFate.Pending pending -> restore(pending, state, own);
         case TransactionFate.Dropped dropped -> tracker.restored(dropped, clock.millis());
         case TransactionFate.Included included -> {}
       }
@@ -108,10 +145,12 @@ final class PendingTransactions implements AutoCloseable {
     Check check = pool.add(before.transaction(), source, verifier);
     if (check instanceof Check.Applies) {
       tracker.restored(before, source, clock.millis());
+    } else if (check instanceof Check.Known) {
+      tracker.submitted(before.transaction(), true, clock.millis());
     } else if (check instanceof Check.Refused(Rejection rejection)) {
       boolean used = transaction.sequence() < state.account(transaction.sender()).nextSequence();
       var dropped =
-          new TransactionFate.Dropped(before.id(), used ? DropReasons.SEQUENCE_USED : rejection);
+          new TransactionFate.Dropped(before.id(), used ? DropReasons.SEQUENCE_PASSED : rejection);
       tracker.restored(dropped, clock.millis());
       unsaved.add(dropped);
     }
@@ -171,7 +210,7 @@ final class PendingTransactions implements AutoCloseable {
     return checks;
   }
 
-  /** Adds transactions. One that this node has signed itself gets its costly checks here. */
+  /** Adds transactions of clients or peers, which have passed their costly checks. */
   List<Check> add(Mempool.Batch batch) {
     List<Check> checks = new ArrayList<>();
     batch.transactions().forEach(signed -> checks.add(add(signed, batch.source())));
@@ -180,14 +219,33 @@ final class PendingTransactions implements AutoCloseable {
   }
 
   private Check add(SignedTransaction signed, Source source) {
-    long now = clock.millis();
-    if (!source.isClient() && tracker.hasJustExpired(signed, now)) {
+    if (!source.isClient() && tracker.hasJustExpired(signed, clock.millis())) {
       return counted(new Check.Refused(DropReasons.EXPIRED), source);
     }
-    Check check =
-        source.equals(Mempool.OWN)
-            ? pool.add(signed, source, verifier)
-            : pool.addVerified(signed, source);
+    return track(signed, source, pool.addVerified(signed, source));
+  }
+
+  /**
+   * Checks a transaction that the term has signed, stores it in the outbox, and adds it.
+   *
+   * @return empty if the outbox has failed. The transaction is then not pending here.
+   */
+  Optional<Check> addOwn(SignedTransaction signed) {
+    Check check = pool.add(signed, Mempool.OWN, verifier);
+    var record = new TransactionFate.Pending(signed.id(), signed, lifetimeMillis);
+    if (!(check instanceof Check.Refused) && !outbox.orElseThrow().store(record)) {
+      if (check instanceof Check.Applies) {
+        pool.undoAdd(signed);
+      }
+      return Optional.empty();
+    }
+    track(signed, Mempool.OWN, check);
+    save();
+    return Optional.of(check);
+  }
+
+  private Check track(SignedTransaction signed, Source source, Check check) {
+    long now = clock.millis();
     if (check instanceof Check.Applies) {
       tracker.added(signed, source, now);
     }
@@ -261,6 +319,7 @@ final class PendingTransactions implements AutoCloseable {
     if (unsaved.isEmpty()) {
       return;
     }
+    outbox.ifPresent(own -> own.update(unsaved));
     if (file.needsCompaction()) {
       file.replace(tracker.local(clock.millis()));
     } else {
@@ -272,6 +331,7 @@ final class PendingTransactions implements AutoCloseable {
   @Override
   public void close() {
     size.set(0);
+    endTerm();
     file.close();
   }
 }

@@ -15,7 +15,8 @@
  *       docs/adr/0142-a-payment-ends-with-proof.md}).
  *   <li><b>Signature.</b> With {@code --key}, the command signs and posts to any node's public
  *       port. With {@code --home}, it posts to the admin port, which listens on loopback and needs
- *       a token, and {@code Mempool} signs with the validator's key.
+ *       a token, and {@code Mempool} signs with the validator's key. It stores the transaction in
+ *       the term's {@code Outbox} before anybody sees it.
  *   <li><b>Pool.</b> {@code ledger/pool/TransactionPool} checks the transfer as if the transactions
  *       already in the pool had been executed.
  *   <li><b>Gossip.</b> {@code TransactionRelay} sends the transfer to the other validators. There,

@@ -1,6 +1,5 @@
 package org.alphadelta.bootstrap;
 
-import org.alphadelta.runtime.RequestDeadline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -40,6 +39,7 @@ import org.alphadelta.runtime.CommandResult;
 import org.alphadelta.runtime.FakePeer;
 import org.alphadelta.runtime.NodeEnvironment;
 import org.alphadelta.runtime.Pairs;
+import org.alphadelta.runtime.RequestDeadline;
 import org.alphadelta.runtime.RestartedActorTest;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.StateFiles;
@@ -339,9 +339,19 @@ class GenesisStoreTest extends RestartedActorTest {
   }
 
   @Test
+  void aParameterFileIsNotStoredAfterTheDeadline() {
+    TestProbe<CommandResult> operator = life.probe();
+    genesisStore.tell(
+        new GenesisStore.Pin(FILE, RequestDeadline.after(Duration.ZERO), operator.getRef()));
+    operator.expectMessage(CommandResult.TOO_LATE);
+  }
+
+  @Test
   void aParameterFileOverTheCapIsRefused() {
     TestProbe<CommandResult> operator = life.probe();
-    genesisStore.tell(new GenesisStore.Pin(Bytes.of(new byte[(2 << 20) + 1]), RequestDeadline.NEVER, operator.getRef()));
+    genesisStore.tell(
+        new GenesisStore.Pin(
+            Bytes.of(new byte[(2 << 20) + 1]), RequestDeadline.NEVER, operator.getRef()));
     assertThat(operator.receiveMessage().toString()).contains("parameters-too-large");
   }
 

@@ -1,6 +1,5 @@
 package org.alphadelta.bootstrap;
 
-import org.alphadelta.runtime.RequestDeadline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -47,6 +46,7 @@ import org.alphadelta.runtime.FakePeer;
 import org.alphadelta.runtime.NodeEnvironment;
 import org.alphadelta.runtime.Pairs;
 import org.alphadelta.runtime.ProposalBudget;
+import org.alphadelta.runtime.RequestDeadline;
 import org.alphadelta.runtime.RestartedActorTest;
 import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.genesis.ParameterStore;
@@ -450,7 +450,11 @@ class ProposalFilesIT extends RestartedActorTest {
     TestProbe<CommandResult> operator = life.probe();
     supplied
         .files()
-        .forEach(cid -> store.tell(new GenesisStore.Pin(files.get(cid), RequestDeadline.NEVER, operator.getRef())));
+        .forEach(
+            cid ->
+                store.tell(
+                    new GenesisStore.Pin(
+                        files.get(cid), RequestDeadline.NEVER, operator.getRef())));
     operator.receiveSeveralMessages(2);
     state().keep(roots.get(2));
     OpenProposal lying = proposal(roots.get(2), 2);

@@ -98,7 +98,7 @@ class ChainLedgerTest extends ActorSystemTest {
     mempool =
         life.kit.spawn(
             Mempool.create(environment, Duration.ofMillis(400), life.kit.system().ignoreRef()));
-    mempool.tell(new Mempool.SignFor(Terms.of(node)));
+
     relay = life.kit.spawn(TransactionRelay.create(head.chain(), mempool, node, life::after));
     ledger =
         life.kit.spawn(

@@ -1,10 +1,11 @@
 package org.alphadelta.chain;
 
-import org.alphadelta.runtime.RequestDeadline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -25,6 +26,7 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.TermsBuilder;
+import org.alphadelta.harness.InterceptedDisk;
 import org.alphadelta.ledger.BlockContext;
 import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
@@ -43,6 +45,12 @@ import org.alphadelta.runtime.CommandResult;
 import org.alphadelta.runtime.FakePeer;
 import org.alphadelta.runtime.NodeEnvironment;
 import org.alphadelta.runtime.Pairs;
+import org.alphadelta.runtime.RequestDeadline;
+import org.alphadelta.runtime.Stop;
+import org.alphadelta.runtime.Term;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.PeerClass;
@@ -79,10 +87,11 @@ class MempoolTest extends ActorSystemTest {
             Actors.v(1), MAX, InstantSource.fixed(Instant.ofEpochMilli(1_000)), nanos::get);
     environment = new ChainEnvironment(node, settings);
     mempool = life.kit.spawn(Mempool.create(environment, INTERVAL, life.kit.system().ignoreRef()));
-    mempool.tell(new Mempool.SignFor(Terms.of(node)));
+
     relay =
         life.kit.spawn(TransactionRelay.create(chains.alpha.chain(), mempool, node, life::after));
     advance();
+    mempool.tell(new Mempool.SignFor(Terms.of(node)));
   }
 
   private void advance(SignedTransaction... included) {
@@ -197,7 +206,10 @@ class MempoolTest extends ActorSystemTest {
   @Test
   void aClientStillLearnsOfADropAfterTheMempoolOfALeftChainHasStopped() {
     mempool.tell(
-        new Mempool.Submit(Draft.of(TestChains.pay(Actors.v(4), 1)), RequestDeadline.NEVER, Optional.of(sender.getRef())));
+        new Mempool.Submit(
+            Draft.of(TestChains.pay(Actors.v(4), 1)),
+            RequestDeadline.NEVER,
+            Optional.of(sender.getRef())));
     sender.receiveMessage();
     SignedTransaction waiting = pay(1, 0);
     OpenRelays relays = new OpenRelays();
@@ -222,11 +234,133 @@ class MempoolTest extends ActorSystemTest {
   @Test
   void ownTransactionsTakeTheNextSequenceNumbers() {
     mempool.tell(
-        new Mempool.Submit(Draft.of(TestChains.pay(Actors.v(4), 1)), RequestDeadline.NEVER, Optional.of(sender.getRef())));
+        new Mempool.Submit(
+            Draft.of(TestChains.pay(Actors.v(4), 1)),
+            RequestDeadline.NEVER,
+            Optional.of(sender.getRef())));
     mempool.tell(
-        new Mempool.Submit(Draft.of(TestChains.pay(Actors.v(4), 1)), RequestDeadline.NEVER, Optional.of(sender.getRef())));
+        new Mempool.Submit(
+            Draft.of(TestChains.pay(Actors.v(4), 1)),
+            RequestDeadline.NEVER,
+            Optional.of(sender.getRef())));
     assertThat(sender.receiveMessage()).isEqualTo(new CommandResult.Accepted(pay(1, 0).id()));
     assertThat(sender.receiveMessage()).isEqualTo(new CommandResult.Accepted(pay(1, 1).id()));
+  }
+
+  private void order(RequestDeadline deadline) {
+    Draft draft = Draft.of(TestChains.pay(Actors.v(4), 1));
+    mempool.tell(new Mempool.Submit(draft, deadline, Optional.of(sender.getRef())));
+  }
+
+  private Hash orderAccepted() {
+    order(RequestDeadline.NEVER);
+    return sender.expectMessageClass(CommandResult.Accepted.class).id();
+  }
+
+  private Optional<TransactionFate> fate(Hash id) {
+    TestProbe<Optional<TransactionFate>> client = life.probe();
+    mempool.tell(new Mempool.Lookup(id, client.getRef()));
+    return client.receiveMessage();
+  }
+
+  /** Moves the term to a machine whose own mempool has seen no transaction. */
+  private void takeOver(String machine) {
+    mempool.tell(new Mempool.StopSigning(() -> {}));
+    gathered(1);
+    NodeEnvironment validator = environment.node();
+    NodeEnvironment own = validator.at(validator.disk(), new HomeLayout(home.resolve(machine)));
+    ChainEnvironment other = new ChainEnvironment(own, environment.settings());
+    mempool = life.kit.spawn(Mempool.create(other, INTERVAL, life.kit.system().ignoreRef()));
+    advance();
+    mempool.tell(new Mempool.SignFor(Terms.of(validator)));
+  }
+
+  @Test
+  void theNextTermContinuesWithThePendingPaymentsOfTheLast() {
+    orderAccepted();
+    orderAccepted();
+    block(pay(1, 0));
+
+    takeOver("m2");
+
+    assertThat(orderAccepted()).isEqualTo(pay(1, 2).id());
+    assertThat(gathered(1)).containsExactly(pay(1, 1), pay(1, 2));
+    assertThat(fate(pay(1, 0).id())).as("its record has ended").isEmpty();
+  }
+
+  @Test
+  void theNextTermReportsADropAndDoesNotSendThatPaymentAgain() {
+    Hash dropped = orderAccepted();
+    nanos.addAndGet(environment.settings().mempoolLifetime().toNanos());
+    life.time.timePasses(Mempool.SWEEP_INTERVAL);
+
+    takeOver("m2");
+
+    assertThat(fate(dropped)).contains(new TransactionFate.Dropped(dropped, DropReasons.EXPIRED));
+    assertThat(gathered(1)).isEmpty();
+  }
+
+  @Test
+  void aPaymentThatWasMadeBetweenTwoTermsIsNotCalledLostForGood() {
+    Hash paid = orderAccepted();
+    chains.alphaBlock(pay(1, 0));
+
+    takeOver("m2");
+
+    assertThat(fate(paid)).contains(new TransactionFate.Dropped(paid, DropReasons.SEQUENCE_PASSED));
+    assertThat(DropReasons.isFinal(DropReasons.SEQUENCE_PASSED.code())).isFalse();
+  }
+
+  @Test
+  void theOutboxDoesNotGrowWithThePaymentsThatAreMade() throws IOException {
+    ChainId chain = chains.alpha.chain();
+    Term term = Terms.of(environment.node());
+    var waiting = new TransactionFate.Pending(pay(1, 0).id(), pay(1, 0), 60_000);
+    var ofAClient = new TransactionFate.Pending(pay(2, 0).id(), pay(2, 0), 60_000);
+    var paid = new TransactionFate.Pending(pay(1, 1).id(), pay(1, 1), 60_000);
+    List<TransactionFate> local = List.of(waiting, ofAClient);
+    try (Outbox outbox = new Outbox(term, chain, environment.clock(), () -> local)) {
+      outbox.store(waiting);
+      outbox.store(paid);
+      outbox.update(Collections.nCopies(1_000, new TransactionFate.Included(paid.id())));
+      outbox.store(paid);
+      outbox.update(List.of(new TransactionFate.Included(paid.id())));
+
+      assertThat(outbox.read()).containsExactly(waiting);
+    }
+    assertThat(Files.size(environment.node().home().outbox(chain))).isLessThan(1_000);
+  }
+
+  @Test
+  void aSignatureThatTheTermCannotStoreGoesNowhere() {
+    NodeEnvironment node = environment.node();
+    Disk fenced =
+        InterceptedDisk.of(
+            node.disk(),
+            (operation, file) -> {
+              if (operation.equals("write")) {
+                throw new DiskFailure("write", file, "the seat is at another epoch");
+              }
+            });
+    TestProbe<Stop> failures = life.probe();
+    mempool.tell(
+        new Mempool.SignFor(
+            Terms.of(node.at(fenced, node.home()), Optional.empty(), failures.getRef()::tell)));
+
+    order(RequestDeadline.NEVER);
+
+    assertThat(failures.receiveMessage().reason()).contains("outbox");
+    assertThat(gathered(1)).isEmpty();
+    assertThat(fate(pay(1, 0).id())).isEmpty();
+    assertThat(node.home().mempool(chains.alpha.chain())).doesNotExist();
+    assertThat(add(pay(2, 99))).as("the caller got no verdict").isEqualTo("wrong-sequence");
+  }
+
+  @Test
+  void aPaymentIsNotSignedAfterItsDeadline() {
+    order(RequestDeadline.after(Duration.ZERO));
+    sender.expectMessage(CommandResult.TOO_LATE);
+    assertThat(gathered(1)).isEmpty();
   }
 
   /** Returns the id of the signed transaction, or the code of the refusal. */
@@ -263,7 +397,9 @@ class MempoolTest extends ActorSystemTest {
                 Optional.empty(),
                 Optional.of(Actors.v(2)),
                 Optional.empty(),
-                TestChains.pay(Actors.v(4), 1)), RequestDeadline.NEVER, Optional.of(sender.getRef()));
+                TestChains.pay(Actors.v(4), 1)),
+            RequestDeadline.NEVER,
+            Optional.of(sender.getRef()));
     mempool.tell(submit);
     assertThat(sender.expectMessageClass(CommandResult.Refused.class).code())
         .isEqualTo("not-own-key");
@@ -294,8 +430,8 @@ class MempoolTest extends ActorSystemTest {
         Duration.ofMillis(chains.alpha.next(Optional.empty()).parameters().blockIntervalMillis());
     mempool = life.kit.spawn(Mempool.create(environment, interval, life.kit.system().ignoreRef()));
     var shared = Optional.of(SharedBlocks.NONE).filter(any -> clustered);
-    mempool.tell(new Mempool.SignFor(Terms.of(environment.node(), shared, why -> {})));
     advance();
+    mempool.tell(new Mempool.SignFor(Terms.of(environment.node(), shared, why -> {})));
     block();
     gather(0);
     awaitHandled();
@@ -431,7 +567,9 @@ class MempoolTest extends ActorSystemTest {
 
     peer("from", PeerClass.MEMBER).says(gossip(pay(2, 0)));
     assertThat(pinned.hears(TransactionGossip.class)).isEqualTo(gossip(pay(2, 0)));
-    mempool.tell(new Mempool.Submit(Draft.of(TestChains.pay(Actors.v(4), 1)), RequestDeadline.NEVER, Optional.empty()));
+    mempool.tell(
+        new Mempool.Submit(
+            Draft.of(TestChains.pay(Actors.v(4), 1)), RequestDeadline.NEVER, Optional.empty()));
     awaitWaiting(2);
     settle();
 

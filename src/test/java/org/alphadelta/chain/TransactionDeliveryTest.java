@@ -264,7 +264,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
 
     restartAfter(HALF_LIFE);
 
-    assertThat(fate(pay(1, 0))).isEqualTo("sequence-used");
+    assertThat(fate(pay(1, 0))).isEqualTo("sequence-passed");
     assertThat(fate(pay(2, 0))).isEqualTo("none");
     assertThat(fate(pay(3, 0))).isEqualTo("sequence-used");
     assertThat(reads(peer("validator", PeerClass.MEMBER))).containsExactly(pay(2, 1));
@@ -312,7 +312,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
     chains.alphaTo(last);
     restartAfter(Duration.ZERO);
     assertThat(fate(payUntil(2, last))).isEqualTo("transaction-expired");
-    assertThat(fate(payUntil(3, last))).isEqualTo("sequence-used");
+    assertThat(fate(payUntil(3, last))).as("it was paid").isEqualTo("sequence-passed");
   }
 
   @Test

@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
@@ -47,6 +50,7 @@ abstract class OnSimulatedCluster {
   String schemaChange = "";
 
   ChainTiming timing = ChainTiming.running(500);
+  Supplier<List<String>> genesisOptions = () -> timing.options(NetworkId.DEVNET);
   SimulatedDatabase database;
   LiveNetwork network;
   LiveMember m1;
@@ -61,23 +65,9 @@ abstract class OnSimulatedCluster {
   void start(int validators, String... settings) throws IOException {
     database = SimulatedDatabase.start();
     database.query(schemaChange);
-    network = LiveNetwork.found(directory, validators, timing);
+    network = LiveNetwork.found(directory, validators, List.of(), genesisOptions.get());
     m1 = network.members().getFirst();
-    List<Integer> ports = Ports.free(4, 0);
-    adn(
-        m1,
-        "cluster init --machine m1 --machines 2 --no-tls --database %s --listen %s",
-        "127.0.0.1:" + database.port("m1"),
-        "127.0.0.1:" + ports.get(0));
-    adn(
-        m1,
-        "cluster add m2 --out %s --listen %s --set %s --set %s --set %s",
-        directory.resolve("v1b"),
-        "127.0.0.1:" + ports.get(1),
-        "adn.p2p.port=" + ports.get(2),
-        "adn.rest.port=" + ports.get(3),
-        "adn.cluster.database.servers=127.0.0.1:" + database.port("m2"));
-    m2 = LiveMember.in(directory.resolve("v1b"));
+    m2 = addMachine(m1, directory.resolve("v1b"), database::port);
     for (LiveMember machine : List.of(m1, m2)) {
       Files.write(
           new HomeLayout(machine.home()).config(), List.of(settings), StandardOpenOption.APPEND);
@@ -87,6 +77,25 @@ abstract class OnSimulatedCluster {
     network.start(m2);
     await("m2 follows", () -> m2.height(ChainKind.DELTA) > 0);
     awaitReadyStandby();
+  }
+
+  /** Turns a stopped validator into the machine m1 of a cluster, and returns its machine m2. */
+  static LiveMember addMachine(LiveMember m1, Path home, ToIntFunction<String> databasePort) {
+    List<Integer> ports = Ports.free(4, 0);
+    adn(
+        m1,
+        "cluster init --machine m1 --machines 2 --no-tls --database %s --listen %s",
+        "127.0.0.1:" + databasePort.applyAsInt("m1"),
+        "127.0.0.1:" + ports.get(0));
+    adn(
+        m1,
+        "cluster add m2 --out %s --listen %s --set %s --set %s --set %s",
+        home,
+        "127.0.0.1:" + ports.get(1),
+        "adn.p2p.port=" + ports.get(2),
+        "adn.rest.port=" + ports.get(3),
+        "adn.cluster.database.servers=127.0.0.1:" + databasePort.applyAsInt("m2"));
+    return LiveMember.in(home);
   }
 
   static JsonNode adn(LiveMember machine, String line, Object... values) {

@@ -1,6 +1,5 @@
 package org.alphadelta.node;
 
-import org.alphadelta.runtime.RequestDeadline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -21,6 +20,7 @@ import org.alphadelta.governance.Actors;
 import org.alphadelta.runtime.ActorSystemRun;
 import org.alphadelta.runtime.CommandResult;
 import org.alphadelta.runtime.Pairs;
+import org.alphadelta.runtime.RequestDeadline;
 import org.alphadelta.runtime.UpgradeProtocol;
 import org.alphadelta.runtime.UpgradeStep;
 import org.alphadelta.store.disk.FileDisk;
@@ -148,7 +148,8 @@ class UpgradeOrdersTest {
 
   private CommandResult retry() {
     TestProbe<CommandResult> answer = node.kit.createTestProbe();
-    node.guardian.tell(new Node.Asked(new NodeQueries.RetryUpgrade(RequestDeadline.NEVER, answer.getRef())));
+    node.guardian.tell(
+        new Node.Asked(new NodeQueries.RetryUpgrade(RequestDeadline.NEVER, answer.getRef())));
     return answer.receiveMessage();
   }
 

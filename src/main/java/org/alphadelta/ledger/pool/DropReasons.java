@@ -27,6 +27,17 @@ public final class DropReasons {
       Rejection.of(
           "sequence-used", "A block holds another transaction with the same sequence number.");
 
+  /**
+   * For a stored transaction whose sequence number was used while no mempool held it. Unlike {@link
+   * #SEQUENCE_USED}, this does not say by which transaction. A lookup finds that in the blocks, but
+   * a node that began from a snapshot lacks old blocks.
+   */
+  public static final Rejection SEQUENCE_PASSED =
+      Rejection.of(
+          "sequence-passed",
+          "The transaction's sequence number is used, but this node has not seen by which transaction."
+              + " It may be this one. Ask a node that has all blocks before you pay again.");
+
   public static final Rejection CHAIN_LEFT =
       Rejection.of(
           "chain-left",

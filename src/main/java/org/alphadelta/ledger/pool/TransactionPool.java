@@ -497,6 +497,12 @@ public final class TransactionPool {
     }
   }
 
+  /** Takes back the transaction that was added last, without reporting it as dropped. */
+  public void undoAdd(SignedTransaction last) {
+    cut(last);
+    replayGovernance();
+  }
+
   public void dropAll(Rejection reason) {
     for (PublicKey sender : List.copyOf(queues.keySet())) {
       List<PooledTransaction> gone = queue(sender).cut(0);

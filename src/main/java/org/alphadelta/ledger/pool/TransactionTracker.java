@@ -160,9 +160,14 @@ public final class TransactionTracker {
     follow(entry);
   }
 
-  /** Remembers a local transaction that was dropped before or during a restart. */
+  /**
+   * Remembers a local transaction that was dropped before a restart or a takeover, unless the
+   * tracker knows it already.
+   */
   public void restored(TransactionFate.Dropped before, long now) {
-    remember(droppedLocal, MAX_DROPPED_LOCAL, before.id(), new Drop(before.reason(), now, 0));
+    if (fate(before.id(), now).isEmpty()) {
+      remember(droppedLocal, MAX_DROPPED_LOCAL, before.id(), new Drop(before.reason(), now, 0));
+    }
   }
 
   private void follow(Entry entry) {

@@ -22,8 +22,10 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFile;
 
 /**
- * A log of the transactions that clients submitted to this node, from which the mempool is restored
- * after a restart. Every call blocks on the disk. Not thread-safe.
+ * A log of transactions and of what became of them. A mempool has one for the transactions that
+ * clients submitted to this node, from which it is restored after a restart. A validator has a
+ * second one for the transactions that it has signed. Every call blocks on the disk. Not
+ * thread-safe.
  *
  * <p>A record is the length and the CRC-32C of its body (4 bytes each, big endian), and the body.
  * The body is a letter, the transaction id, and then:
@@ -35,9 +37,6 @@ import org.alphadelta.store.disk.DiskFile;
  * </ul>
  */
 public final class MempoolFile implements AutoCloseable {
-  /** The number of records, beyond twice the last compaction's, at which to compact again. */
-  static final int SLACK = 20_000;
-
   private static final int HEADER = 2 * Integer.BYTES;
   private static final int CONTENT = 1 + Hash.LENGTH;
   private static final int MAX_BODY = CONTENT + Long.BYTES + BlockLimits.MAX_TRANSACTION_BYTES;
@@ -45,6 +44,7 @@ public final class MempoolFile implements AutoCloseable {
   private final Disk disk;
   private final Path path;
   private final InstantSource clock;
+  private final int slack;
   private Optional<DiskFile> open = Optional.empty();
   private long size;
   private long records;
@@ -55,8 +55,11 @@ public final class MempoolFile implements AutoCloseable {
    * Creates the log. The file is created with the first record.
    *
    * @param clock the wall clock, so that the time during which the node is down counts as waiting
+   * @param slack the number of records, beyond twice the last compaction's, at which to compact
+   *     again
    */
-  public MempoolFile(Disk disk, Path path, InstantSource clock) {
+  public MempoolFile(Disk disk, Path path, InstantSource clock, int slack) {
+    this.slack = slack;
     this.disk = disk;
     this.path = path;
     this.clock = clock;
@@ -73,23 +76,27 @@ public final class MempoolFile implements AutoCloseable {
       return List.of();
     }
     SequencedMap<Hash, TransactionFate> newest = new LinkedHashMap<>();
+    long at = 0;
+    boolean isWhole;
     try (DiskFile file = disk.open(path)) {
-      long at = 0;
       for (Optional<Bytes> body = body(file, at); body.isPresent(); body = body(file, at)) {
         decode(body.get()).ifPresent(fate -> newest.putLast(fate.id(), fate));
         at += HEADER + body.get().length();
         records++;
       }
-      if (at < file.size()) {
-        warning.accept(
-            path
-                + " is torn or damaged at byte "
-                + at
-                + ". The transactions after that are lost; clients must send them again.");
-        file.truncate(at);
-      }
+      isWhole = at == file.size();
     }
-    return newest.values().stream().filter(f -> !(f instanceof TransactionFate.Included)).toList();
+    List<TransactionFate> fates =
+        newest.values().stream().filter(f -> !(f instanceof TransactionFate.Included)).toList();
+    if (!isWhole) {
+      warning.accept(
+          path
+              + " is torn or damaged at byte "
+              + at
+              + ". The transactions after that are lost; clients must send them again.");
+      replace(fates); // a file in a cluster's database cannot be truncated
+    }
+    return fates;
   }
 
   private static Optional<Bytes> body(DiskFile file, long at) {
@@ -130,7 +137,7 @@ public final class MempoolFile implements AutoCloseable {
 
   /** Returns whether the file has grown so much that it should be replaced. */
   public boolean needsCompaction() {
-    return records > 2 * compacted + SLACK;
+    return records > 2 * compacted + slack;
   }
 
   /** Replaces all records, atomically and durably. */

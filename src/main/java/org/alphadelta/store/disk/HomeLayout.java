@@ -230,6 +230,11 @@ public record HomeLayout(Path root, Path records) {
     return signing().resolve(chain.genesis().hex() + "-" + validator.hex() + ".state");
   }
 
+  /** Returns the log of the transactions that the validator has signed on one chain. */
+  public Path outbox(ChainId chain) {
+    return signing().resolve(chain.genesis().hex() + ".outbox");
+  }
+
   /**
    * Returns the file that holds a governor's signature over the genesis hashes of one network and
    * generation. A key may sign only one such attestation.

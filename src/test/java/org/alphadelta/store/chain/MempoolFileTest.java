@@ -19,11 +19,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class MempoolFileTest {
+  private static final int SLACK = 100;
+
   @TempDir private Path directory;
   private final List<String> warnings = new ArrayList<>();
 
   private MempoolFile open() {
-    return new MempoolFile(new FileDisk(), directory.resolve("log"), InstantSource.system());
+    return new MempoolFile(new FileDisk(), directory.resolve("log"), InstantSource.system(), SLACK);
   }
 
   private static TransactionFate dropped(String name) {
@@ -50,7 +52,7 @@ class MempoolFileTest {
   void aGrownFileIsReplaced() {
     try (MempoolFile file = open()) {
       TransactionFate old = new TransactionFate.Included(dropped("old").id());
-      file.append(Collections.nCopies(MempoolFile.SLACK + 1, old));
+      file.append(Collections.nCopies(SLACK + 1, old));
       assertThat(file.needsCompaction()).isTrue();
 
       file.replace(List.of(dropped("kept")));

@@ -198,6 +198,7 @@ final class TrueAnswers extends NamedProperty {
       return switch (reason) {
         case "wrong-sequence" -> sent().sequence() != next() && !hasPredecessor();
         case "sequence-used" -> sent().sequence() < next() && books.heightOf(sent().id()).isEmpty();
+        case "sequence-passed" -> sent().sequence() < next();
         case "earlier-dropped" -> sent().sequence() > next();
         case "sequence-taken" ->
             pending().anyMatch(one -> one.sequence() == sent().sequence() && !one.equals(sent()));

@@ -14,6 +14,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.CopyOption;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ import org.iq80.leveldb.DB;
 import org.iq80.leveldb.DBException;
 import org.iq80.leveldb.DBFactory;
 import org.iq80.leveldb.Options;
+import org.iq80.leveldb.ReadOptions;
 import org.iq80.leveldb.Snapshot;
 import org.iq80.leveldb.WriteBatch;
 import org.iq80.leveldb.WriteOptions;
@@ -45,8 +47,14 @@ public final class FileCalls {
 
   private FileCalls() {}
 
+  /** Each call that opens, changes or closes a file comes here, and so waits for a frozen disk. */
   private static WriteCache cache() {
+    awaitAccess();
     return SimulatedProcess.current().computer.map(own -> own.cache).orElse(NO_CACHE);
+  }
+
+  private static void awaitAccess() {
+    SimulatedProcess.current().awaitAccess();
   }
 
   private static void disown(Closeable resource) throws IOException {
@@ -292,7 +300,56 @@ public final class FileCalls {
 
   @Replaces(Files.class)
   public static Stream<Path> list(Path directory) throws IOException {
+    awaitAccess();
     return Files.list(directory).sorted();
+  }
+
+  @Replaces(FileChannel.class)
+  public static int read(FileChannel self, ByteBuffer bytes, long position) throws IOException {
+    awaitAccess();
+    return self.read(bytes, position);
+  }
+
+  @Replaces(FileChannel.class)
+  public static long size(FileChannel self) throws IOException {
+    awaitAccess();
+    return self.size();
+  }
+
+  @Replaces(DB.class)
+  public static byte @Nullable [] get(DB self, byte[] key, ReadOptions options) {
+    awaitAccess();
+    return self.get(key, options);
+  }
+
+  @Replaces(Files.class)
+  public static boolean exists(Path path, LinkOption[] options) {
+    awaitAccess();
+    return Files.exists(path, options);
+  }
+
+  @Replaces(Files.class)
+  public static boolean notExists(Path path, LinkOption[] options) {
+    awaitAccess();
+    return Files.notExists(path, options);
+  }
+
+  @Replaces(Files.class)
+  public static boolean isDirectory(Path path, LinkOption[] options) {
+    awaitAccess();
+    return Files.isDirectory(path, options);
+  }
+
+  @Replaces(Files.class)
+  public static boolean isRegularFile(Path path, LinkOption[] options) {
+    awaitAccess();
+    return Files.isRegularFile(path, options);
+  }
+
+  @Replaces(Files.class)
+  public static byte[] readAllBytes(Path file) throws IOException {
+    awaitAccess();
+    return Files.readAllBytes(file);
   }
 
   /** Each node asks 20 times a second, and would look for the directory first. */

@@ -70,6 +70,7 @@ public final class SimulatedProcess extends Process {
   private OptionalInt exitCode = OptionalInt.empty();
   private boolean isPaused;
   private Predicate<Path> isHung = file -> false;
+  private boolean isDiskFrozen;
   private boolean isExiting;
 
   SimulatedProcess(
@@ -185,6 +186,7 @@ public final class SimulatedProcess extends Process {
 
   /** Takes the time of a sync, in which other threads run. The real disk is spared. */
   void awaitDisk(AutoCloseable file) {
+    awaitAccess();
     new WaitList()
         .awaitUninterruptibly(timing.nextLong(MIN_SYNC_NANOS, MAX_SYNC_NANOS), () -> false);
     while (isHung.test(open.getOrDefault(file, Path.of("")))) {
@@ -200,6 +202,21 @@ public final class SimulatedProcess extends Process {
   /** Holds back the syncs of these files, directories and databases, and lets all others go on. */
   public void hangDisk(Predicate<Path> hung) {
     isHung = hung;
+  }
+
+  /**
+   * Holds back every access of this process to its files, also those that only read, or lets them
+   * go on. A network file system whose server is gone behaves like that.
+   */
+  public void freezeDisk(boolean frozen) {
+    isDiskFrozen = frozen;
+  }
+
+  /** Returns once the disk is not frozen. It takes no time otherwise. */
+  void awaitAccess() {
+    while (isDiskFrozen) {
+      new WaitList().awaitUninterruptibly(TimeUnit.MILLISECONDS.toNanos(100), () -> false);
+    }
   }
 
   /** Runs the shutdown hooks and ends the process, unless that has begun already. */
