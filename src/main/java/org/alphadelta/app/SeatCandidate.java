@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -20,7 +19,6 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.GenesisPair;
@@ -157,14 +155,11 @@ final class SeatCandidate {
 
   /**
    * Returns a sole validator's locks on blocks that this machine has not stored. In a larger
-   * committee, the others have such a block or decide another (consensus rule 23).
+   * committee, the others have such a block or decide another (consensus rule 23). Only the lock
+   * shows the committee's size, because this machine may be behind.
    */
   private Map<ChainId, PolkaCertificate> soleLocks() throws IOException, InterruptedException {
     Map<ChainId, PolkaCertificate> locks = new LinkedHashMap<>();
-    List<Committee> committees = machines.heights().committees(); // empty until the chains are open
-    if (!committees.isEmpty() && committees.stream().allMatch(committee -> committee.size() > 1)) {
-      return locks;
-    }
     SignerChannels signer = SignerChannels.of(Optional.of(validator)).orElseThrow();
     Optional<GenesisPairId> current = new ChainPointer(disk, home.follower()).read();
     try {
