@@ -1248,12 +1248,13 @@ class JournalCheck:
     def _payload(self, stream: str, sequence: int, record: Value) -> None:
         manifest = DATED.get(record["manifest"], record["manifest"])
         if manifest not in LAYOUTS or "." not in manifest:
-            kind = "unchecked" if stream == "node" and manifest.startswith("node.info.") else "unknown"
+            kind = "unchecked" if stream in ("node", "audit") and manifest.startswith("node.info.") else "unknown"
             self.report.event(kind, stream, sequence, f"this verifier does not know the event type {manifest!r}")
             return
         try:
             require(len(record["payload"]) <= MAX_PAYLOAD, f"the payload is too large: {len(record['payload'])} bytes")
             event = decode(record["manifest"], record["payload"])
+            require(stream != "audit" or manifest.startswith("node.info.admin-"), "the audit holds only admin events")
             if manifest in ("genesis.imported.1", "genesis.accepted.1"):
                 self.accepted.add(event["pair"].raw)
             if manifest == "node.accounts-inherited.1":
@@ -1364,7 +1365,7 @@ def read_checkpoints(path: Path, key: bytes, report: Report) -> list[Checkpoint]
 MAPPING = 1
 FIRST_STREAM = 10
 KNOWN_STREAMS = (
-    "node", "genesis", "governor", "ratifier", "validators", "succession", "evidence-alpha", "evidence-delta",
+    "node", "genesis", "governor", "ratifier", "validators", "succession", "evidence-alpha", "evidence-delta", "audit",
 )
 ANCHOR_SLOT = 16384
 

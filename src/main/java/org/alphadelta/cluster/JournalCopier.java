@@ -14,8 +14,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import org.alphadelta.inspect.read.JournalFiles;
 import org.alphadelta.inspect.read.RecordSource;
-import org.alphadelta.inspect.read.StoppedJournal;
 import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
@@ -77,7 +77,7 @@ public final class JournalCopier implements AutoCloseable {
 
   /** Copies the stopped node's last records from the files in this directory. */
   public void finish(Path journal) {
-    original = Suppliers.memoize(() -> read(StoppedJournal.of(journal).source()));
+    original = Suppliers.memoize(() -> read(JournalFiles.open(journal)));
   }
 
   private static Original read(RecordSource files) {

@@ -75,6 +75,16 @@ public final class SharedJournal implements RecordSource {
         .toList();
   }
 
+  @Override
+  public long last(String stream) {
+    return (Streams.isOfMachine(stream) ? machineEnds() : ends())
+        .stream()
+            .filter(end -> end.stream().equals(stream))
+            .mapToLong(End::sequence)
+            .findAny()
+            .orElse(0);
+  }
+
   List<End> ends() {
     return endsOf("SELECT persistence_id, 0, sequence_number, xmin FROM event_journal");
   }

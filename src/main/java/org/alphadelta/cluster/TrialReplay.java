@@ -1,12 +1,14 @@
 package org.alphadelta.cluster;
 
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoredEntry;
@@ -16,6 +18,7 @@ import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
+import org.alphadelta.journal.Streams;
 import org.alphadelta.runtime.Journaled;
 
 /**
@@ -37,7 +40,7 @@ final class TrialReplay {
 
   /** Returns the streams that this build writes. */
   Set<String> written() {
-    return actors.keySet();
+    return Sets.union(actors.keySet(), Set.of(Streams.AUDIT));
   }
 
   List<Journaled<?, ?>> states() {
@@ -66,7 +69,7 @@ final class TrialReplay {
       Progress progress =
           ends.contains(state.chain())
               ? new Progress(state, Optional.empty())
-              : replay(source, state);
+              : Streams.isAudit(name) ? replayLast(source, name) : replay(source, state);
       streams.put(name, progress);
       obstacle = obstacle.or(progress::obstacle);
     }
@@ -77,6 +80,20 @@ final class TrialReplay {
     return new Progress(
         actors.getOrDefault(name, Journaled.start(name, "", (same, event) -> same)),
         Optional.empty());
+  }
+
+  /** The audit's writer continues from the last record, and needs no earlier one. */
+  private Progress replayLast(RecordSource source, String name) {
+    long last = source.last(name);
+    Optional<StoredEntry> entry = source.find(new EventId(name, last));
+    Hash previous =
+        entry
+            .flatMap(StoredEntry::readable)
+            .map(JournalRecord::previous)
+            .orElse(JournalRecord.NOTHING_BEFORE);
+    Journaled<?, ?> before =
+        new Journaled<>(new LinkChain(name, last - 1, previous), "", (same, event) -> same);
+    return entry.map(found -> after(before, found)).orElseGet(() -> start(name));
   }
 
   private Progress replay(RecordSource source, Journaled<?, ?> known) {

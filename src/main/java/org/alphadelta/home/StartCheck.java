@@ -39,11 +39,12 @@ public final class StartCheck {
 
   /**
    * Like {@link #run(Disk, HomeLayout)}, for a node that is about to replay the journal with these
-   * codecs. Fails with exit code 11, before any repair, if a newer version has written to it.
+   * codecs. Fails with exit code 11, before any repair, if a newer version has written to it. It
+   * checks only the end of the audit, which the node does not replay.
    */
   public static List<String> run(Disk disk, HomeLayout home, EventCodecs codecs) {
     JournalCopy.finish(disk, home);
-    return run(disk, home, files -> HomeFormat.requireKnown(home, files.journal(), codecs));
+    return run(disk, home, files -> HomeFormat.requireKnown(home, files.journalForStart(), codecs));
   }
 
   private static List<String> run(Disk disk, HomeLayout home, Consumer<FileCheck> journal) {

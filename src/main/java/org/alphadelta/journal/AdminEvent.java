@@ -6,7 +6,8 @@ import org.alphadelta.core.codec.Field;
 
 /**
  * Who has asked this node to change something. The journal is public, so these events hold no
- * secret and no free text of the caller.
+ * secret and no free text of the caller. They are in the stream {@link Streams#AUDIT}. Release
+ * 0.3.0 wrote them to {@link Streams#NODE}, which the names of their types still show.
  */
 public sealed interface AdminEvent extends NodeEvent.Informational {
   String ACCEPTED = "accepted";

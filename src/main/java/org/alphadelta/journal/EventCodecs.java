@@ -161,7 +161,8 @@ public final class EventCodecs {
 
   /** Returns whether a build that lacks this record's event type may skip it. */
   public static boolean isInformational(JournalRecord record) {
-    return record.stream().equals(Streams.NODE) && record.manifest().startsWith(INFORMATIONAL);
+    return (record.stream().equals(Streams.NODE) || record.stream().equals(Streams.AUDIT))
+        && record.manifest().startsWith(INFORMATIONAL);
   }
 
   /** Returns whether this build knows an event type or may skip it, in the type's own stream. */
@@ -180,7 +181,8 @@ public final class EventCodecs {
     return switch (read(record)) {
       case EventReading.Known known -> Optional.of(known.event());
       case EventReading.Unknown(String manifest) ->
-          canReplay(manifest) && manifest.startsWith(record.stream() + ".")
+          isInformational(record)
+                  || (canReplay(manifest) && manifest.startsWith(record.stream() + "."))
               ? Optional.of(new SkippedEvent(record.payload()))
               : Optional.empty();
       case EventReading.Malformed malformed -> Optional.empty();

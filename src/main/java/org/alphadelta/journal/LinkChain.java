@@ -29,6 +29,11 @@ public record LinkChain(@Field(1) String stream, @Field(2) long sequence, @Field
         .orElse(start(stream));
   }
 
+  /** Returns the position that a record claims to follow. */
+  public static LinkChain before(JournalRecord record) {
+    return new LinkChain(record.stream(), record.sequence() - 1, record.previous());
+  }
+
   /** Returns the position before a stream's first record. */
   public static LinkChain start(String stream) {
     return new LinkChain(stream, 0, JournalRecord.NOTHING_BEFORE);

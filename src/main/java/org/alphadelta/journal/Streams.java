@@ -22,11 +22,27 @@ public final class Streams {
   /** The steps of an upgrade. The mainnet build does not write this stream. */
   public static final String SUCCESSION = "succession";
 
+  /** Who has asked the node to do what, and the outcomes. See {@link #isAudit}. */
+  public static final String AUDIT = "audit";
+
   private Streams() {}
+
+  /**
+   * Returns whether a stream is the audit, or a machine's copy of it. The audit grows with the
+   * number of admin requests, and no state is built from it. A start or a takeover therefore reads
+   * only its end, and a view of limited size leaves it out unless the reader asks for it.
+   */
+  public static boolean isAudit(String name) {
+    return stored(name).equals(AUDIT);
+  }
+
+  public static List<String> withoutAudit(List<String> names) {
+    return names.stream().filter(name -> !isAudit(name)).toList();
+  }
 
   /** Returns whether any build of this version writes a stream of this name. */
   public static boolean isKnown(String name) {
-    return List.of(GOVERNOR, RATIFIER, VALIDATORS, GENESIS, NODE, SUCCESSION).contains(name)
+    return List.of(GOVERNOR, RATIFIER, VALIDATORS, GENESIS, NODE, SUCCESSION, AUDIT).contains(name)
         || Stream.of(ChainKind.values()).map(Streams::evidence).anyMatch(name::equals);
   }
 
@@ -37,7 +53,7 @@ public final class Streams {
 
   /** Returns whether a machine of a cluster shows its own stream of this name to the others. */
   public static boolean isKeptByMachines(String name) {
-    return name.equals(NODE) || name.equals(GENESIS) || isEvidence(name);
+    return name.equals(NODE) || name.equals(GENESIS) || name.equals(AUDIT) || isEvidence(name);
   }
 
   public static boolean isEvidence(String name) {

@@ -21,6 +21,7 @@ import org.alphadelta.health.HealthSnapshot;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.log.LogLine;
+import org.alphadelta.runtime.AuditWriter;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.slf4j.event.Level;
 
@@ -34,6 +35,7 @@ final class ConditionWatch {
 
   private final ConditionTracker tracker = new ConditionTracker();
   private final Outbox machine;
+  private final ActorRef<AuditWriter.Command> audit;
   private final NodeFeed feed;
   private final DutyWatch duties;
   private final MonotonicClock clock;
@@ -56,7 +58,12 @@ final class ConditionWatch {
     }
   }
 
-  ConditionWatch(NodeSetup setup, ActorRef<NodeJournal.Command> journal, NodeFeed feed) {
+  ConditionWatch(
+      NodeSetup setup,
+      ActorRef<NodeJournal.Command> journal,
+      ActorRef<AuditWriter.Command> audit,
+      NodeFeed feed) {
+    this.audit = audit;
     this.feed = feed;
     this.duties = new DutyWatch(setup);
     this.machine = new Outbox(journal, new ArrayList<>());
@@ -88,7 +95,11 @@ final class ConditionWatch {
     boolean hasRoom =
         facts.machine().volumes().stream()
             .allMatch(volume -> volume.freeMib() >= FreeSpaceCheck.FLOOR_MIB);
+    boolean hadDisk = hasDisk;
     hasDisk = hasRoom && facts.machine().hang().isEmpty();
+    if (hasDisk != hadDisk) {
+      audit.tell(new AuditWriter.SetPaused(!hasDisk));
+    }
     boolean hasDatabase = hasRoom && facts.seat().flatMap(HealthSnapshot.Seat::trouble).isEmpty();
     machine.add(events, hasDisk);
     validator.ifPresent(shared -> shared.add(events, hasDatabase));
@@ -96,22 +107,6 @@ final class ConditionWatch {
     List<Condition> active = tracker.active();
     feed.evaluated(active, facts.nowMillis());
     return active;
-  }
-
-  /**
-   * Passes admin requests to a journal. Like conditions, they must not cause a failed write to the
-   * disk.
-   */
-  void audit(NodeJournal.Audit audit, boolean asHolder) {
-    if (asHolder) {
-      validator.ifPresentOrElse(
-          shared -> shared.journal().tell(audit), () -> audit.replyTo().tell(false));
-    } else if (hasDisk) {
-      machine.journal().tell(audit);
-    } else {
-      machine.unwritten().addAll(audit.events());
-      audit.replyTo().tell(false);
-    }
   }
 
   private static NodeEvent event(Change change) {

@@ -38,6 +38,7 @@ import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionFate;
 import org.alphadelta.metrics.NodeMetrics;
+import org.alphadelta.runtime.AuditWriter;
 import org.alphadelta.runtime.CommandResult;
 import org.alphadelta.runtime.Hang;
 import org.alphadelta.runtime.Replies;
@@ -270,7 +271,7 @@ public final class LiveNode implements NodePort {
   @Override
   public CompletionStage<Boolean> audit(List<AdminEvent> events, boolean asHolder) {
     return ask(
-        replyTo -> new NodeQueries.AskAudit(new NodeJournal.Audit(events, replyTo), asHolder));
+        replyTo -> new NodeQueries.AskAudit(new AuditWriter.Append(events, replyTo), asHolder));
   }
 
   @Override

@@ -153,7 +153,8 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
     children
         .peers()
         .tell(new Peers.Report(context.messageAdapter(PeerChange.class, FromPeers::new)));
-    ConditionWatch conditions = new ConditionWatch(setup, children.journal(), feed);
+    ConditionWatch conditions =
+        new ConditionWatch(setup, children.journal(), children.audit(), feed);
     this.duties = conditions.duties();
     this.launcher = new PairLauncher(context, setup, children, pairs);
     this.terms =

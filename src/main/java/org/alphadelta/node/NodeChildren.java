@@ -8,12 +8,15 @@ import org.alphadelta.bootstrap.GenesisFetcher;
 import org.alphadelta.bootstrap.GenesisStore;
 import org.alphadelta.chain.OpenRelays;
 import org.alphadelta.p2p.mesh.Peers;
+import org.alphadelta.runtime.AuditWriter;
 import org.alphadelta.runtime.NodeEnvironment;
+import org.alphadelta.runtime.Term;
 import org.alphadelta.runtime.Watchdog;
 
 /** The child actors that live as long as the node, whichever chains and terms it runs. */
 record NodeChildren(
     ActorRef<NodeJournal.Command> journal,
+    ActorRef<AuditWriter.Command> audit,
     ActorRef<GenesisStore.Command> genesisStore,
     ActorRef<GenesisFetcher.Command> fetcher,
     ActorRef<Peers.Command> peers,
@@ -49,10 +52,20 @@ record NodeChildren(
                 genesisStore));
     return new NodeChildren(
         onDisk(node, NodeJournal.create(setup, setup.firstTerm()), "node-journal"),
+        spawnAudit(node, setup.firstTerm(), "audit"),
         genesisStore,
         onDisk(node, fetcher, "genesis"),
         peers,
         new OpenRelays());
+  }
+
+  /**
+   * Starts and watches an audit's writer. It never blocks, so it need not wait for a disk thread.
+   */
+  static ActorRef<AuditWriter.Command> spawnAudit(ActorContext<?> node, Term term, String name) {
+    ActorRef<AuditWriter.Command> writer = node.spawn(AuditWriter.create(term.journaling()), name);
+    node.watch(writer);
+    return writer;
   }
 
   /** Starts and watches an actor on the dispatcher for blocking disk access. */

@@ -15,7 +15,6 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.health.DutyLog;
 import org.alphadelta.health.DutyTracker;
-import org.alphadelta.journal.AdminEvent;
 import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvent;
@@ -63,9 +62,6 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
 
   /** Heights that this validator or another has missed. */
   record Stretches(List<DutyTracker.Stretch> due, DutyLog.Start start) implements Command {}
-
-  /** Journals admin requests. The reply is false after the stop has been journaled. */
-  record Audit(List<AdminEvent> events, ActorRef<Boolean> replyTo) implements Command {}
 
   private record Left() implements Command {}
 
@@ -147,13 +143,6 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
         ended = true;
         events.add(leaving.event());
         yield persist(journal, events, after -> context.getSelf().tell(new Left()));
-      }
-      case Audit audit -> {
-        boolean isOpen = !ended;
-        if (isOpen) {
-          events.addAll(audit.events());
-        }
-        yield persist(journal, events, after -> audit.replyTo().tell(isOpen));
       }
       case Left left -> Effect().stop();
       case Ending ending -> {

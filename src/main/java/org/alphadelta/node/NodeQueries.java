@@ -22,6 +22,7 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.node.NodePort.Offence;
 import org.alphadelta.p2p.mesh.Peers;
+import org.alphadelta.runtime.AuditWriter;
 import org.alphadelta.runtime.CommandResult;
 import org.alphadelta.runtime.Replies;
 import org.alphadelta.runtime.RequestDeadline;
@@ -46,7 +47,7 @@ record NodeQueries(
 
   record AskStatus(ActorRef<NodeStatus> replyTo) implements Query {}
 
-  record AskAudit(NodeJournal.Audit audit, boolean asHolder) implements Query {}
+  record AskAudit(AuditWriter.Append append, boolean asHolder) implements Query {}
 
   record AskGenesis(ActorRef<Optional<ServedGenesis>> replyTo) implements Query {}
 
@@ -95,6 +96,14 @@ record NodeQueries(
 
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(3);
 
+  private void audit(AskAudit ask) {
+    Optional<ActorRef<AuditWriter.Command>> writer =
+        ask.asHolder()
+            ? terms.running().flatMap(term -> term.actors().audit())
+            : Optional.of(children.audit());
+    writer.ifPresentOrElse(to -> to.tell(ask.append()), () -> ask.append().replyTo().tell(false));
+  }
+
   void answer(Query query) {
     switch (query) {
       case AskStatus ask -> askPeers(Optional.of(ask.replyTo()));
@@ -105,7 +114,7 @@ record NodeQueries(
       case PeersAre are -> evaluate(are);
       case AskEvidence ask -> ask.replyTo().tell(board.offences());
       case AskPairs ask -> ask.replyTo().tell(pairs.line());
-      case AskAudit ask -> conditions.audit(ask.audit(), ask.asHolder());
+      case AskAudit ask -> audit(ask);
       case AskGenesis ask -> askGenesis(ask);
       case AskView request -> request(request);
       case Broadcast broadcast -> broadcast(broadcast);

@@ -17,6 +17,7 @@ import org.alphadelta.chain.TermLinks;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.ScheduledActivation;
 import org.alphadelta.p2p.mesh.Peers;
+import org.alphadelta.runtime.AuditWriter;
 import org.alphadelta.runtime.LocalMessage;
 import org.alphadelta.runtime.NodeEnvironment;
 import org.alphadelta.runtime.Term;
@@ -29,7 +30,7 @@ import org.alphadelta.voting.Ratifier;
 /**
  * The actors that decide for the validator during one {@link Term}.
  *
- * @param journal is present only for a cluster's holder, like {@code genesis}
+ * @param journal is present only for a cluster's holder, like {@code genesis} and {@code audit}
  * @param upgrade is empty in a build without upgrade code
  */
 record TermActors(
@@ -40,7 +41,8 @@ record TermActors(
     Optional<ActorRef<UpgradeProtocol.Command>> upgrade,
     Map<ChainKind, ActorRef<EvidenceKeeper.Command>> evidence,
     Optional<ActorRef<HolderGenesis.Offer>> genesis,
-    Optional<ActorRef<NodeJournal.Command>> journal) {
+    Optional<ActorRef<NodeJournal.Command>> journal,
+    Optional<ActorRef<AuditWriter.Command>> audit) {
 
   /** Starts and watches the actors. Those whose replay the chains wait for come first. */
   static TermActors spawn(
@@ -84,7 +86,8 @@ record TermActors(
         upgrade,
         Maps.toMap(List.of(ChainKind.values()), kind -> keeper(node, term, kind)),
         genesis,
-        term.tenure().map(held -> onDisk(node, NodeJournal.create(setup, term), "holder-journal")));
+        term.tenure().map(held -> onDisk(node, NodeJournal.create(setup, term), "holder-journal")),
+        term.tenure().map(held -> NodeChildren.spawnAudit(node, term, "holder-audit")));
   }
 
   private static ActorRef<EvidenceKeeper.Command> keeper(
@@ -112,7 +115,8 @@ record TermActors(
             upgrade.stream(),
             evidence.values().stream(),
             genesis.stream(),
-            journal.stream())
+            journal.stream(),
+            audit.stream())
         .toList();
   }
 

@@ -12,6 +12,7 @@ import java.util.Set;
 import org.alphadelta.chain.ChainPair;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.p2p.mesh.Peers;
+import org.alphadelta.runtime.AuditWriter;
 import org.alphadelta.runtime.Stop;
 import org.alphadelta.runtime.Term;
 
@@ -92,8 +93,13 @@ final class TermSwitch {
               machine.children().journal().tell(new NodeJournal.Happened(List.of(lost)));
               shared.ifPresent(to -> to.tell(new NodeJournal.Leaving(lost)));
             });
+    Optional<ActorRef<AuditWriter.Command>> audit =
+        last.actors().audit().filter(any -> !end.isFenced());
+    audit.ifPresent(to -> to.tell(new AuditWriter.Close()));
     last.actors().all().stream()
-        .filter(actor -> shared.filter(actor::equals).isEmpty())
+        .filter(
+            actor ->
+                shared.filter(actor::equals).isEmpty() && audit.filter(actor::equals).isEmpty())
         .forEach(machine.node()::stop);
   }
 

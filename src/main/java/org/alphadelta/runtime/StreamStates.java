@@ -14,13 +14,14 @@ import org.alphadelta.journal.LinkChain;
 /** Holds the state of every event-sourced actor as of its newest durable event. Thread-safe. */
 public final class StreamStates {
   private final Map<String, Journaled<?, ?>> newest = new ConcurrentHashMap<>();
+  private final Map<String, LinkChain> ends = new ConcurrentHashMap<>();
   private final Set<String> streams = new ConcurrentSkipListSet<>();
   private final JournalAnchor atStart;
 
   /** Creates the states for a journal that must contain the records that {@code atStart} names. */
   public StreamStates(JournalAnchor atStart) {
     this.atStart = atStart;
-    atStart.newest().forEach(end -> streams.add(end.stream()));
+    atStart.newest().forEach(this::putEnd);
   }
 
   /** Notes that an actor writes a stream, and returns the position that its replay must reach. */
@@ -39,26 +40,25 @@ public final class StreamStates {
     return List.copyOf(streams);
   }
 
-  private LinkChain anchored(String stream) {
-    return atStart.of(stream).orElseGet(() -> LinkChain.start(stream));
-  }
-
   /** Returns the newest record of a stream that is known to be durable, without reading it. */
   public LinkChain end(String stream) {
-    Journaled<?, ?> state = newest.get(stream);
-    return state == null ? anchored(stream) : state.chain();
+    return ends.getOrDefault(stream, LinkChain.start(stream));
   }
 
   /** Returns each stream's {@link #end}, also if no actor has replayed it. */
   public SortedMap<String, LinkChain> ends() {
-    SortedMap<String, LinkChain> ends = new TreeMap<>();
-    atStart.newest().forEach(end -> ends.put(end.stream(), end));
-    newest.forEach((stream, state) -> ends.put(stream, state.chain()));
-    return ends;
+    return new TreeMap<>(ends);
   }
 
   void put(Journaled<?, ?> journal) {
     newest.put(journal.chain().stream(), journal);
+    putEnd(journal.chain());
+  }
+
+  /** Notes the newest durable record of a stream, which need not have a state. */
+  void putEnd(LinkChain end) {
+    streams.add(end.stream());
+    ends.put(end.stream(), end);
   }
 
   /** Returns all states, sorted by stream name. */

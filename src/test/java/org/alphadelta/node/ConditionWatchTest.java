@@ -12,6 +12,7 @@ import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.health.HealthSnapshot;
 import org.alphadelta.health.SampleFacts;
+import org.alphadelta.runtime.AuditWriter;
 import org.alphadelta.runtime.Pairs;
 import org.alphadelta.store.disk.FileDisk;
 import org.junit.jupiter.api.Test;
@@ -29,12 +30,15 @@ class ConditionWatchTest {
             network -> {},
             stop -> {});
     TestInbox<NodeJournal.Command> journal = TestInbox.create();
-    ConditionWatch watch = new ConditionWatch(setup, journal.getRef(), new NodeFeed());
+    TestInbox<AuditWriter.Command> audit = TestInbox.create();
+    ConditionWatch watch =
+        new ConditionWatch(setup, journal.getRef(), audit.getRef(), new NodeFeed());
     HealthSnapshot low = SampleFacts.disk(500);
     HealthSnapshot lostDatabase = SampleFacts.causing(ConditionCode.DATABASE_TROUBLE);
 
     assertThat(watch.update(SampleFacts.disk(1), ValidatorNames.NONE)).isNotEmpty();
     assertThat(journal.hasMessages()).isFalse();
+    assertThat(audit.getAllReceived()).containsExactly(new AuditWriter.SetPaused(true));
 
     // Only the validator's journal waits for the database. It also gets what began before the term.
     TestInbox<NodeJournal.Command> shared = TestInbox.create();
@@ -42,6 +46,7 @@ class ConditionWatchTest {
     assertThat(watch.update(Records.with(low, "seat", lostDatabase.seat()), ValidatorNames.NONE))
         .isNotEmpty();
     assertThat(journal.getAllReceived()).hasSize(1);
+    assertThat(audit.getAllReceived()).containsExactly(new AuditWriter.SetPaused(false));
     assertThat(shared.hasMessages()).isFalse();
 
     watch.update(low, ValidatorNames.NONE);

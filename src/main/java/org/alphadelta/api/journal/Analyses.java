@@ -1,6 +1,7 @@
 package org.alphadelta.api.journal;
 
 import com.google.common.cache.CacheBuilder;
+import com.google.common.collect.Maps;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -31,6 +32,7 @@ import org.alphadelta.inspect.explain.Story;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.VerificationReport;
 import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.Streams;
 
 /** The results of {@code adn journal explain} and {@code verify}, shared by all clients. */
 final class Analyses {
@@ -73,13 +75,22 @@ final class Analyses {
   /** All periods are cut from one result, so only a new event causes another read. */
   MissedJson missed(long sinceMillis, long untilMillis) {
     Map<String, Long> ends = journal.ends();
-    WholeReads.Progress<MissedStory> progress = missed.poll(found -> found.ends().equals(ends));
+    WholeReads.Progress<MissedStory> progress = missed.poll(found -> isCurrent(found, ends));
     return new MissedJson(
         progress.state(),
         progress
             .result()
             .map(found -> found.value().between(sinceMillis, untilMillis))
             .map(story -> MissedReportJson.of(story, MAX_INCIDENTS_OF_A_KIND)));
+  }
+
+  /** Admin requests alone outdate no result, or a busy node would never have a current one. */
+  private static boolean isCurrent(WholeReads.Result<?> result, Map<String, Long> ends) {
+    return withoutAudit(result.ends()).equals(withoutAudit(ends));
+  }
+
+  private static Map<String, Long> withoutAudit(Map<String, Long> ends) {
+    return Maps.filterKeys(ends, stream -> !Streams.isAudit(stream));
   }
 
   JournalVerificationJson verification() {
@@ -123,12 +134,12 @@ final class Analyses {
         explanations
             .computeIfAbsent(
                 question, any -> reads.new Task<>(records -> explain(question, records)))
-            .poll(found -> found.ends().equals(ends));
+            .poll(found -> isCurrent(found, ends));
     Explanation newest =
         progress.result().map(WholeReads.Result::value).orElse(new Explanation(List.of(), 0));
     return new ExplanationJson(
         progress.state(),
-        progress.result().filter(found -> found.ends().equals(ends)).isPresent(),
+        progress.result().filter(found -> isCurrent(found, ends)).isPresent(),
         newest.sentences(),
         newest.omitted());
   }

@@ -59,7 +59,9 @@ public final class BrowsingRoutes {
             .named("getJournal", JournalSummaryJson.class),
         get("/v1/journal/events", "Search the events of all streams", this::search)
             .named("searchJournal", JournalEntriesJson.class)
-            .with("stream", "Streams, separated by commas. Default: all.")
+            .with(
+                "stream",
+                "Streams, separated by commas. Default: all, but the audit only if `type` names its events.")
             .with("type", "Event types such as vote-cast, separated by commas. Default: all.")
             .with("subject", "A proposal id or an Alpha genesis hash, or its first digits.")
             .with("since_millis", "The earliest time, in Unix milliseconds.")
@@ -127,7 +129,7 @@ public final class BrowsingRoutes {
         given.map(cursor -> resume(cursor, ends, records, position)).orElse(List.of());
     position.putAll(Maps.filterKeys(origin, diverged::contains));
     JournalCursor start = JournalCursor.at(position, records);
-    Map<String, Long> wanted = Maps.filterKeys(position, filter::includes);
+    Map<String, Long> wanted = Maps.filterKeys(position, filter::includesWhenLimited);
     Timeline timeline =
         isForward ? Timeline.after(records, wanted, ends) : Timeline.before(records, wanted);
 
@@ -153,7 +155,7 @@ public final class BrowsingRoutes {
         JournalCursor.at(position, records).toString(),
         timeline.hasNext(),
         searched,
-        diverged.stream().anyMatch(filter::includes));
+        diverged.stream().anyMatch(filter::includesWhenLimited));
   }
 
   /**

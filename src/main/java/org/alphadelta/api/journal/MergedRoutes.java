@@ -103,7 +103,8 @@ public record MergedRoutes(
     int searched = 0;
     while (searched < Math.min(rest.size(), BrowsingRoutes.MAX_SEARCHED) && found.size() < limit) {
       Line line = rest.get(searched++);
-      if (line.matches(filter, () -> names)) {
+      if (filter.includesWhenLimited(line.shown().item().at().stream())
+          && line.matches(filter, () -> names)) {
         EventDetails details =
             new EventDetails(RecordSource.of(List.of()), Map.of(), line.shown().origin().codecs());
         found.add(

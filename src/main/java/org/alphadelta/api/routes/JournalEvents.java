@@ -64,9 +64,11 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
     if (!journal.isAvailable() && journal.ends().isEmpty()) {
       cursor.moveTo(UNPLACED, 1);
     }
-    journal
-        .ends()
-        .forEach((stream, end) -> cursor.moveTo(stream, Bookmark.of(end.sequence(), end.link())));
+    moveToEnds(cursor, journal.ends());
+  }
+
+  private static void moveToEnds(EventCursor cursor, Map<String, LinkChain> ends) {
+    ends.forEach((stream, end) -> cursor.moveTo(stream, Bookmark.of(end.sequence(), end.link())));
   }
 
   @Override
@@ -102,6 +104,10 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
       skipToEnd(cursor);
       batch.gap(topics(), "This machine could not read the journal until now.");
       return;
+    }
+    if (!batch.wants(Topic.JOURNAL)) {
+      // The audit has no events of the other topics, so they need not wait until it has been read.
+      moveToEnds(cursor, Maps.filterKeys(node.journal().ends(), Streams::isAudit));
     }
     SortedMap<String, List<StoredEntry>> pages = new TreeMap<>();
     List<String> diverged = new ArrayList<>();

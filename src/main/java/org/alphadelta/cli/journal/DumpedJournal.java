@@ -15,6 +15,7 @@ import java.nio.file.ProviderNotFoundException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -53,6 +54,10 @@ import org.alphadelta.store.disk.HomeLayout;
 public final class DumpedJournal implements RecordSource {
   public static final String FOLDER = "journal";
 
+  /** The most events of an audit that a dump holds. */
+  static final int MAX_AUDIT_EVENTS = 10_000;
+
+  private static final String NEWEST_AUDIT = "newest-audit-";
   private static final String EVENTS = "events";
   private static final String EXPORT = ".jsonl";
   private static final String CHECKPOINT = "checkpoint";
@@ -108,6 +113,18 @@ public final class DumpedJournal implements RecordSource {
     checkSignature(Optional.empty())
         .filter(one -> one.kind() != Finding.Kind.UNCHECKED)
         .ifPresent(all::add);
+    try (DirectoryStream<Path> shortened = Files.newDirectoryStream(folder, NEWEST_AUDIT + "*")) {
+      if (shortened.iterator().hasNext()) {
+        finding(
+                Finding.Kind.UNCHECKED,
+                "an audit was too long for this dump; its newest events are in "
+                    + FOLDER
+                    + "/"
+                    + NEWEST_AUDIT
+                    + "*, unsigned")
+            .ifPresent(all::add);
+      }
+    }
     if (hasOnlyMachines()) {
       finding(
               Finding.Kind.UNCHECKED,
@@ -253,15 +270,30 @@ public final class DumpedJournal implements RecordSource {
       }
     }
 
+    /**
+     * A signature covers whole streams, and a long audit would take up the time for all others. So
+     * only its newest events are exported, to a file beside the signed ones.
+     */
     private static void export(RecordSource source, Collection<String> streams, Path file)
         throws IOException {
       try (BufferedWriter out = Files.newBufferedWriter(file)) {
         for (String stream : streams) {
-          for (var records = Timeline.of(source, List.of(stream)).records().iterator();
-              records.hasNext(); ) {
-            out.write(RecordJson.exported(records.next()) + "\n");
+          long omitted = Streams.isAudit(stream) ? source.last(stream) - MAX_AUDIT_EVENTS : 0;
+          if (omitted <= 0) {
+            write(Timeline.of(source, List.of(stream)), out);
+          } else {
+            try (BufferedWriter beside =
+                Files.newBufferedWriter(file.resolveSibling(NEWEST_AUDIT + file.getFileName()))) {
+              write(Timeline.after(source, Map.of(stream, omitted), Map.of()), beside);
+            }
           }
         }
+      }
+    }
+
+    private static void write(Timeline timeline, BufferedWriter out) throws IOException {
+      for (var records = timeline.records().iterator(); records.hasNext(); ) {
+        out.write(RecordJson.exported(records.next()) + "\n");
       }
     }
 

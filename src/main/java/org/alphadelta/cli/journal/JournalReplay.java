@@ -74,7 +74,10 @@ final class JournalReplay extends JournalVerb {
     // Streams that have passed the --to time. They stay finished even if the clock was set back
     // later.
     Set<String> past = new HashSet<>();
-    Timeline timeline = Timeline.of(journal.source(), journal.source().streams());
+    Timeline timeline =
+        event.filter(id -> Streams.isAudit(id.stream())).isPresent()
+            ? Timeline.of(journal.source(), journal.source().streams())
+            : Timeline.withoutAudit(journal.source());
     while (timeline.hasNext()) {
       Timeline.Item item = timeline.next();
       if (past.contains(item.at().stream())) {

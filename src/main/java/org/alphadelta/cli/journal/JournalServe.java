@@ -27,6 +27,7 @@ import org.alphadelta.inspect.read.MergedTimeline;
 import org.alphadelta.inspect.read.MergedTimeline.Copy;
 import org.alphadelta.inspect.read.MergedTimeline.Line;
 import org.alphadelta.inspect.read.StoppedJournal;
+import org.alphadelta.journal.Streams;
 import org.alphadelta.store.disk.HomeLayout;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,6 +48,9 @@ final class JournalServe extends AdnCommand {
 
   /** The memory for the merged list. Each journal has an equal share, so none displaces another. */
   private static final long MERGED_BYTES = 64 << 20;
+
+  /** The audits have memory of their own, so that admin requests displace no other event. */
+  private static final long MERGED_AUDIT_BYTES = 8 << 20;
 
   @Mixin private final JournalSources sources = new JournalSources();
 
@@ -111,34 +115,50 @@ final class JournalServe extends AdnCommand {
   private List<Line> merge(List<FollowedJournal> journals, List<String> problems) {
     List<Iterator<Copy>> feeds = new ArrayList<>();
     for (FollowedJournal journal : journals) {
-      Deque<Copy> newest = new ArrayDeque<>();
-      long free = MERGED_BYTES / journals.size();
-      long dropped = 0;
+      Newest others = new Newest(MERGED_BYTES / journals.size());
+      Newest audit = new Newest(MERGED_AUDIT_BYTES / journals.size());
       Iterator<Copy> copies =
           MergedTimeline.inOrder(
               journal.read(
                   stream -> true,
                   (records, origin, streams) -> Maps.toMap(streams, stream -> 0L),
                   progress()));
-      while (copies.hasNext()) {
-        newest.add(copies.next());
-        free -= newest.getLast().bytes();
-        while (free < 0) {
-          free += newest.remove().bytes();
-          dropped++;
-        }
-      }
+      copies.forEachRemaining(
+          copy -> (Streams.isAudit(copy.item().at().stream()) ? audit : others).add(copy));
+      long dropped = others.dropped + audit.dropped;
       if (dropped > 0) {
         problems.add(
             journal.name()
                 + ": its oldest "
                 + dropped
+                + (others.dropped == 0 ? " audit" : "")
                 + " events are not merged. Select it as the origin to see them.");
       }
-      feeds.add(newest.iterator());
+      feeds.add(others.copies.iterator());
+      feeds.add(audit.copies.iterator());
     }
     progress().erase();
     return MergedTimeline.all(feeds);
+  }
+
+  /** Keeps the newest copies that fit into a number of bytes. */
+  private static final class Newest {
+    private final Deque<Copy> copies = new ArrayDeque<>();
+    private long freeBytes;
+    private long dropped;
+
+    private Newest(long maxBytes) {
+      this.freeBytes = maxBytes;
+    }
+
+    private void add(Copy copy) {
+      copies.add(copy);
+      freeBytes -= copy.bytes();
+      while (freeBytes < 0) {
+        freeBytes += copies.remove().bytes();
+        dropped++;
+      }
+    }
   }
 
   private Journal open(JournalSources.Source source) throws IOException {

@@ -74,7 +74,8 @@ final class JournalShow extends AdnCommand {
   @Option(
       names = {"-n", "--last"},
       paramLabel = "COUNT",
-      description = "Show only this many of the newest events (default: all, or 10 with --follow).")
+      description =
+          "Show only this many of the newest events (default: all, or 10 with --follow). Admin requests are among them only if you name their stream or type.")
   private Optional<Integer> last = Optional.empty();
 
   @Option(
@@ -107,6 +108,7 @@ final class JournalShow extends AdnCommand {
   private Optional<Integer> tail = Optional.empty();
   private Consumer<String> notes = this::say;
   private long shown;
+  private boolean hasOmittedAudit;
 
   @Override
   protected int run() {
@@ -187,6 +189,10 @@ final class JournalShow extends AdnCommand {
         read(journal -> journal.read(filter::includes, start, progress()), merged, filter)
             && merged.release(merged.lines())
             && Stream.concat(newest.stream(), future.stream()).allMatch(this::printEvent);
+    if (hasOmittedAudit && format() != OutputFormat.JSON) {
+      say(
+          "note: admin requests do not count among the newest events. To see them, name the stream 'audit'.");
+    }
     if (!newest.isEmpty() && !future.isEmpty()) {
       say(
           "note: events that are dated in the future are counted separately. Check the clock of "
@@ -205,7 +211,8 @@ final class JournalShow extends AdnCommand {
   /** A merge begins a page earlier, to find the copies of what another journal recorded late. */
   private Map<String, Long> beforeNewest(
       int count, RecordSource records, Origin origin, List<String> streams, EventFilter filter) {
-    Timeline back = Timeline.before(records, Maps.toMap(streams, records::last));
+    Map<String, Long> ends = Maps.toMap(streams, records::last);
+    Timeline back = Timeline.before(records, Maps.filterKeys(ends, filter::includesWhenLimited));
     Iterator<Copy> copies = origin.copies(back);
     int found = 0;
     while (found < count && copies.hasNext()) {
@@ -213,6 +220,11 @@ final class JournalShow extends AdnCommand {
     }
     Map<String, Long> position = back.position();
     position.replaceAll((stream, at) -> isMerged() ? Math.max(0, at - Timeline.PAGE) : at);
+    hasOmittedAudit |=
+        filter.types().isEmpty()
+            && ends.entrySet().stream()
+                .anyMatch(end -> end.getValue() > 0 && !position.containsKey(end.getKey()));
+    ends.forEach(position::putIfAbsent);
     return position;
   }
 
@@ -243,6 +255,9 @@ final class JournalShow extends AdnCommand {
     }
     if (tail.isEmpty()) {
       return printEvent(line);
+    }
+    if (!filter.includesWhenLimited(line.shown().item().at().stream())) {
+      return !follow || printEvent(line); // it was written while the others were read
     }
     boolean isFuture = line.shown().occurredMillis() > System.currentTimeMillis() + LATE_MILLIS;
     Deque<Line> kept = isMerged() && isFuture ? future : newest;

@@ -26,7 +26,7 @@ public final class UnclosedSources {
       throw OperatorError.no("The journal is damaged. Run 'adn journal verify'.");
     }
     List<SemanticCheck> checks = context.checks().stream().map(Supplier::get).toList();
-    Timeline.of(journal.source(), journal.source().streams())
+    Timeline.withoutAudit(journal.source())
         .forEachEvent(
             context.codecs(),
             (record, event) ->

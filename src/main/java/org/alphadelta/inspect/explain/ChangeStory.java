@@ -1,13 +1,12 @@
 package org.alphadelta.inspect.explain;
 
-import com.google.common.collect.LinkedListMultimap;
-import com.google.common.collect.ListMultimap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -31,18 +30,17 @@ public final class ChangeStory {
   private record RecordedChange(JournalRecord record, ChangeEvent event, Optional<Hash> change) {}
 
   private final List<RecordedChange> recorded = new ArrayList<>();
-  private final ListMultimap<Hash, JournalRecord> adminRequests = LinkedListMultimap.create();
+  private final RecordSource source;
   private final EventCodecs codecs;
 
   private ChangeStory(RecordSource source, EventCodecs codecs) {
+    this.source = source;
     this.codecs = codecs;
-    Timeline.of(source, List.of(Streams.VALIDATORS, Streams.NODE))
+    Timeline.of(source, List.of(Streams.VALIDATORS))
         .forEachEvent(
             codecs,
             (record, event) -> {
-              if (event instanceof AdminEvent request) {
-                request.proposal().ifPresent(id -> adminRequests.put(id, record));
-              } else if (event instanceof ChangeEvent known) {
+              if (event instanceof ChangeEvent known) {
                 recorded.add(
                     new RecordedChange(record, known, record.correlation().map(Correlation::id)));
               }
@@ -126,17 +124,33 @@ public final class ChangeStory {
   private Story story(Predicate<RecordedChange> belongs) {
     Story.Draft draft = new Story.Draft(codecs);
     recorded.stream().filter(belongs).forEach(one -> draft.say(one.record()));
-    recorded.stream()
-        .filter(belongs)
-        .flatMap(one -> one.change().stream())
-        .distinct()
-        .forEach(id -> adminRequests.get(id).forEach(draft::say));
+    citeRequests(
+        recorded.stream()
+            .filter(belongs)
+            .flatMap(one -> one.change().stream())
+            .collect(Collectors.toSet()),
+        draft);
     recorded.reversed().stream()
         .filter(belongs)
         .filter(one -> verdict(one.event()).isPresent())
         .findFirst()
         .ifPresent(last -> draft.lead(verdict(last.event()).orElseThrow(), last.record().id()));
     return draft.story();
+  }
+
+  /** Release 0.3.0 wrote the requests to the stream {@code node}. */
+  private void citeRequests(Set<Hash> changes, Story.Draft draft) {
+    CitedRequests requests = new CitedRequests(draft);
+    Timeline.of(source, List.of(Streams.NODE, Streams.AUDIT))
+        .forEachEvent(
+            codecs,
+            (record, event) -> {
+              if (event instanceof AdminEvent request
+                  && request.proposal().filter(changes::contains).isPresent()) {
+                requests.cite(record, request);
+              }
+            });
+    requests.end();
   }
 
   /** Returns the state in which an event leaves its change, if it alters that state. */

@@ -75,7 +75,7 @@ public final class NodeStories {
    */
   public static Story stop(Optional<EventId> event, RecordSource source, EventCodecs codecs) {
     Ends ends = new Ends(event, codecs);
-    Timeline.of(source, source.streams()).forEachEvent(codecs, ends::take);
+    Timeline.withoutAudit(source).forEachEvent(codecs, ends::take);
     return ends.story;
   }
 
@@ -218,7 +218,7 @@ public final class NodeStories {
   public static Story height(long height, RecordSource source, EventCodecs codecs) {
     Story.Draft draft = new Story.Draft(codecs);
     String wanted = Long.toString(height);
-    Timeline.of(source, source.streams())
+    Timeline.withoutAudit(source)
         .forEachEvent(
             codecs,
             (record, event) -> {

@@ -40,6 +40,7 @@ public final class ProposalStory {
   private final EventCodecs codecs;
   private final Story.Draft draft;
   private final Downtime downtime;
+  private final CitedRequests requests;
   private final Map<PublicKey, Vote> votes = new TreeMap<>();
   private Optional<Vote> own = Optional.empty();
   private Optional<GovernorEvent.ProposalRecorded> proposal = Optional.empty();
@@ -71,15 +72,17 @@ public final class ProposalStory {
     this.id = id;
     this.codecs = codecs;
     this.draft = new Story.Draft(codecs);
+    this.requests = new CitedRequests(draft);
     this.downtime = new Downtime(draft, times);
   }
 
   public static Story of(Hash proposal, RecordSource source, EventCodecs codecs, BlockTimes times) {
     ProposalStory story = new ProposalStory(proposal, codecs, times);
-    Timeline.records(source).forEachOrdered(story::take);
+    Timeline.of(source, source.streams()).records().forEachOrdered(story::take);
     story.end();
     story.advice();
     story.verdict();
+    story.requests.end();
     return story.draft.story();
   }
 
@@ -135,14 +138,14 @@ public final class ProposalStory {
         && known.event() instanceof GenesisEvent.GenesisAccepted accepted
         && isTarget(accepted.pair())) {
       joined = Optional.of(record.id());
-    } else if (record.stream().equals(Streams.NODE)
+    } else if ((record.stream().equals(Streams.NODE) || Streams.isAudit(record.stream()))
         && codecs.read(record) instanceof EventReading.Known known
         && known.event() instanceof NodeEvent event) {
       downtime.see(record, event);
       if (event instanceof AdminEvent request
           && request.proposal().equals(Optional.of(id))
           && draft.last().isPresent()) {
-        draft.say(record);
+        requests.cite(record, request);
       }
       if (event instanceof NodeEvent.AccountsInherited inherited && isTarget(inherited.pair())) {
         downtime.tell();

@@ -46,7 +46,8 @@ public record Story(List<Sentence> sentences) {
   public static EventCodecs named(EventCodecs codecs, RecordSource source) {
     EventCodecs[] named = {codecs};
     List<String> without =
-        List.of(Streams.GOVERNOR, Streams.RATIFIER, Streams.VALIDATORS, Streams.NODE);
+        List.of(
+            Streams.GOVERNOR, Streams.RATIFIER, Streams.VALIDATORS, Streams.NODE, Streams.AUDIT);
     List<String> streams =
         (source.hasOnlyMachines() ? source.allStreams() : source.streams())
             .stream().filter(stream -> !without.contains(Streams.stored(stream))).toList();

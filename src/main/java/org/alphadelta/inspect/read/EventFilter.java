@@ -8,6 +8,7 @@ import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.condition.Severity;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.Streams;
 
 /**
  * Selects journal events, for {@code adn journal show} and for the web console. An empty criterion
@@ -35,6 +36,17 @@ public record EventFilter(
   /** Returns whether to read a stream. {@link #matches} does not check that. */
   public boolean includes(String stream) {
     return streams.isEmpty() || streams.contains(stream);
+  }
+
+  /**
+   * Like {@link #includes}, for a view of limited size. It has the audit only if this filter names
+   * that stream or one of its types, so that routine requests push no incident out of it.
+   */
+  public boolean includesWhenLimited(String stream) {
+    return includes(stream)
+        && (!Streams.isAudit(stream)
+            || !streams.isEmpty()
+            || types.stream().anyMatch(type -> type.startsWith("admin-")));
   }
 
   /** Unreadable records match every filter, because they may have been wanted events. */

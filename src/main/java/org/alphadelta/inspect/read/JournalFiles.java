@@ -1,5 +1,7 @@
 package org.alphadelta.inspect.read;
 
+import com.google.common.primitives.Longs;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -7,9 +9,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.journal.Streams;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.leveldb.LevelEntries;
+import org.alphadelta.store.leveldb.LevelLog;
 
 /**
  * Reads the streams of an Akka Persistence journal directly from its files, one entry at a time. It
@@ -24,6 +29,48 @@ public record JournalFiles(
   public JournalFiles {
     numbers = new TreeMap<>(numbers);
     counters = Map.copyOf(counters);
+  }
+
+  /**
+   * Looks up the streams of a journal, without reading or checking their records. {@link
+   * StoppedJournal} is the reader that reports damage.
+   *
+   * @throws DiskFailure if a file cannot be read
+   */
+  public static JournalFiles open(Path directory) {
+    SortedMap<String, Integer> numbers = readNumbers(directory);
+    Map<Bytes, byte[]> stored =
+        LevelEntries.values(
+            directory,
+            LevelLog.Content.OWN,
+            numbers.values().stream().map(number -> AkkaKey.record(number, 0)).toList());
+    Map<String, Long> counters = new TreeMap<>();
+    numbers.forEach(
+        (name, number) -> {
+          byte[] counter = stored.get(Bytes.of(AkkaKey.record(number, 0)));
+          if (counter != null && counter.length == Long.BYTES) {
+            counters.put(name, Longs.fromByteArray(counter));
+          }
+        });
+    numbers.keySet().retainAll(counters.keySet());
+    return new JournalFiles(directory, numbers, counters);
+  }
+
+  /** Reads Akka's number for each stream that this version knows. */
+  static SortedMap<String, Integer> readNumbers(Path directory) {
+    SortedMap<String, Integer> numbers = new TreeMap<>();
+    LevelEntries.walk(
+        directory,
+        new LevelEntries.Range(AkkaKey.name(AkkaKey.FIRST_STREAM), AkkaKey.name(Integer.MAX_VALUE)),
+        entry -> {
+          entry
+              .value()
+              .map(name -> new String(name, StandardCharsets.UTF_8))
+              .filter(name -> Streams.isKnown(name) && AkkaKey.isWrittenByNode(entry.key()))
+              .ifPresent(name -> numbers.putIfAbsent(name, AkkaKey.of(entry.key()).mapping()));
+          return true;
+        });
+    return numbers;
   }
 
   @Override

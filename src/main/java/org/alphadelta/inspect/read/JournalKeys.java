@@ -93,6 +93,15 @@ final class JournalKeys implements LevelFiles.Entries {
     return name != null && JournalRecord.isStream(name.value()) ? name.value() : "";
   }
 
+  /** Returns the highest sequence number among a stream's record keys, or 0. */
+  long lastRecord(String stream) {
+    return names.keySet().stream()
+        .filter(number -> name(number).equals(stream))
+        .mapToLong(number -> value(lastRecords, number))
+        .max()
+        .orElse(0);
+  }
+
   /** Returns the keys that the node would not have written. Call this after the scan. */
   List<LevelFiles.Damage> damages() {
     List<LevelFiles.Damage> found = new ArrayList<>(stray);

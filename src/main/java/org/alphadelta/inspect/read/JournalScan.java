@@ -15,6 +15,9 @@ import org.alphadelta.journal.AnchorMismatch;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
+import org.alphadelta.journal.Streams;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.leveldb.LevelEntries;
 import org.alphadelta.store.leveldb.LevelFiles;
 
 /**
@@ -30,14 +33,44 @@ public final class JournalScan implements LevelFiles.Entries {
   private final JournalKeys keys = new JournalKeys();
   private final List<LevelFiles.Damage> damages = new ArrayList<>();
 
+  /** The keys of the audit's records before the anchored one, if this scan leaves them out. */
+  private Optional<LevelEntries.Range> skipped = Optional.empty();
+
   public JournalScan(JournalAnchor anchor) {
     this.anchor = anchor;
+  }
+
+  /**
+   * Scans a journal as a start does: the audit from its anchored record on, and every other stream
+   * in full. The cost therefore does not grow with the number of admin requests.
+   */
+  public LevelFiles.Report runForStart(Path journal) {
+    long anchored = anchor.of(Streams.AUDIT).map(LinkChain::sequence).orElse(0L);
+    skipped =
+        (anchored > 1 ? findAudit(journal) : Optional.<Integer>empty())
+            .map(
+                audit ->
+                    new LevelEntries.Range(
+                        AkkaKey.record(audit, 1), AkkaKey.record(audit, anchored)));
+    return skipped
+        .map(keys -> LevelFiles.lookAround(journal, keys, this))
+        .orElseGet(() -> LevelFiles.look(journal, this));
+  }
+
+  private static Optional<Integer> findAudit(Path journal) {
+    try {
+      return Optional.ofNullable(JournalFiles.readNumbers(journal).get(Streams.AUDIT));
+    } catch (DiskFailure failure) {
+      return Optional.empty(); // the scan reports the file
+    }
   }
 
   @Override
   public void take(Path file, long offset, long change, byte[] name, Optional<byte[]> value) {
     keys.take(file, offset, change, name, value);
-    if (value.isEmpty() || !AkkaKey.isWrittenByNode(name)) {
+    if (value.isEmpty()
+        || !AkkaKey.isWrittenByNode(name)
+        || skipped.filter(range -> range.holds(name)).isPresent()) {
       return;
     }
     AkkaKey key = AkkaKey.of(name);
@@ -97,7 +130,8 @@ public final class JournalScan implements LevelFiles.Entries {
   private Optional<AnchorMismatch> mismatch(LinkChain known) {
     return stream(known)
         .map(stream -> JournalAnchor.judge(known, stream.highest, stream.anchored))
-        .orElseGet(() -> JournalAnchor.judge(known, 0, Optional.empty()));
+        .orElseGet(
+            () -> JournalAnchor.judge(known, keys.lastRecord(known.stream()), Optional.empty()));
   }
 
   private Optional<Links> stream(LinkChain known) {
@@ -132,6 +166,12 @@ public final class JournalScan implements LevelFiles.Entries {
   private final class Links {
     private final String name;
     private final long known;
+
+    /** The sequence number at which the scan begins, and the link that this record follows. */
+    private final long first;
+
+    private Hash beforeFirst = JournalRecord.NOTHING_BEFORE;
+
     private long records;
 
     private long highest;
@@ -151,6 +191,7 @@ public final class JournalScan implements LevelFiles.Entries {
     private Links(String name) {
       this.name = name;
       this.known = anchor.of(name).map(LinkChain::sequence).orElse(0L);
+      this.first = skipped.isPresent() && Streams.isAudit(name) ? known : 1;
     }
 
     private void take(long storedAs, JournalRecord record, Path from, long at) {
@@ -160,6 +201,9 @@ public final class JournalScan implements LevelFiles.Entries {
       manifests.add(record.manifest());
       links +=
           mark(record.sequence(), record.link()) - mark(record.sequence() - 1, record.previous());
+      if (record.sequence() == first) {
+        beforeFirst = record.previous();
+      }
       if (record.sequence() == known) {
         anchored = Optional.of(record.link());
       }
@@ -174,8 +218,8 @@ public final class JournalScan implements LevelFiles.Entries {
 
     private boolean isWhole() {
       return sound
-          && records == highest
-          && links == mark(highest, newest) - mark(0, JournalRecord.NOTHING_BEFORE);
+          && records == highest - first + 1
+          && links == mark(highest, newest) - mark(first - 1, beforeFirst);
     }
 
     private LevelFiles.Damage damage(String what) {

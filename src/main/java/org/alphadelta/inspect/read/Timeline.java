@@ -1,7 +1,6 @@
 package org.alphadelta.inspect.read;
 
 import com.google.common.collect.Maps;
-import com.google.common.collect.Streams;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -17,15 +16,18 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.Spliterators;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.condition.Severity;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.Streams;
 
 /**
  * Merges the streams of a journal into the order in which their records were written, or into the
@@ -118,6 +120,11 @@ public final class Timeline implements Iterator<Timeline.Item> {
     return after(source, Maps.toMap(streams, stream -> 0L), Map.of());
   }
 
+  /** Reads all streams but the audit, oldest first. */
+  public static Timeline withoutAudit(RecordSource source) {
+    return of(source, Streams.withoutAudit(source.streams()));
+  }
+
   /**
    * Reads the streams of a position from there on, oldest first.
    *
@@ -133,9 +140,9 @@ public final class Timeline implements Iterator<Timeline.Item> {
     return new Timeline(source, false, position, Map.of());
   }
 
-  /** Returns every readable record, oldest first. */
+  /** Returns every readable record outside the audit, oldest first. */
   public static Stream<JournalRecord> records(RecordSource source) {
-    return of(source, source.streams()).records();
+    return withoutAudit(source).records();
   }
 
   /** Formats a record's time in UTC, with milliseconds. */
@@ -145,7 +152,7 @@ public final class Timeline implements Iterator<Timeline.Item> {
 
   /** Returns the remaining items, which are read on demand. */
   public Stream<Item> items() {
-    return Streams.stream(this);
+    return StreamSupport.stream(Spliterators.spliteratorUnknownSize(this, 0), false);
   }
 
   public Stream<JournalRecord> records() {

@@ -86,7 +86,7 @@ public final class CompletenessCheck implements SemanticCheck {
       findings.add(missing(Finding.Kind.ROLLED_BACK, Streams.NODE, "every journal has it"));
     }
     if (lacks(Streams.GENESIS)
-        && source.streams().stream()
+        && Streams.withoutAudit(source.streams()).stream()
             .anyMatch(other -> !other.equals(Streams.NODE) && !lacks(other))) {
       suggested.remove(Streams.GENESIS);
       findings.add(missing(Finding.Kind.ROLLED_BACK, Streams.GENESIS, "the node has run a chain"));

@@ -115,7 +115,16 @@ public final class FileCheck {
    */
   public List<String> journal() {
     JournalScan scan = new JournalScan(anchor());
-    LevelFiles.Report files = LevelFiles.look(home.journal(), scan);
+    return report(scan, LevelFiles.look(home.journal(), scan));
+  }
+
+  /** Like {@link #journal}, but checks the audit only from its anchored record on. */
+  public List<String> journalForStart() {
+    JournalScan scan = new JournalScan(anchor());
+    return report(scan, scan.runForStart(home.journal()));
+  }
+
+  private List<String> report(JournalScan scan, LevelFiles.Report files) {
     files.damages().forEach(this::damaged);
     if (files.damages().isEmpty()) {
       scan.damages(home.journal()).forEach(this::damaged);

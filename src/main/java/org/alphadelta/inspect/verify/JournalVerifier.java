@@ -18,6 +18,7 @@ import org.alphadelta.inspect.read.Findings;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoredEntry;
 import org.alphadelta.inspect.read.VerificationReport;
+import org.alphadelta.journal.AdminEvent;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.EventReading;
@@ -231,7 +232,11 @@ public final class JournalVerifier {
           case EventReading.Malformed malformed ->
               wrong(sequence, malformed.manifest() + " is malformed: " + malformed.why());
           case EventReading.Known known -> {
-            if (!record.manifest().startsWith(stream.split("-", 2)[0] + ".")) {
+            boolean belongs =
+                Streams.isAudit(stream)
+                    ? known.event() instanceof AdminEvent
+                    : record.manifest().startsWith(stream.split("-", 2)[0] + ".");
+            if (!belongs) {
               wrong(
                   sequence,
                   "the event " + record.manifest() + " does not belong in stream " + stream);

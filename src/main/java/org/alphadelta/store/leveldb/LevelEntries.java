@@ -50,12 +50,16 @@ public final class LevelEntries {
   public record Range(byte[] from, byte[] to) {
     static final Range ALL = new Range(new byte[0], new byte[0]);
 
-    boolean holds(byte[] key) {
+    public boolean holds(byte[] key) {
       return Arrays.compareUnsigned(key, from) >= 0 && isBefore(key);
     }
 
     private boolean isBefore(byte[] key) {
       return to.length == 0 || Arrays.compareUnsigned(key, to) < 0;
+    }
+
+    boolean covers(LevelManifest.Table table) {
+      return holds(table.smallest().toArray()) && holds(table.largest().toArray());
     }
 
     private boolean overlaps(LevelManifest.Table table) {

@@ -4,6 +4,7 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -97,6 +98,16 @@ public final class LevelFiles {
   }
 
   /**
+   * Like {@link #look(Path, Entries)}, but checks only the size of the tables that hold nothing but
+   * keys of {@code skipped}. The tables of a level do not overlap, so the work does not grow with
+   * the number of those keys. The keys must have been written in ascending order.
+   */
+  public static Report lookAround(Path directory, LevelEntries.Range skipped, Entries entries) {
+    LevelFiles checked = new LevelFiles(directory, LevelLog.Content.OWN, Optional.of(entries));
+    return checked.look(live -> checked.tablesAround(live, skipped));
+  }
+
+  /**
    * Verifies every byte of a block store, and passes on its entries in the order of {@link
    * LevelEntries}. A peer may have put bytes into a block that look like LevelDB records. Unlike
    * {@link #look(Path)}, this method does not mistake such bytes for real records.
@@ -148,6 +159,21 @@ public final class LevelFiles {
   private Report look(Consumer<LevelManifest> tables) {
     LevelDirectory.live(directory, found).ifPresent(tables.andThen(this::logs));
     return found.report();
+  }
+
+  private void tablesAround(LevelManifest live, LevelEntries.Range skipped) {
+    // The table with the greatest of these keys may have the change number that the log continues.
+    Optional<LevelManifest.Table> newest =
+        live.tables().values().stream()
+            .filter(skipped::covers)
+            .max(Comparator.comparing(LevelManifest.Table::largest));
+    for (LevelManifest.Table table : live.tables().values()) {
+      if (!skipped.covers(table)
+          || newest.equals(Optional.of(table))
+          || !table.isCompleteIn(directory)) {
+        table(table);
+      }
+    }
   }
 
   private void newestTables(LevelManifest live) {

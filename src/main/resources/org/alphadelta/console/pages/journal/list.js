@@ -188,7 +188,7 @@ function filterForm(filter, journal, isFiltered) {
       <label class="journal-wide">Text
         <input type="search" name="text" maxlength="200" placeholder="Words in the sentence"
           value=${filter.text ?? ''}></label>
-      ${choice('Stream', 'stream', streams, filter.stream)}
+      ${choice('Stream', 'stream', streams, filter.stream, 'All but the audit')}
       ${choice('Type', 'type', journal.types, filter.type)}
       ${choice('Least severity', 'severity', ['warning', 'critical'], filter.severity)}
       ${node.origins.length > 0 ? choice('Origin', 'origin', node.origins, filter.origin) : nothing}
@@ -210,12 +210,12 @@ function filterForm(filter, journal, isFiltered) {
 }
 
 /** A select that also offers `chosen`, because a link may name several values or an absent one. */
-function choice(title, name, values, chosen) {
+function choice(title, name, values, chosen, none = 'All') {
   const option = (value) =>
     html`<option value=${value} ?selected=${value === chosen}>${format.visible(value)}</option>`;
   return html`<label>${title}
     <select name=${name}>
-      <option value="">All</option>
+      <option value="">${none}</option>
       ${[...new Set(chosen ? [...values, chosen] : values)].map(option)}
     </select></label>`;
 }
