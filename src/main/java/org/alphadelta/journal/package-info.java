@@ -20,7 +20,8 @@
  * names its history.
  *
  * <p>A holder writes the validator's streams through {@code cluster/SeatJournal}. Their actors live
- * for one {@code runtime/Term}, so each new holder replays them.
+ * for one {@code runtime/Term}, so each new holder replays them. The audit is the exception: {@code
+ * runtime/AuditWriter} reads only its end ({@link org.alphadelta.journal.Streams#isAudit}).
  *
  * <h2>A missed height</h2>
  *

@@ -37,7 +37,7 @@ import scala.jdk.javaapi.CollectionConverters;
  */
 public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Command> {
   /** Further events are lost. The port's threads cannot reach this while the journal answers. */
-  static final int MAX_WAITING_EVENTS = 20_000;
+  static final int MAX_WAITING_EVENTS = 10_000;
 
   public sealed interface Command extends LocalMessage {}
 

@@ -50,7 +50,7 @@ class JournalStartIT {
       refused(home, "the journal was rolled back", h -> cutLastRecords(log(h)));
       refused(
           home,
-          "rolled back: stream genesis ends at 0",
+          "rolled back: stream audit ends at 0",
           h -> Directories.delete(h.resolve("journal")));
       refused(home, "the journal was rolled back", h -> older(h, young));
       refused(home, "CURRENT at byte 0", h -> Files.delete(h.resolve("journal/CURRENT")));

@@ -67,6 +67,19 @@ class JournalCommandsTest {
   }
 
   @Test
+  void adminRequestsAreAmongTheNewestEventsOnlyIfAskedFor() throws IOException {
+    List<JournalRecord> records = new ArrayList<>(Histories.decisions(2));
+    records.addAll(Histories.audit(5));
+    Path busy = JournalHome.of(directory.resolve("busy"), records);
+
+    assertThat(journal(OK, "show", "-n", 2, "--home", busy).out())
+        .contains("ratifier 1", "ratifier 2")
+        .hasLineCount(2);
+    assertThat(journal(OK, "show", "audit", "-n", 1, "--home", busy).out()).contains("audit 5");
+    assertThat(journal(OK, "show", "--home", busy).out()).hasLineCount(7);
+  }
+
+  @Test
   void reportsTheOffsetOfADamagedExportLine() throws IOException {
     String export = journal(OK, "export", "--home", home).out();
     int second = export.indexOf('\n') + 1;

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.inspect.Histories;
+import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.junit.jupiter.api.AfterEach;
@@ -99,6 +100,21 @@ class JournalServeTest {
     JsonNode page = json(votes);
     assertThat(page.findValues("origins")).hasSize(4).allMatch(origins -> origins.size() == 2);
     assertThat(json(votes + "&cursor=" + page.path("next").asText()).path("events")).hasSize(2);
+  }
+
+  @Test
+  void adminRequestsDisplaceNothingFromTheMergedList(@TempDir Path other) throws IOException {
+    List<JournalRecord> records = new ArrayList<>(Histories.decisions(1));
+    records.addAll(Histories.audit(4_200));
+    arguments.add("--home=" + JournalHome.of(other, records));
+    serve();
+
+    assertThat(json("/console/sources").at("/problems/0").asText()).contains(" audit events ");
+    assertThat(json("/console/merged?order=oldest&limit=200").findValuesAsText("stream"))
+        .hasSizeGreaterThan(Histories.records().size())
+        .doesNotContain("audit");
+    assertThat(json("/console/merged?stream=audit").at("/events/0/event/id").asText())
+        .isEqualTo("audit 4200");
   }
 
   private void run() {

@@ -47,6 +47,10 @@ class AnyMachineIT extends OnSimulatedCluster {
         .contains("owner on machine m1 requested vote-on-validator-change (ballot no)");
     assertThat(OperatorCommands.run(Terminal.words("journal show --home %s", m2.home())))
         .containsPattern("move-seat .to m2.* by owner on machine m1 was accepted");
+    assertThat(OperatorCommands.run(Terminal.words("journal show node --home %s", m2.home())))
+        .doesNotContain("by owner");
+    assertThat(OperatorCommands.run(Terminal.words("journal show audit@m2 --home %s", m1.home())))
+        .contains("by owner");
     assertThat(database.query("SELECT count(*) FROM adn.seat_request")).isEqualTo("0");
   }
 

@@ -12,11 +12,13 @@ import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
+import org.alphadelta.inspect.Histories;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.runtime.ActorSystemRun;
+import org.alphadelta.runtime.AuditWriter;
 import org.alphadelta.runtime.Journaled;
 import org.alphadelta.runtime.JournaledBehavior;
 import org.alphadelta.runtime.Journaling;
@@ -113,6 +115,26 @@ class SeatJournalIT extends OnPostgres {
     late.forEach(this::cannotWrite);
     recovers(next, 0).tell(1);
     counts.expectMessage(1);
+  }
+
+  @Test
+  void onlyTheNewestTermContinuesTheAudit() throws Exception {
+    TestProbe<Boolean> replies = run.probe();
+    var append = new AuditWriter.Append(List.of(Histories.PAYMENT), replies.ref());
+    ActorRef<AuditWriter.Command> old = auditWriter();
+    old.tell(append);
+    replies.expectMessage(true);
+    ActorRef<AuditWriter.Command> next = auditWriter();
+
+    old.tell(append);
+    replies.expectTerminated(old);
+    next.tell(append);
+    replies.expectMessage(true);
+    assertThat(new SharedJournal(machine.take()).last(Streams.AUDIT)).isEqualTo(2);
+  }
+
+  private ActorRef<AuditWriter.Command> auditWriter() throws SQLException {
+    return run.kit.spawn(AuditWriter.create(ActorSystemRun.journaling().at(term().place())));
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.journal.JournalRecord;
@@ -41,6 +42,19 @@ class TrialReplayTest {
     assertThat(replay.states().getFirst().chain().sequence()).isEqualTo(skips ? 2 : 1);
     assertThat(advance(known)).as("after a restore").isEmpty();
     assertThat(replay.states().getFirst().chain().sequence()).isOne();
+  }
+
+  @Test
+  void readsOnlyTheEndOfTheAudit() {
+    List<JournalRecord> audit = Histories.audit(5_000);
+    AtomicInteger read = new AtomicInteger();
+    RecordSource source = RecordSource.of(audit).onEach(read::incrementAndGet);
+
+    assertThat(replay.advance(source, source.streams(), List.of())).isEmpty();
+    assertThat(read).hasValueLessThan(1_100);
+    assertThat(advance(Histories.withUnknown(audit, "node.info.weather.1"))).isEmpty();
+    assertThat(advance(Histories.withUnknown(audit, "node.weather.1")).orElseThrow())
+        .contains("audit 5001");
   }
 
   @Test

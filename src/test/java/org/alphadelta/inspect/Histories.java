@@ -1,6 +1,7 @@
 package org.alphadelta.inspect;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.consensus.message.Evidence;
@@ -32,6 +33,7 @@ import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.governance.RatifierEvent;
 import org.alphadelta.governance.Readiness;
+import org.alphadelta.journal.AdminEvent;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
@@ -56,6 +58,9 @@ public final class Histories {
   public static final Hash REJECTED = hash("rejected");
   public static final BallotCount GOVERNORS = new BallotCount(3, 1, 0);
   public static final BallotCount PUBLICS = new BallotCount(1, 0, 0);
+
+  public static final AdminEvent.AdminRequested PAYMENT =
+      new AdminEvent.AdminRequested("payroll", "", "transfer", "amount 5", Optional.empty());
 
   private Histories() {}
 
@@ -226,6 +231,13 @@ public final class Histories {
       linked.add(next);
     }
     return linked;
+  }
+
+  /** Returns an audit of equal requests, all later than the events of the other streams. */
+  public static List<JournalRecord> audit(int count) {
+    return linked("audit", Collections.nCopies(count, PAYMENT), 100_000).stream()
+        .map(Linked::record)
+        .toList();
   }
 
   public static Hash hash(String text) {

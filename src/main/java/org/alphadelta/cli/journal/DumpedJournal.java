@@ -274,7 +274,7 @@ public final class DumpedJournal implements RecordSource {
      * A signature covers whole streams, and a long audit would take up the time for all others. So
      * only its newest events are exported, to a file beside the signed ones.
      */
-    private static void export(RecordSource source, Collection<String> streams, Path file)
+    static void export(RecordSource source, Collection<String> streams, Path file)
         throws IOException {
       try (BufferedWriter out = Files.newBufferedWriter(file)) {
         for (String stream : streams) {

@@ -71,6 +71,15 @@ class BrowsingRoutesTest {
   }
 
   @Test
+  void aPageHasAdminRequestsOnlyIfItAsksForThem() {
+    journal.records.addAll(Histories.decisions(1));
+    journal.records.addAll(Histories.audit(60));
+
+    assertThat(ids(get("events"), "events")).containsExactly("ratifier 1");
+    assertThat(all("stream=audit")).hasSize(60).isEqualTo(all("type=admin-request"));
+  }
+
+  @Test
   void aCursorOfALostHistoryIsAGap() {
     journal.records.add(record("node", 1, 1, Optional.empty()));
     journal.records.add(record("governor", 1, 2, Optional.empty()));

@@ -3,6 +3,7 @@ package org.alphadelta.inspect.explain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.governance.GovernorEvent;
@@ -10,6 +11,7 @@ import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.RatifierEvent;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.journal.AdminEvent;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.JournalRecord;
@@ -41,6 +43,29 @@ class ProposalStoryTest {
     RatifierEvent closed = Histories.closed(Histories.PROPOSAL, 40, ProposalStatus.LAPSED);
     assertThat(last(story(Histories.governor().subList(0, 13), List.of(closed, rival))))
         .contains("a chain can approve only one upgrade.", "[ratifier ");
+  }
+
+  /** Release 0.3.0 wrote the requests to the stream {@code node}. */
+  @ParameterizedTest
+  @CsvSource({"audit", "node"})
+  void repeatedRefusalsHideNeitherTheStoryNorWhoHasVoted(String stream) {
+    var vote =
+        new AdminEvent.AdminRequested(
+            "alice", "", "cast-vote", "", Optional.of(Histories.PROPOSAL));
+    List<AdminEvent> requests = new ArrayList<>(Collections.nCopies(600, vote.ended("refused")));
+    requests.add(vote.ended(AdminEvent.ACCEPTED));
+    List<JournalRecord> records =
+        new ArrayList<>(Histories.stream("governor", Histories.governor()));
+    records.addAll(Histories.stream(stream, requests));
+
+    Story story =
+        ProposalStory.of(
+            Histories.PROPOSAL, RecordSource.of(records), Histories.CODECS, BlockTimes.UNKNOWN);
+
+    assertThat(story.sentences())
+        .hasSizeLessThan(50)
+        .flatExtracting(Story.Sentence::events)
+        .contains(new EventId(stream, 601));
   }
 
   @Test
