@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -121,6 +122,9 @@ public final class JournalCopier implements AutoCloseable {
       Original own = original.get();
       own.ends().stream()
           .filter(end -> Streams.isKeptByMachines(end.stream()))
+          // The audit comes last, so that trouble with it cannot keep an incident from being
+          // copied.
+          .sorted(Comparator.comparing(end -> Streams.isAudit(end.stream())))
           .forEach(end -> copy(own, end));
     }
   }

@@ -118,6 +118,15 @@ class EventTopicsTest {
   }
 
   @Test
+  void adminRequestsDelayNoOtherTopic() {
+    node.journal = Optional.of(Histories.audit(100));
+
+    assertThat(batch(Map.of("topics", "vote"), "0").sequel().orElseThrow().lastEventId())
+        .contains("audit=100");
+    assertThat(after("journal", "0")).hasSize(100);
+  }
+
+  @Test
   void everyTopicHasEventsThatMatchTheirSchema() {
     everythingHappens();
     List<Event> events = after(ALL, "0");
