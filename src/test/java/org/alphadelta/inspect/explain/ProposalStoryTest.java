@@ -54,6 +54,7 @@ class ProposalStoryTest {
             "alice", "", "cast-vote", "", Optional.of(Histories.PROPOSAL));
     List<AdminEvent> requests = new ArrayList<>(Collections.nCopies(600, vote.ended("refused")));
     requests.add(vote.ended(AdminEvent.ACCEPTED));
+    requests.add(vote.ended("refused"));
     List<JournalRecord> records =
         new ArrayList<>(Histories.stream("governor", Histories.governor()));
     records.addAll(Histories.stream(stream, requests));
