@@ -89,6 +89,7 @@
     <networknt.version>1.5.9</networknt.version>
     <jspecify.version>1.0.1</jspecify.version>
     <guava.version>33.8.0-jre</guava.version>
+    <errorprone-annotations.version>2.52.0</errorprone-annotations.version>
     <pcollections.version>5.0.0</pcollections.version>
     <lit-html.version>3.3.2</lit-html.version>
 
@@ -413,6 +414,12 @@
     <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
+    </dependency>
+    <!-- Has the annotation with which the compiler keeps exceptions' messages out of PublicText. Guava brings it anyway. -->
+    <dependency>
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+      <version>${errorprone-annotations.version}</version>
     </dependency>
     <!-- Renders the web console in the browser. The console's lit.js names this version too. -->
     <dependency>

@@ -47,6 +47,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.config.BuildInfo;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.core.Stopping;
 import org.alphadelta.core.chain.NetworkId;
 
@@ -97,6 +98,87 @@ public class ArchitectureTest {
 
   private static boolean writesALine(String target) {
     return WRITES_A_LINE.matcher(target).matches();
+  }
+
+  /** A class joins this list when a review has shown that the strings it vouches for are public. */
+  @ArchTest
+  static void fewClassesDeclareAStringPublic(JavaClasses classes) {
+    List<JavaClass> vouching =
+        classes
+            .get(PublicText.class)
+            .getMethod("vouchFor", String.class)
+            .getAccessesToSelf()
+            .stream()
+            .map(JavaAccess::getOriginOwner)
+            .filter(type -> !type.isEquivalentTo(PublicText.class))
+            .distinct()
+            .toList();
+    assertThat(vouching)
+        .map(JavaClass::getSimpleName)
+        .containsExactlyInAnyOrder(
+            "HomeLayout", "JournalDamage", "MachinePoller", "SeatLoop", "SeatStatus", "Stop");
+    assertThat(vouching.stream().flatMap(type -> type.getAccessesFromSelf().stream()))
+        .noneMatch(ArchitectureTest::readsAMessage);
+  }
+
+  /**
+   * Conditions, rejections and problem documents are still made of strings, so the packages that
+   * make them may read an exception's message only in a method that logs it or makes it a detail.
+   */
+  @ArchTest
+  static void noExceptionsMessageReachesAPublicString(JavaClasses classes) {
+    String[] publishing =
+        in(
+            "api",
+            "bootstrap",
+            "chain",
+            "health",
+            "journal",
+            "metrics",
+            "node",
+            "runtime",
+            "swap",
+            "voting");
+    assertThat(
+            classes.stream()
+                .filter(resideInAnyPackage(publishing))
+                .flatMap(type -> type.getCodeUnits().stream())
+                .filter(
+                    code ->
+                        code.getAccessesFromSelf().stream()
+                            .anyMatch(ArchitectureTest::readsAMessage))
+                .filter(
+                    code ->
+                        code.getAccessesFromSelf().stream()
+                            .noneMatch(ArchitectureTest::tellsTheOperator))
+                .map(code -> code.getOwner().getSimpleName()))
+        .isSubsetOf(
+            // These answer only the admin port or a command, or make the details of a Stop.
+            "AdminTokens",
+            "BindFailure",
+            "FollowCommand",
+            "Opener",
+            "Preflight",
+            "ValidatorAdminRoutes",
+            // These pass on a signer's refusal, whose wording is public.
+            "GenesisAcceptance",
+            "OwnTransactions",
+            "SigningFiles",
+            // These tell kinds of damage apart.
+            "AkkaEnvelope",
+            "JournalQueries");
+  }
+
+  private static boolean readsAMessage(JavaAccess<?> access) {
+    return access.getName().matches("get(Localized)?Message")
+        && access.getTargetOwner().isAssignableTo(Throwable.class);
+  }
+
+  private static boolean tellsTheOperator(JavaAccess<?> access) {
+    return access
+        .getTarget()
+        .getFullName()
+        .matches("org.alphadelta.(log.Log(Code|Line).log|core.PublicText.withDetails)\\(.*");
   }
 
   @ArchTest
@@ -203,7 +285,11 @@ public class ArchitectureTest {
           .resideInAPackage("org.alphadelta.core..")
           .should()
           .onlyDependOnClassesThat()
-          .resideInAnyPackage("org.alphadelta.core..", "java..", "org.jspecify.annotations..")
+          .resideInAnyPackage(
+              "org.alphadelta.core..",
+              "java..",
+              "org.jspecify.annotations..",
+              "com.google.errorprone.annotations..")
           .allowEmptyShould(true)
           .because("values that every package shares must not tie all of them to a library");
 

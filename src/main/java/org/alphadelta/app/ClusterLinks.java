@@ -9,6 +9,7 @@ import java.util.function.UnaryOperator;
 import org.alphadelta.api.AdminServer;
 import org.alphadelta.chain.MemberHeights;
 import org.alphadelta.cluster.machine.HolderPort;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.genesis.ClusterLine;
 import org.alphadelta.node.JournalView;
 import org.alphadelta.node.Node;
@@ -34,7 +35,7 @@ record ClusterLinks(
       ActorSystem<Node.Command> system, NodeSetup setup, AdminServer admin, NodeShutdown shutdown) {
 
     /** Ends the running term, if any. The result completes when nothing of it runs any more. */
-    CompletableFuture<Done> endTerm(String reason, boolean isFenced) {
+    CompletableFuture<Done> endTerm(PublicText reason, boolean isFenced) {
       CompletableFuture<Done> done = new CompletableFuture<>();
       system.tell(new Node.EndTerm(reason, isFenced, () -> done.complete(Done.getInstance())));
       return done;

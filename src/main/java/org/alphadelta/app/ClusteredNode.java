@@ -25,6 +25,7 @@ import org.alphadelta.cluster.machine.MembershipSettings;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
@@ -65,7 +66,7 @@ final class ClusteredNode implements ClusterLine {
   private final HomeLayout home;
   private final Disk disk;
   private final NodeProcess.Definition definition;
-  private final List<String> recovered;
+  private final List<PublicText> recovered;
   private final JournalTail journal;
   private final JournalCopier copier;
   private final MachinePoller machines;
@@ -166,12 +167,12 @@ final class ClusteredNode implements ClusterLine {
     }
   }
 
-  private List<String> checkHome() {
+  private List<PublicText> checkHome() {
     HomeLayout own = home.follower();
     if (disk.list(own.journal()).isEmpty() && !disk.exists(own.journalAnchor())) {
       AnchorFile.create(disk, own, JournalAnchor.EMPTY.canonical()).close();
     }
-    List<String> recovered = StartCheck.run(disk, own, definition.context().codecs());
+    List<PublicText> recovered = StartCheck.run(disk, own, definition.context().codecs());
     try {
       // The home may have got its genesis as a single machine, or as a holder of version 0.2.0.
       new CertificateStore(disk, home).all().forEach(new CertificateStore(disk, own)::keep);

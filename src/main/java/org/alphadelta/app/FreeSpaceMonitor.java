@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import org.alphadelta.health.HealthSnapshot;
 import org.alphadelta.health.MachineGauges;
 import org.alphadelta.store.disk.FreeSpaceCheck;
+import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * Stops a running node before its disk is full. The condition {@code disk-low} warns long before.
@@ -18,15 +19,17 @@ final class FreeSpaceMonitor {
   /** How fast another process may fill a disk. */
   private static final long MIB_PER_MILLISECOND = 4;
 
+  private final HomeLayout home;
   private final FreeSpaceCheck freeSpace;
   private volatile List<HealthSnapshot.Volume> volumes;
 
   /** Whether each poll schedules the next, because the regular one would come too late. */
   private volatile boolean isHurried;
 
-  FreeSpaceMonitor(FreeSpaceCheck freeSpace) {
+  FreeSpaceMonitor(HomeLayout home, FreeSpaceCheck freeSpace) {
+    this.home = home;
     this.freeSpace = freeSpace;
-    this.volumes = MachineGauges.volumes(freeSpace);
+    this.volumes = MachineGauges.volumes(home, freeSpace);
   }
 
   /** Returns the last measurement, so that the status does not hang with a disk. */
@@ -65,7 +68,7 @@ final class FreeSpaceMonitor {
   }
 
   private void poll(ActorSystem<?> system, Consumer<String> stop) {
-    volumes = MachineGauges.volumes(freeSpace);
+    volumes = MachineGauges.volumes(home, freeSpace);
     long freeMib = volumes.stream().mapToLong(HealthSnapshot.Volume::freeMib).min().orElse(0);
     if (freeMib < FreeSpaceCheck.FLOOR_MIB) {
       freeSpace.shortage().ifPresent(stop);

@@ -9,6 +9,7 @@ import org.alphadelta.cluster.JournalTail;
 import org.alphadelta.cluster.SeatJournal;
 import org.alphadelta.cluster.SharedJournal;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.log.LogCode;
@@ -42,7 +43,7 @@ final class HolderTerm {
     try (Underway checking = Underway.longWork("the check of the home")) {
       journal.requireReadable(seat);
       StartCheck.ofTerm(taken.shared().disk(), home, new SharedJournal(seat))
-          .forEach(LogCode.STORAGE_RECOVERED::log);
+          .forEach(line -> LogCode.STORAGE_RECOVERED.log(line.detailed()));
     }
     Disk disk =
         new TimedDisk(taken.shared().disk(), machine.metrics().disk(), MonotonicClock.system());
@@ -88,7 +89,7 @@ final class HolderTerm {
   }
 
   /** Like {@link OpenNode#endTerm}, and includes the anchor's last write. It may be repeated. */
-  CompletableFuture<Done> end(String reason, boolean isFenced) {
+  CompletableFuture<Done> end(PublicText reason, boolean isFenced) {
     return node.endTerm(reason, isFenced)
         .thenCompose(
             done -> {

@@ -18,6 +18,7 @@ import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.Secrets;
 import org.alphadelta.crypto.PemTls;
 import org.alphadelta.node.LiveNode;
 import org.alphadelta.node.Node;
@@ -48,7 +49,7 @@ record HttpPorts(
         new RestServer(node, context.codecs(), context.checks(), settings)
             .listen(binder, config.rest().host(), config.rest().port());
     shutdown.closeFirst(system, rest);
-    String token = AdminTokens.draw();
+    String token = Secrets.register(AdminTokens.draw());
     URI url = config.rest().local(rest.port());
     Optional<Hash> certificate = settings.tls().map(PemTls::fingerprint);
     String machine = holder.isPresent() ? config.settings().get(ClusterKeys.MACHINE) : "";

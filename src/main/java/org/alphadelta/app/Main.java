@@ -12,6 +12,7 @@ import org.alphadelta.cli.node.VersionCommand;
 import org.alphadelta.cli.root.Commands;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.journal.NodeEvents;
+import org.alphadelta.log.CapturedOutput;
 import org.alphadelta.node.JournaledActors;
 import org.alphadelta.p2p.Dial;
 import picocli.CommandLine;
@@ -22,9 +23,13 @@ public final class Main {
 
   public static void main(String[] decoded) {
     String[] args = ProcessText.arguments(decoded);
+    boolean isNode = args.length > 0 && args[0].equals("start");
+    if (isNode) {
+      CapturedOutput.captureJdkLogging();
+    }
     Dial.disableNameCache();
     Shell shell = Shell.ofProcess();
-    boolean isNode = args.length > 0 && args[0].equals("start");
+
     System.exit(isNode ? start(context(shell), NodeWiring.standard(), args) : run(shell, args));
   }
 

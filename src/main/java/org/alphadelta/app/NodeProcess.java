@@ -35,7 +35,9 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.Stopping;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
@@ -176,7 +178,13 @@ final class NodeProcess {
     metrics.disk().watch(home.root(), freeSpace.folders());
     this.anchor =
         AnchorWriter.open(
-            disk, home, e -> shutdown.begin(ExitCode.SAFETY_STOP, String.valueOf(e.getMessage())));
+            disk,
+            home,
+            e ->
+                shutdown.begin(
+                    new Stop(
+                        ExitCode.SAFETY_STOP,
+                        PublicText.of("the journal's anchor cannot be written").withDetails(e))));
     this.states = new StreamStates(anchor.current());
   }
 
@@ -186,7 +194,7 @@ final class NodeProcess {
    * @param recovered descriptions of the incomplete writes that the start-up check removed after a
    *     crash
    */
-  int run(List<String> recovered) throws IOException {
+  int run(List<PublicText> recovered) throws IOException {
     try (Watchdog running = watchdog.start()) {
       return exit(runToEnd(recovered));
     }
@@ -205,7 +213,7 @@ final class NodeProcess {
   }
 
   /** Runs the node like {@link #run}, but returns the reason for stopping. */
-  Stop runToEnd(List<String> recovered) throws IOException {
+  Stop runToEnd(List<PublicText> recovered) throws IOException {
     Optional<String> smallHeap = settings.heapShare().problem();
     if (smallHeap.isPresent()) {
       return new Stop(ExitCode.USAGE, smallHeap.get());
@@ -240,7 +248,7 @@ final class NodeProcess {
             Thread.ofPlatform().daemon().name("native-load")::start);
     NodeTls tls = NodeTls.of(nodeKey);
     PeerSettings peers = settings.peers(peerPort(), tls, wiring);
-    FreeSpaceMonitor space = new FreeSpaceMonitor(freeSpace);
+    FreeSpaceMonitor space = new FreeSpaceMonitor(home, freeSpace);
     NodeSetup setup = setup(peers, recovered, space);
     ActorSystem<Node.Command> system =
         ActorSystem.create(Node.create(setup), "adn", settings.akka(home));
@@ -250,7 +258,8 @@ final class NodeProcess {
       signatures.join();
       open(system, setup, rest);
     } catch (BindFailure e) {
-      return unopened(system, new Stop(e.exitCode(), String.valueOf(e.getMessage())));
+      return unopened(
+          system, new Stop(e.exitCode(), PublicText.of("a port cannot be opened").withDetails(e)));
     } catch (CompletionException e) {
       return unopened(system, unopened(e));
     } catch (IOException | RuntimeException e) {
@@ -357,7 +366,9 @@ final class NodeProcess {
    */
   private static Stop unopened(CompletionException failure) {
     Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-    return new Stop(ExitCode.FAILURE, "the node did not start: " + cause);
+    return new Stop(
+        ExitCode.FAILURE,
+        PublicText.of("the node did not start").withDetails("the node did not start: " + cause));
   }
 
   /** Returns the exit code and the words with which {@code adn start} reports an exception. */
@@ -365,8 +376,11 @@ final class NodeProcess {
     OperatorError told =
         Failures.told(
             failure instanceof DiskFailure ofDisk ? StartCommand.asWhileRunning(ofDisk) : failure);
-    // The journal's sentences end a reason themselves.
-    return new Stop(told.exitCode(), String.join(" ", told.lines()).replaceFirst("\\.$", ""));
+
+    String details = String.join(" ", told.lines()).replaceFirst("\\.$", "");
+    return failure instanceof Stopping known
+        ? new Stop(told.exitCode(), known.kind().withDetails(details))
+        : new Stop(told.exitCode(), details);
   }
 
   private void open(ActorSystem<Node.Command> system, NodeSetup setup, RestSettings restSettings)
@@ -451,7 +465,7 @@ final class NodeProcess {
     return config.settings().get(ConfigKeys.ACCOUNT_INDEX).orElse(self.isEmpty());
   }
 
-  private NodeSetup setup(PeerSettings peers, List<String> recovered, FreeSpaceMonitor space) {
+  private NodeSetup setup(PeerSettings peers, List<PublicText> recovered, FreeSpaceMonitor space) {
     ProposalBudget budget =
         new ProposalBudget(
             config.settings().get(ConfigKeys.PROPOSAL_MIB),

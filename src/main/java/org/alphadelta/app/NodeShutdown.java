@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.alphadelta.api.http.HttpPort;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.node.Node;
 import org.alphadelta.runtime.Replies;
 import org.alphadelta.runtime.Stop;
@@ -23,7 +24,7 @@ import org.alphadelta.runtime.Stop;
  * signal, or an unexpected end of the actor system. Only the first cause is kept.
  */
 final class NodeShutdown {
-  static final Stop TOLD_TO_STOP = new Stop(ExitCode.DONE, "told to stop");
+  static final Stop TOLD_TO_STOP = new Stop(ExitCode.DONE, PublicText.of("told to stop"));
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final Duration JOURNAL_TIMEOUT = Duration.ofSeconds(2);
@@ -134,7 +135,7 @@ final class NodeShutdown {
         phases.getShutdownReason().filter(CoordinatedShutdown.jvmExitReason()::equals).isPresent();
     return signal
         ? TOLD_TO_STOP
-        : new Stop(ExitCode.FAILURE, "the actor system terminated unexpectedly");
+        : new Stop(ExitCode.FAILURE, PublicText.of("the actor system terminated unexpectedly"));
   }
 
   /**

@@ -16,6 +16,7 @@ import org.alphadelta.cluster.SharedHome;
 import org.alphadelta.consensus.message.PolkaCertificate;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -198,7 +199,8 @@ final class SeatCandidate {
         machines.lacks("it lacks the source chains of an unfinished upgrade");
         seat.giveUp();
         Thread.sleep(OTHERS_FIRST);
-        throw seat.lose("a machine that has the source chains must finish the upgrade");
+        throw seat.lose(
+            PublicText.of("a machine that has the source chains must finish the upgrade"));
       }
       for (int poll = 1;
           !shared.hasGenesis(validator.identity())

@@ -24,6 +24,7 @@ import org.alphadelta.cluster.machine.Machines;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.core.Stopping;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.log.LogCode;
@@ -148,15 +149,15 @@ final class SeatLoop {
     HeldSeat seat = holder.seat();
     String successor = SeatHandoff.ANY;
     try {
-      if (awaitEnd(node.endTerm("taking the seat", false))) {
+      if (awaitEnd(node.endTerm(PublicText.of("taking the seat"), false))) {
         successor = sign(holder);
       }
     } catch (RuntimeException failure) {
       holder.fail(reasonOf(failure));
     }
     holder.failure().ifPresent(why -> stopUnlessLost(seat, why));
-    Optional<String> lost = seat.whyLost();
-    String reason = lost.orElse(whyLeaving(successor));
+    Optional<PublicText> lost = seat.whyLost();
+    PublicText reason = lost.orElse(whyLeaving(successor));
     if (lost.isEmpty()) {
       handOver(holder, successor, reason);
       if (!shutdown.hasBegun() && !SeatHandoff.ANY.equals(successor)) {
@@ -207,7 +208,7 @@ final class SeatLoop {
   private Optional<String> poll(HolderTerm holder, SeatHandoff handoff) {
     HeldSeat seat = holder.seat();
     machines.requireFit();
-    Optional<String> second = machines.secondPrimary();
+    Optional<PublicText> second = machines.secondPrimary();
     if (second.isPresent()) {
       seat.giveUp();
       throw seat.lose(second.get());
@@ -228,17 +229,17 @@ final class SeatLoop {
     return handoff.successor(stop, standbys, heights.isLull(holder.term().keys().orElseThrow()));
   }
 
-  private String whyLeaving(String successor) {
+  private PublicText whyLeaving(String successor) {
     if (shutdown.hasBegun()) {
-      return shutdown.await().reason();
+      return shutdown.await().why();
     }
     return stopping
-        ? NodeShutdown.TOLD_TO_STOP.reason()
-        : "handing the seat to machine " + successor;
+        ? NodeShutdown.TOLD_TO_STOP.why()
+        : PublicText.of("handing the seat to machine %s", PublicText.vouchFor(successor));
   }
 
   /** Ends the term while it can still write, and then gives the seat up. */
-  private void handOver(HolderTerm holder, String successor, String reason) {
+  private void handOver(HolderTerm holder, String successor, PublicText reason) {
     LogCode.SEAT_LEAVING.log("this machine stops signing, to hand the seat over");
     waitAtMost(PATIENCE, holder.end(reason, false));
     try (HeldSeat seat = holder.seat()) {
@@ -253,7 +254,7 @@ final class SeatLoop {
   /** Without the seat, a failure may come from the next holder's work, or from a restore. */
   private void stopUnlessLost(HeldSeat seat, Stop why) {
     if (why.exitCode() == ExitCode.UNREACHABLE) {
-      var unused = seat.lose(why.reason());
+      var unused = seat.lose(why.why());
     } else if (seat.isHeld()) {
       shutdown.begin(why);
     }
@@ -261,7 +262,7 @@ final class SeatLoop {
 
   private static Stop reasonOf(Throwable failure) {
     if (failure instanceof Stopping own) {
-      return new Stop(own.exitCode(), String.valueOf(failure.getMessage()));
+      return new Stop(own.exitCode(), own.kind().withDetails(failure));
     }
     OperatorError told = Failures.told(failure);
     return new Stop(told.exitCode(), String.join("; ", told.lines()));
@@ -288,11 +289,12 @@ final class SeatLoop {
     Optional<Hang> fatal = node.setup().watchdog().hang().filter(Hang::isDead);
     if (fatal.isPresent()) {
       shutdown.begin(
-          ExitCode.FAILURE,
-          "the node cannot change its role, because "
-              + fatal.get().sentence()
-              + ". See "
-              + ConditionCode.NODE_STUCK.page());
+          new Stop(
+              ExitCode.FAILURE,
+              PublicText.of(
+                  "the node cannot change its role, because %s. See %s",
+                  PublicText.vouchFor(fatal.get().sentence()),
+                  PublicText.vouchFor(ConditionCode.NODE_STUCK.page()))));
     }
     return !stopping && !shutdown.hasBegun();
   }
@@ -305,10 +307,11 @@ final class SeatLoop {
     }
   }
 
-  private void logLoss(String why) {
-    if (machines.lost(why)) {
+  private void logLoss(PublicText why) {
+    if (machines.lost(why.toString())) {
       LogCode.SEAT_LOST.log(
-          "this machine has lost the seat ({}) and now follows the chains without signing", why);
+          "this machine has lost the seat ({}) and now follows the chains without signing",
+          why.detailed());
     }
   }
 }

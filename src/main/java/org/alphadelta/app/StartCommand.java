@@ -28,6 +28,7 @@ import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.NodeConfig.NodeRole;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyFileException;
@@ -155,7 +156,7 @@ final class StartCommand extends AdnCommand {
       }
       requireOnlyMachine(existing);
       LateFiles.requireChains(existing);
-      List<String> recovered = check(existing);
+      List<PublicText> recovered = check(existing);
       HomeFiles.requireBuildRuns(
           handedOver.map(GenesisPairId::network).orElseGet(() -> HomeFiles.network(config)),
           context().build());
@@ -291,7 +292,7 @@ final class StartCommand extends AdnCommand {
         throw OperatorError.usage(
             "The chains of this archive were dropped, so it has nothing to serve. Disable its service.");
       }
-      List<String> recovered = check(existing);
+      List<PublicText> recovered = check(existing);
       PortCheck.requireFree(config, LogCode.NODE_WAITING::log);
       Pins proven = served.map(pair -> handover.pins(pinned, pair)).orElse(pinned);
       Optional<GenesisPairId> earlier =
@@ -320,9 +321,9 @@ final class StartCommand extends AdnCommand {
     return Behaviors.ignore();
   }
 
-  private List<String> check(HomeLayout layout) {
-    List<String> recovered = StartCheck.run(disk, layout, context().codecs());
-    recovered.forEach(LogCode.STORAGE_RECOVERED::log);
+  private List<PublicText> check(HomeLayout layout) {
+    List<PublicText> recovered = StartCheck.run(disk, layout, context().codecs());
+    recovered.forEach(line -> LogCode.STORAGE_RECOVERED.log(line.detailed()));
     return recovered;
   }
 

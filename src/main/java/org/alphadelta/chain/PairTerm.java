@@ -9,6 +9,7 @@ import java.util.Set;
 import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.consensus.signing.SafetyViolation;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.Trust;
 import org.alphadelta.genesis.UpgradeCertificate;
@@ -106,7 +107,11 @@ final class PairTerm {
       halted.add(stop.kind());
       PairMonitor.ignored(rules.pair(), stop.reason());
     } else {
-      fail(new Stop(ExitCode.SAFETY_STOP, rules.pair() + ": " + stop.reason()));
+      fail(
+          new Stop(
+              ExitCode.SAFETY_STOP,
+              PublicText.of("consensus has refused to continue")
+                  .withDetails(rules.pair() + ": " + stop.reason())));
     }
   }
 
@@ -188,7 +193,11 @@ final class PairTerm {
         chains.opener().consensusListener().tell(new Consensus.Marked(kind));
       }
     } catch (IOException | SafetyViolation failure) {
-      fail(new Stop(ExitCode.SAFETY_STOP, rules.pair() + ": " + failure.getMessage()));
+      fail(
+          new Stop(
+              ExitCode.SAFETY_STOP,
+              PublicText.of("the signing state cannot be used")
+                  .withDetails(rules.pair() + ": " + failure.getMessage())));
     } catch (RuntimeException failure) {
       fail(Stop.of("signing state", failure));
     }

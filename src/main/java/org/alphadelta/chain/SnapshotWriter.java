@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.alphadelta.core.PublicText;
+import org.alphadelta.core.Stopping;
 import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -102,8 +104,11 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   private static final class Abandoned extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    Abandoned(String reason) {
-      super(reason);
+    private final transient PublicText reason;
+
+    Abandoned(PublicText reason) {
+      super(reason.detailed());
+      this.reason = reason;
     }
   }
 
@@ -376,7 +381,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
             write(alpha.view().state());
             write(delta.view().state());
             if (alpha.isPruned() || delta.isPruned()) {
-              throw new Abandoned(PRUNED);
+              throw new Abandoned(PublicText.of(PRUNED));
             }
             files.offer(pair, snapshot);
           });
@@ -387,7 +392,13 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
         | IllegalArgumentException
         | IllegalStateException
         | DiskFailure unfinished) {
-      report(Optional.of(String.valueOf(unfinished.getMessage())));
+      report(
+          Optional.of(
+              switch (unfinished) {
+                case Abandoned abandoned -> abandoned.reason;
+                case Stopping known -> known.kind();
+                default -> PublicText.of("an unexpected failure");
+              }));
       LogCode.STORAGE_SNAPSHOT_SKIPPED.log(
           "skipped the snapshot at alpha height {}: {}", alpha.height(), unfinished.getMessage());
       files.giveUp(
@@ -399,17 +410,19 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     }
   }
 
-  private void report(Optional<String> failure) {
+  private void report(Optional<PublicText> failure) {
     reports.tell(
-        new ChainLedger.Reported(ChainKind.ALPHA, new ChainTrouble.SnapshotEnded(failure)));
+        new ChainLedger.Reported(
+            ChainKind.ALPHA, new ChainTrouble.SnapshotEnded(failure.map(PublicText::toString))));
   }
 
   private static StateSnapshot snapshot(ChainLedger.View view) {
-    CertifiedBlock block = view.certified(view.height()).orElseThrow(() -> new Abandoned(PRUNED));
+    CertifiedBlock block =
+        view.certified(view.height()).orElseThrow(() -> new Abandoned(PublicText.of(PRUNED)));
     Optional<SplitProof> split =
         view.head().split().isEmpty() ? Optional.empty() : view.store().split();
     if (split.isPresent() != view.head().split().isPresent()) {
-      throw new Abandoned("the store has no proof of the committee split");
+      throw new Abandoned(PublicText.of("the store has no proof of the committee split"));
     }
     return StateSnapshot.of(block, view.state(), split, view.head().ancestors());
   }
@@ -424,11 +437,12 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
    */
   private void requireRunningAndFreeSpace() {
     if (shutdown.getShutdownReason().isPresent()) {
-      throw new Abandoned("the node is stopping");
+      throw new Abandoned(PublicText.of("the node is stopping"));
     }
     Optional<String> full = room.warning();
     if (full.isPresent()) {
-      throw new Abandoned(full.get());
+      throw new Abandoned(
+          PublicText.of("the disk has too little free space").withDetails(full.get()));
     }
   }
 }

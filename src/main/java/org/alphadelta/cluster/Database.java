@@ -17,6 +17,7 @@ import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -157,6 +158,11 @@ public final class Database {
    */
   public OperatorError failure(SQLException e) {
     return DatabaseFailures.of(settings, e);
+  }
+
+  /** Returns why this machine cannot use the database, for its status. */
+  PublicText describeOutage(SQLException e) {
+    return DatabaseFailures.describeOutage(settings, e);
   }
 
   /**

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicText;
 
 /** Distinguishes a configuration error from a database that is temporarily unreachable. */
 final class DatabaseFailures {
@@ -18,16 +19,77 @@ final class DatabaseFailures {
    */
   private static final List<String> REFUSALS = List.of("28", "08004", "3D000", "42501");
 
+  /** Our SQLSTATE for a statement of a machine that no longer holds the seat. */
+  static final String FENCED = "AD001";
+
   /** Our SQLSTATE for a server whose settings can lose confirmed writes. */
   static final String UNSAFE = "AD003";
 
   /** Our SQLSTATE for a database that answers, but that this machine must not use as it is. */
   private static final String UNSUITABLE = "AD004";
 
+  /** Our SQLSTATE for a server whose commits wait for a synchronous standby. */
+  static final String STALLED = "AD006";
+
   /** Our SQLSTATE for a database that a newer version of adn has migrated. */
   private static final String NEWER = "AD005";
 
   private DatabaseFailures() {}
+
+  /** Returns why a machine cannot use its database. The details are the message of {@link #of}. */
+  static PublicText describeOutage(ClusterSettings settings, SQLException failure) {
+    OperatorError error = of(settings, failure);
+    return kindOfOutage(failure, error).withDetails(error);
+  }
+
+  private static PublicText kindOfOutage(SQLException failure, OperatorError error) {
+    String state = String.valueOf(failure.getSQLState());
+    if (state.equals(STALLED)) {
+      return PublicText.of("the database's commits wait for a synchronous standby");
+    } else if (state.equals(UNSAFE)) {
+      return PublicText.of("the database's settings can lose confirmed writes");
+    } else if (state.equals(NEWER)) {
+      return PublicText.of("a newer version of adn has migrated the database");
+    } else if (error.exitCode() == ExitCode.USAGE) {
+      return PublicText.of("the database does not match this machine's login, keys or version");
+    } else if (String.valueOf(failure.getMessage()).contains("targetServerType")) {
+      return PublicText.of("the database accepts no writes");
+    }
+    return isOutage(failure)
+        ? PublicText.of("the database is unreachable")
+        : PublicText.of("the database refuses a statement");
+  }
+
+  /** Class 08 is a connection failure, and class 57 includes a server that starts or stops. */
+  private static boolean isOutage(SQLException failure) {
+    String state = failure.getSQLState();
+    return state == null || state.startsWith("08") || state.startsWith("57");
+  }
+
+  /**
+   * Returns why a statement has cost the seat. SQLSTATE 08 and 57P mean a broken and an ended
+   * session.
+   */
+  static PublicText describeLoss(SQLException failure) {
+    String said =
+        String.valueOf(failure.getMessage())
+            .lines()
+            .findFirst()
+            .orElse("")
+            .replaceAll("^(ERROR|FATAL): |[.]$", "")
+            .replaceFirst("held by $", "held by no machine");
+    if (failure.getSQLState() == null && failure.getCause() instanceof SQLException cause) {
+      return describeLoss(cause).withDetails(said);
+    }
+    String state = String.valueOf(failure.getSQLState());
+    if (state.matches("(08|57P).*")) {
+      PublicText ended = PublicText.of("its connection to the database ended");
+      return ended.withDetails(ended + " (" + said + ")");
+    }
+    return state.equals(FENCED)
+        ? PublicText.of("the database no longer accepts its epoch").withDetails(said)
+        : PublicText.of("the database did not confirm a statement").withDetails(said);
+  }
 
   /** Like {@link #unsuitable}, for a schema of another version. A newer one gives exit code 11. */
   static SQLException otherSchema(ClusterSettings settings, int found) {
@@ -62,7 +124,7 @@ final class DatabaseFailures {
     if (NEWER.equals(failure.getSQLState())) {
       return new OperatorError(ExitCode.WRONG_BUILD, message);
     }
-    if (UNSUITABLE.equals(failure.getSQLState())) {
+    if (UNSUITABLE.equals(failure.getSQLState()) || STALLED.equals(failure.getSQLState())) {
       return OperatorError.usage(message);
     }
     return advice(failure, message)
@@ -89,8 +151,7 @@ final class DatabaseFailures {
     } else if (failure.getCause() instanceof SocketTimeoutException) {
       return "the database is unreachable: it did not answer in time";
     }
-    // Class 08 is a connection failure, and class 57 includes a server that starts or stops.
-    return state == null || state.startsWith("08") || state.startsWith("57")
+    return isOutage(failure)
         ? "the database is unreachable: " + message
         : "the database refuses: " + message;
   }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.store.disk.Underway;
 
 /**
@@ -27,7 +28,7 @@ import org.alphadelta.store.disk.Underway;
 public final class HeldSeat implements AutoCloseable {
   private final Connection connection;
   private final Seat seat;
-  private final CompletableFuture<String> lost = new CompletableFuture<>();
+  private final CompletableFuture<PublicText> lost = new CompletableFuture<>();
   private boolean closed;
 
   HeldSeat(Connection connection, Seat seat) {
@@ -48,12 +49,12 @@ public final class HeldSeat implements AutoCloseable {
   }
 
   /** Returns a stage that completes with the reason when the seat (the right to sign) is lost. */
-  public CompletionStage<String> lost() {
+  public CompletionStage<PublicText> lost() {
     return lost.copy();
   }
 
   /** Returns the reason if the seat is known to be lost. Does not ask the database. */
-  public Optional<String> whyLost() {
+  public Optional<PublicText> whyLost() {
     return lost.isDone() ? Optional.of(lost.join()) : Optional.empty();
   }
 
@@ -71,7 +72,7 @@ public final class HeldSeat implements AutoCloseable {
 
   private synchronized <T> T runAlone(Work<T> work) {
     if (closed) {
-      throw new SeatLost(lost.getNow("this machine has released it"));
+      throw new SeatLost(lost.getNow(PublicText.of("this machine has released it")));
     }
     try {
       T result = work.on(connection);
@@ -79,22 +80,8 @@ public final class HeldSeat implements AutoCloseable {
       connection.clearWarnings();
       return result;
     } catch (SQLException e) {
-      throw lose(reason(e));
+      throw lose(DatabaseFailures.describeLoss(e));
     }
-  }
-
-  /** Words a failure for the journal. SQLSTATE 08 and 57P mean a broken and an ended session. */
-  static String reason(SQLException failure) {
-    String said =
-        String.valueOf(failure.getMessage())
-            .lines()
-            .findFirst()
-            .orElse("")
-            .replaceAll("^(ERROR|FATAL): |[.]$", "")
-            .replaceFirst("held by $", "held by no machine");
-    return String.valueOf(failure.getSQLState()).matches("(08|57P).*")
-        ? "its connection to the database ended (" + said + ")"
-        : said;
   }
 
   /** Runs one statement like {@link #run}, and returns the number of changed rows. */
@@ -111,8 +98,8 @@ public final class HeldSeat implements AutoCloseable {
    * Closes this database session after a failure, so that this machine can no longer sign until it
    * takes the seat (the right to sign) again. Returns the exception for the caller to throw.
    */
-  public SeatLost lose(String why) {
-    String reason = why.lines().findFirst().orElse("");
+  public SeatLost lose(PublicText why) {
+    PublicText reason = why.withDetails(why.detailed().lines().findFirst().orElse(""));
     close();
     lost.complete(reason);
     return new SeatLost(reason);
@@ -142,7 +129,8 @@ public final class HeldSeat implements AutoCloseable {
   private static boolean isWanted(ResultSet row) throws SQLException {
     if (!row.getBoolean(1)) {
       throw new SQLException(
-          "the seat is at epoch " + row.getLong(2) + " and held by " + row.getString(3));
+          "the seat is at epoch " + row.getLong(2) + " and held by " + row.getString(3),
+          DatabaseFailures.FENCED);
     }
     return row.getBoolean(4);
   }
@@ -182,7 +170,7 @@ public final class HeldSeat implements AutoCloseable {
           Database.doubt(session, seat, seat.epoch(), reason);
           return true;
         });
-    return lose(reason);
+    return lose(PublicText.of("the database has lost a signature").withDetails(reason));
   }
 
   /**
@@ -206,7 +194,9 @@ public final class HeldSeat implements AutoCloseable {
     String update =
         "UPDATE seat SET epoch = epoch + 1, holder = '', halted = ? WHERE epoch = ? AND token = ?";
     if (execute(update, reason, seat.epoch(), seat.token()) == 0) {
-      throw lose("the seat has changed hands after epoch " + seat.epoch());
+      throw lose(
+          PublicText.of(
+              "the seat has changed hands after epoch %s", PublicText.number(seat.epoch())));
     }
   }
 

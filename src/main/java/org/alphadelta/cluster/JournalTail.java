@@ -20,6 +20,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
@@ -103,7 +104,7 @@ public final class JournalTail implements JournalView, AutoCloseable {
     Optional<String> obstacle = advance(journal, ends);
     if (obstacle.isPresent()) {
       seat.giveUp();
-      throw seat.lose(obstacle.get());
+      throw seat.lose(PublicText.of("it cannot replay the journal").withDetails(obstacle.get()));
     }
   }
 

@@ -23,6 +23,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -182,7 +183,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             0,
             0,
             0,
-            Optional.of("waiting for the first response from the database"),
+            Optional.of(PublicText.of("waiting for the first response from the database")),
             false,
             SeatStatus.Roster.UNKNOWN,
             Optional.empty());
@@ -349,17 +350,16 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
    * Returns an error message if another machine of this validator writes to a different database
    * server. With two primary servers, two machines could sign at the same time.
    */
-  public Optional<String> secondPrimary() {
+  public Optional<PublicText> secondPrimary() {
     MachineView own = view();
     return others.stream()
         .filter(own::contradicts)
         .findFirst()
         .map(
             view ->
-                "two database servers accept writes: machine "
-                    + view.name()
-                    + " is connected to a different server than machine "
-                    + name);
+                PublicText.of(
+                    "two database servers accept writes: machine %s is connected to a different server than machine %s",
+                    PublicText.vouchFor(view.name()), PublicText.vouchFor(name)));
   }
 
   private void run() {
@@ -368,7 +368,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
         try (Connection open = database.watch()) {
           pollIn(new MachineSession(open, name, process));
         } catch (SQLException e) {
-          unusable(String.valueOf(database.failure(e).getMessage()));
+          unusable(database.describeOutage(e));
         }
         Thread.sleep(POLL_INTERVAL);
       }
@@ -385,7 +385,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     // A heartbeat would only queue behind a commit that waits for a standby.
     Optional<String> stalled = Replication.of(session.open()).trouble();
     if (stalled.isPresent()) {
-      throw DatabaseFailures.unsuitable(stalled.get());
+      throw new SQLException(stalled.get(), DatabaseFailures.STALLED);
     }
     session.listen();
     Optional<MachineSession.Outlook> published = Optional.empty();
@@ -402,7 +402,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
       polls = count;
       boolean contradicted = secondPrimary().isPresent();
       agreed = contradicted ? agreed : asked;
-      Optional<String> second =
+      Optional<PublicText> second =
           asked - agreed > SETTLING.toMillis() ? secondPrimary() : Optional.empty();
       long answerMillis = clock.millis() - asked;
       if (database.hasRemoteSigner() && heights.pollNewVote()) {
@@ -410,7 +410,8 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
       }
       signed = seen.look().now().signed() + " " + seen.look().highest(MachineRow::votes);
       recallReplacement(seen.look());
-      Optional<String> trouble = second.or(() -> whyNotReady(seen.look()));
+      Optional<String> trouble =
+          second.map(PublicText::toString).or(() -> whyNotReady(seen.look()));
       Optional<SeatWatch.Call> next =
           nextCall(seen, trouble.isEmpty()).filter(any -> !contradicted);
       // A seat that was moved here need not wait for the writes below.
@@ -506,7 +507,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     notifyAll();
   }
 
-  private void unusable(String reason) {
+  private void unusable(PublicText reason) {
     SeatStatus last = status;
     roster = SeatStatus.Roster.UNKNOWN;
     server = Optional.empty();
@@ -525,7 +526,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             obstacle()));
   }
 
-  private void show(SeatWatch.Seen seen, long answerMillis, Optional<String> second) {
+  private void show(SeatWatch.Seen seen, long answerMillis, Optional<PublicText> second) {
     SeatPoll look = seen.look();
     Seat seat = look.seat();
     // The row still names a killed holder until another machine takes the seat.
@@ -542,7 +543,11 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             status.takeovers() + (taken ? 1 : 0),
             (int) look.now().machines().stream().filter(heartbeats::runs).count(),
             answerMillis,
-            second.or(() -> Optional.of(seat.doubt().reason()).filter(why -> !why.isEmpty())),
+            second.or(
+                () ->
+                    Optional.of(seat.doubt().reason())
+                        .filter(why -> !why.isEmpty())
+                        .map(PublicText::vouchFor)),
             database.failsOverSynchronously() && !look.synchronous(),
             roster,
             holder.filter(name::equals).isPresent() ? obstacle() : obstacle().or(this::defect)));
@@ -552,8 +557,8 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private void show(SeatStatus now) {
     if (now.trouble().isPresent()) {
       troubledAt = clock.millis();
-      if (logged.size() < MAX_REASONS && logged.add(now.trouble().get())) {
-        log.accept(LogCode.CLUSTER_DATABASE, "cannot sign: " + now.trouble().get());
+      if (logged.size() < MAX_REASONS && logged.add(now.trouble().get().detailed())) {
+        log.accept(LogCode.CLUSTER_DATABASE, "cannot sign: " + now.trouble().get().detailed());
       }
     } else if (!logged.isEmpty() && clock.millis() - troubledAt > SETTLING.toMillis()) {
       logged.clear();

@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.inspect.read.StoredEntry;
 import org.alphadelta.journal.JournalDamage;
 import org.alphadelta.journal.JournalFormat;
@@ -105,7 +106,7 @@ public final class SeatJournal extends AsyncWriteJournal {
 
   private Binding binding(String id) {
     return Optional.ofNullable(bindings.open().get(id.substring(id.lastIndexOf(SEPARATOR))))
-        .orElseThrow(() -> new SeatLost("its term has ended"));
+        .orElseThrow(() -> new SeatLost(PublicText.of("its term has ended")));
   }
 
   private static String stream(String id) {

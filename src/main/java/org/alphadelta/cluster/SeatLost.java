@@ -1,6 +1,7 @@
 package org.alphadelta.cluster;
 
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.core.Stopping;
 
 /**
@@ -10,8 +11,16 @@ import org.alphadelta.core.Stopping;
 public final class SeatLost extends RuntimeException implements Stopping {
   private static final long serialVersionUID = 1;
 
-  public SeatLost(String reason) {
-    super("the seat is lost: " + reason);
+  private final transient PublicText reason;
+
+  public SeatLost(PublicText reason) {
+    super("the seat is lost: " + reason.detailed());
+    this.reason = reason;
+  }
+
+  @Override
+  public PublicText kind() {
+    return PublicText.of("the seat is lost: %s", reason);
   }
 
   @Override

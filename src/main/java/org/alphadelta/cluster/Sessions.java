@@ -15,6 +15,7 @@ import java.util.Properties;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
+import org.alphadelta.core.Secrets;
 import org.alphadelta.wire.ListenAddress;
 import org.postgresql.PGConnection;
 
@@ -145,7 +146,7 @@ record Sessions(ClusterSettings settings) {
   /** Reads the file for each new session, so that a changed password needs no restart. */
   private Optional<String> password() {
     try (var lines = Files.lines(settings.passwordFile())) {
-      return lines.findFirst().map(String::strip);
+      return lines.findFirst().map(String::strip).map(Secrets::register);
     } catch (IOException | UncheckedIOException e) {
       return Optional.empty(); // the server says so if it needs a password
     }

@@ -208,7 +208,9 @@ public final class SharedJournal implements RecordSource {
                     .map(record -> record.canonical().toArray())
                     .toArray(byte[][]::new));
           } catch (SQLException e) {
-            throw new SQLException("a write of the journal has failed: " + HeldSeat.reason(e), e);
+            throw new SQLException(
+                "a write of the journal has failed: " + DatabaseFailures.describeLoss(e).detailed(),
+                e);
           }
         });
   }

@@ -5,4 +5,7 @@ public interface Stopping {
 
   /** Returns one of the constants of {@link ExitCode}. */
   int exitCode();
+
+  /** Returns the kind of failure, for the public port and the journal. */
+  PublicText kind();
 }

@@ -17,6 +17,11 @@ public class UnsafeState extends IllegalStateException implements Stopping {
   }
 
   @Override
+  public PublicText kind() {
+    return PublicText.of("its state is not safe to use");
+  }
+
+  @Override
   public final int exitCode() {
     return ExitCode.SAFETY_STOP;
   }

@@ -8,6 +8,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Base64;
+import org.alphadelta.core.Secrets;
 
 /**
  * The secret that decrypts key files: text of 1 to 1024 characters. {@code toString} does not show
@@ -23,7 +24,7 @@ public final class Passphrase {
   private final boolean guessable;
 
   private Passphrase(String text, boolean guessable) {
-    this.characters = text.toCharArray();
+    this.characters = Secrets.register(text).toCharArray();
     this.guessable = guessable;
   }
 

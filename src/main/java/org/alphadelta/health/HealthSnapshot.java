@@ -252,7 +252,7 @@ public record HealthSnapshot(
   public record Signer(
       boolean connected, List<String> awaitingApproval, Optional<Rejection> refusal) {}
 
-  /** A volume with the node's data, named by one folder on it. */
+  /** A volume with the node's data, named by one folder on it, relative to the home. */
   public record Volume(String folder, long freeMib, long warnBelowMib) {}
 
   /** How much of a resource is in use. A {@code limit} of 0 means that it is unknown. */

@@ -8,6 +8,7 @@ import java.util.List;
 import org.alphadelta.health.HealthSnapshot.Usage;
 import org.alphadelta.p2p.socket.AcceptPause;
 import org.alphadelta.store.disk.FreeSpaceCheck;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.Volumes;
 
 /** Measures the resources of this machine and process. */
@@ -16,12 +17,12 @@ public final class MachineGauges {
 
   private MachineGauges() {}
 
-  public static List<HealthSnapshot.Volume> volumes(FreeSpaceCheck room) {
+  public static List<HealthSnapshot.Volume> volumes(HomeLayout home, FreeSpaceCheck room) {
     return room.folders().stream()
         .map(
             at ->
                 new HealthSnapshot.Volume(
-                    at.toString(), Volumes.freeBytes(at) / MIB, room.warnBelowMib()))
+                    home.nameOf(at).toString(), Volumes.freeBytes(at) / MIB, room.warnBelowMib()))
         .toList();
   }
 

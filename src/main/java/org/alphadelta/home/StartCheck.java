@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.verify.FileCheck;
 import org.alphadelta.journal.EventCodecs;
@@ -32,7 +33,7 @@ public final class StartCheck {
   private StartCheck() {}
 
   /** Checks and repairs a home. Returns one log line for each repair. */
-  public static List<String> run(Disk disk, HomeLayout home) {
+  public static List<PublicText> run(Disk disk, HomeLayout home) {
     JournalCopy.finish(disk, home);
     return run(disk, home, FileCheck::journal);
   }
@@ -42,12 +43,12 @@ public final class StartCheck {
    * codecs. Fails with exit code 11, before any repair, if a newer version has written to it. It
    * checks only the end of the audit, which the node does not replay.
    */
-  public static List<String> run(Disk disk, HomeLayout home, EventCodecs codecs) {
+  public static List<PublicText> run(Disk disk, HomeLayout home, EventCodecs codecs) {
     JournalCopy.finish(disk, home);
     return run(disk, home, files -> HomeFormat.requireKnown(home, files.journalForStart(), codecs));
   }
 
-  private static List<String> run(Disk disk, HomeLayout home, Consumer<FileCheck> journal) {
+  private static List<PublicText> run(Disk disk, HomeLayout home, Consumer<FileCheck> journal) {
     for (String pair : home.pairNames(disk)) {
       new FileTree(disk, home.chains().resolve(pair)).finishMove();
     }
@@ -55,15 +56,16 @@ public final class StartCheck {
     databases.add(home.journal());
     databases.forEach(OtherPrograms::requireClosed);
     FileCheck files = checked(disk, home, journal);
-    List<String> lines = new ArrayList<>(files.genesis().restore(disk));
+    List<PublicText> lines = new ArrayList<>(files.genesis().restore(disk));
     new LeftChains(disk, home).finish();
     files.torn().forEach(torn -> lines.add(cut(disk, home, torn)));
     for (Path database : databases) {
       if (OtherPrograms.renameTables(disk, database) > 0) {
         lines.add(
-            database
-                + ": another LevelDB program has opened this directory, so its .ldb files were"
-                + " renamed to .sst; let such programs use a copy");
+            PublicText.of(
+                "%s: another LevelDB program has opened this directory, so its .ldb files were"
+                    + " renamed to .sst; let such programs use a copy",
+                home.nameOf(database)));
       }
     }
     return List.copyOf(lines);
@@ -73,7 +75,7 @@ public final class StartCheck {
    * Checks the signing files and the journal with which a cluster's machine is about to sign. The
    * node may be running, because this uses no LevelDB. Returns one log line for each repair.
    */
-  public static List<String> ofTerm(Disk disk, HomeLayout home, RecordSource journal) {
+  public static List<PublicText> ofTerm(Disk disk, HomeLayout home, RecordSource journal) {
     Consumer<StoreDamage> stop =
         damage -> {
           throw new LeftChains(disk, home).withAdvice(damage);
@@ -83,13 +85,11 @@ public final class StartCheck {
     return torn.stream().map(one -> cut(disk, home, one)).toList();
   }
 
-  private static String cut(Disk disk, HomeLayout home, LevelFiles.Torn torn) {
+  private static PublicText cut(Disk disk, HomeLayout home, LevelFiles.Torn torn) {
     Path kept = new Quarantine(disk, home).takeEnd(torn.file(), torn.offset());
-    return torn.file()
-        + ": removed an incomplete write at byte "
-        + torn.offset()
-        + "; the removed bytes are kept in "
-        + kept;
+    return PublicText.of(
+        "%s: removed an incomplete write at byte %s; the removed bytes are kept in %s",
+        home.nameOf(torn.file()), PublicText.number(torn.offset()), home.nameOf(kept));
   }
 
   private static FileCheck checked(Disk disk, HomeLayout home, Consumer<FileCheck> journal) {

@@ -5,7 +5,10 @@ import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.core.Secrets;
 
 /**
  * The base URL of an IPFS gateway or of Kubo's RPC API. Its user, path and query may hold
@@ -19,6 +22,9 @@ public final class IpfsUrl {
 
   private IpfsUrl(URI url) {
     this.url = url;
+    Stream.of(url.getRawUserInfo(), url.getUserInfo(), url.getRawPath(), url.getRawQuery())
+        .filter(Objects::nonNull)
+        .forEach(Secrets::register);
   }
 
   /** Parses an http or https URL. Returns empty if it is malformed or has a fragment. */
@@ -67,7 +73,8 @@ public final class IpfsUrl {
   /** Returns the Authorization header for {@code user:password} (RFC 7617). */
   static String basic(String credentials) {
     return "Basic "
-        + Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8));
+        + Secrets.register(
+            Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8)));
   }
 
   private String scheme() {

@@ -87,7 +87,7 @@ public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
 
   @Override
   protected void append(ILoggingEvent event) {
-    if (LogContent.repeatsLossOfSeat(event)) {
+    if (LogContent.isLibraryDetail(event) || LogContent.repeatsLossOfSeat(event)) {
       return;
     }
     LogContent entry = LogContent.of(event);

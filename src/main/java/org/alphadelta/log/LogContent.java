@@ -1,5 +1,6 @@
 package org.alphadelta.log;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.StackTraceElementProxy;
@@ -9,10 +10,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.alphadelta.core.Secrets;
 import org.slf4j.event.KeyValuePair;
 
 /**
- * The content of a log line. Its texts have a bounded length, but are not escaped yet.
+ * The content of a log line. Its texts have a bounded length and no {@link Secrets}, but are not
+ * escaped yet.
  *
  * @param trace the lines of a stack trace, or none
  */
@@ -52,7 +55,8 @@ record LogContent(
       message = event.getLoggerName() + ": " + message;
     } else if (event.getKeyValuePairs() != null) {
       for (KeyValuePair pair : event.getKeyValuePairs()) {
-        fields.put(pair.key, isPlain(pair.value) ? pair.value : cut(String.valueOf(pair.value)));
+        fields.put(
+            pair.key, isPlain(pair.value) ? pair.value : maskAndCut(String.valueOf(pair.value)));
       }
     }
     List<IThrowableProxy> causes = causes(event);
@@ -64,7 +68,7 @@ record LogContent(
     }
     List<String> trace = expected == null ? trace(causes) : List.of();
     return new LogContent(
-        event.getInstant(), event.getLevel().toString(), code, cut(message), fields, trace);
+        event.getInstant(), event.getLevel().toString(), code, maskAndCut(message), fields, trace);
   }
 
   private static List<IThrowableProxy> causes(ILoggingEvent event) {
@@ -88,6 +92,15 @@ record LogContent(
         && LogCode.ofLogger(event.getLoggerName()) == LogCode.LIBRARY_MESSAGE;
   }
 
+  /**
+   * Returns whether a library has logged below INFO. Such lines dump buffers in pieces and in
+   * hexadecimal, where no mask can recognize a secret, so they are never written.
+   */
+  static boolean isLibraryDetail(ILoggingEvent event) {
+    return !event.getLevel().isGreaterOrEqual(Level.INFO)
+        && LogCode.ofLogger(event.getLoggerName()) == LogCode.LIBRARY_MESSAGE;
+  }
+
   /** Returns the line that stands for {@code count} suppressed lines, of which this is the last. */
   LogContent standingFor(long count, Instant now) {
     Map<String, Object> more = new LinkedHashMap<>(fields);
@@ -108,7 +121,7 @@ record LogContent(
     List<String> lines = new ArrayList<>();
     for (IThrowableProxy cause : causes) {
       String detail = cause.getMessage() == null ? "" : ": " + cause.getMessage();
-      lines.add(cut((lines.isEmpty() ? "" : "Caused by: ") + cause.getClassName() + detail));
+      lines.add(maskAndCut((lines.isEmpty() ? "" : "Caused by: ") + cause.getClassName() + detail));
       StackTraceElementProxy[] frames = cause.getStackTraceElementProxyArray();
       int shown = Math.min(frames.length - cause.getCommonFrames(), MAX_TRACE_LINES / 3);
       for (int i = 0; i < shown; i++) {
@@ -118,7 +131,9 @@ record LogContent(
     return List.copyOf(lines.subList(0, Math.min(lines.size(), MAX_TRACE_LINES)));
   }
 
-  private static String cut(String text) {
+  /** Every text of a line passes here. The mask comes first, because a cut could split a secret. */
+  private static String maskAndCut(String whole) {
+    String text = Secrets.mask(whole);
     return text.length() <= MAX_TEXT_CHARS ? text : text.substring(0, MAX_TEXT_CHARS) + "...";
   }
 }

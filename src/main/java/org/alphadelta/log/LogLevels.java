@@ -45,7 +45,8 @@ public record LogLevels(LoggerContext loggers) {
   }
 
   /**
-   * Sets a level until the process exits.
+   * Sets a level until the process exits. A library gets at most {@code info}, because its debug
+   * lines are never written.
    *
    * @param level one of {@link #LEVELS}
    * @return false if there is no such logger, in which case nothing changes
@@ -53,13 +54,23 @@ public record LogLevels(LoggerContext loggers) {
   public boolean set(String name, String level) {
     Optional<Logger> logger = find(name);
     if (logger.isPresent()) {
-      logger.get().setLevel(level.equals(INHERIT) ? null : Level.toLevel(level));
+      boolean isLimited = level.equals("debug") && !isOwn(logger.get());
+      String granted = isLimited ? "info" : level;
+      logger.get().setLevel(granted.equals(INHERIT) ? null : Level.toLevel(granted));
       LogCode.LOG_LEVEL_CHANGED
           .with("logger", name)
-          .with("new_level", level)
-          .log("the operator has set the level of {} to {}", name, level);
+          .with("new_level", granted)
+          .log(
+              "the operator has set the level of {} to {}{}",
+              name,
+              granted,
+              isLimited ? ", because a library's debug lines can contain secrets" : "");
     }
     return logger.isPresent();
+  }
+
+  private static boolean isOwn(Logger logger) {
+    return logger.getName().equals(NODE) || logger.getName().startsWith(PREFIX);
   }
 
   private Optional<Logger> find(String name) {

@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import java.time.Duration;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.p2p.mesh.Peers;
 import org.alphadelta.runtime.Replies;
 import org.alphadelta.runtime.Stop;
@@ -31,7 +32,10 @@ final class HandoverExit {
 
   static void schedule(
       ActorContext<?> node, NodeSetup setup, ActorRef<Peers.Command> peers, Hash proposal) {
-    Stop why = new Stop(ExitCode.OTHER_BUILD, "handed over by proposal " + proposal);
+    Stop why =
+        new Stop(
+            ExitCode.OTHER_BUILD,
+            PublicText.of("handed over by proposal %s", PublicText.hash(proposal)));
     boolean dials = !setup.peers().peers().isEmpty();
     Scheduler scheduler = node.getSystem().scheduler();
     ExecutionContextExecutor executor = node.getExecutionContext();

@@ -100,9 +100,7 @@ final class JournalQueries implements JournalView {
         .exceptionallyCompose(
             failure ->
                 CompletableFuture.failedStage(
-                    isUnreadable(failure)
-                        ? new JournalDamage("a record of stream " + stream + " cannot be read")
-                        : failure));
+                    isUnreadable(failure) ? JournalDamage.unreadable(stream) : failure));
   }
 
   /** Returns whether a read failed because of the stored bytes, and not for a passing reason. */

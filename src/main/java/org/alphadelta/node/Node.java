@@ -22,6 +22,7 @@ import org.alphadelta.chain.ChainPair;
 import org.alphadelta.chain.OpenRelays;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.ValidatorNames;
@@ -85,7 +86,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
    *
    * @param isFenced whether the seat is already lost, so that its journal would refuse the reason
    */
-  public record EndTerm(String reason, boolean isFenced, Runnable then) implements Command {}
+  public record EndTerm(PublicText reason, boolean isFenced, Runnable then) implements Command {}
 
   /** A pair has closed the signing files of the last term. */
   record Detached() implements Command {}
@@ -107,9 +108,13 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
 
   private record JournalStopped() implements Command {}
 
-  private static final String JOURNAL_STOPPED =
-      "the journal cannot be opened, for the reason logged above; check that this user may write"
-          + " its files and that the disk has room, then run 'adn journal verify'";
+  private static final PublicText JOURNAL_STOPPED =
+      PublicText.of(
+          "the journal cannot be opened, for the reason logged above; check that this user may write"
+              + " its files and that the disk has room, then run 'adn journal verify'");
+
+  private static final PublicText CONTRADICTED =
+      PublicText.of("it has found a contradiction to the chains that it trusts");
 
   private final NodeSetup setup;
   private final NodeChildren children;
@@ -178,7 +183,10 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       Stop why =
           gone instanceof ChildFailed failure
               ? Stop.of(name, failure.getCause())
-              : new Stop(ExitCode.FAILURE, name + " stopped unexpectedly");
+              : new Stop(
+                  ExitCode.FAILURE,
+                  PublicText.of("an actor stopped unexpectedly")
+                      .withDetails(name + " stopped unexpectedly"));
       return terms.stopped(gone.getRef(), why) ? this : failed(why);
     }
     return Behaviors.unhandled();
@@ -240,7 +248,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
                       setup.names()::get));
       case Ending(Stop why, ActorRef<Done> replyTo) -> {
         duties.end(false);
-        children.journal().tell(new NodeJournal.Ending(why.exitCode(), why.reason(), replyTo));
+        children.journal().tell(new NodeJournal.Ending(why.exitCode(), why.why(), replyTo));
       }
       case JournalStopped stopped -> failed(new Stop(ExitCode.SAFETY_STOP, JOURNAL_STOPPED));
       case FromPeers(PeerChange change) -> {
@@ -294,7 +302,10 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       case GenesisFetcher.AttestedTwice twice -> board.contradicted(twice.evidence());
 
       case GenesisFetcher.Contradicted contradicted ->
-          setup.stop().accept(new Stop(ExitCode.SAFETY_STOP, contradicted.reason()));
+          setup
+              .stop()
+              .accept(
+                  new Stop(ExitCode.SAFETY_STOP, CONTRADICTED.withDetails(contradicted.reason())));
     }
     terms.running().ifPresent(RunningTerm::proceed);
   }
@@ -325,7 +336,10 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       case GenesisStore.Contested(Rejection difference) -> board.contested(difference);
       case GenesisStore.Awaiting(Optional<String> what) -> board.awaiting(what);
       case GenesisStore.CertificatesContradict contradict ->
-          setup.stop().accept(new Stop(ExitCode.SAFETY_STOP, contradict.reason()));
+          setup
+              .stop()
+              .accept(
+                  new Stop(ExitCode.SAFETY_STOP, CONTRADICTED.withDetails(contradict.reason())));
     }
   }
 

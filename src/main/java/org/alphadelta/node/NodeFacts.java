@@ -12,6 +12,7 @@ import org.alphadelta.chain.ChainPair;
 import org.alphadelta.chain.Freshness;
 import org.alphadelta.chain.Liveness;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainId;
@@ -89,7 +90,7 @@ final class NodeFacts {
             seat ->
                 new HealthSnapshot.Seat(
                     seat.holder().isPresent(),
-                    seat.trouble(),
+                    seat.trouble().map(PublicText::toString),
                     Optional.of(SeatStatus.ASYNCHRONOUS).filter(any -> seat.asynchronous()),
                     seat.held(),
                     seat.obstacle()));

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chain.ChainPair;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.health.DutyLog;
@@ -55,7 +56,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
       implements Command {}
 
   /** The process is about to exit. The reply is sent once the stop is journaled. */
-  record Ending(int exitCode, String reason, ActorRef<Done> replyTo) implements Command {}
+  record Ending(int exitCode, PublicText reason, ActorRef<Done> replyTo) implements Command {}
 
   /** The holder gives up the seat. The actor stops once that is journaled. */
   record Leaving(NodeEvent.SeatLost event) implements Command {}
@@ -149,7 +150,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
         if (!ended) {
           ended = true;
           events.addAll(duties.orElseThrow().close());
-          events.add(new NodeEvent.NodeStopped(ending.exitCode(), ending.reason()));
+          events.add(new NodeEvent.NodeStopped(ending.exitCode(), ending.reason().toString()));
         }
         yield persist(journal, events, after -> ending.replyTo().tell(Done.getInstance()));
       }
@@ -202,14 +203,14 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
   }
 
   private List<NodeEvent> start(
-      NodeHistory history, List<HomeEvent> news, List<String> recovered, List<String> changed) {
+      NodeHistory history, List<HomeEvent> news, List<PublicText> recovered, List<String> changed) {
     var start =
         new NodeEvent.NodeStarted(
             setup.build(),
             setup.version(),
             setup.start().configuration(),
             history.lastEnd(setup.follow().cluster().isPresent(), news),
-            recovered,
+            recovered.stream().map(PublicText::toString).toList(),
             changed);
     return history.home().announce(start);
   }

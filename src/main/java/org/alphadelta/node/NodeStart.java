@@ -3,6 +3,7 @@ package org.alphadelta.node;
 import java.util.List;
 import java.util.function.Supplier;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicText;
 
 /**
  * The details that the node writes to its journal when it starts.
@@ -13,7 +14,7 @@ import org.alphadelta.core.Hash;
  * @param recovered descriptions of incomplete writes that were discarded after a crash
  */
 public record NodeStart(
-    Hash configuration, Supplier<List<String>> changedSettings, List<String> recovered) {
+    Hash configuration, Supplier<List<String>> changedSettings, List<PublicText> recovered) {
   public NodeStart {
     recovered = List.copyOf(recovered);
   }

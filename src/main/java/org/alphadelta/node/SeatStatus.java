@@ -2,6 +2,7 @@ package org.alphadelta.node;
 
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.core.PublicText;
 
 /**
  * One machine's view of the seat, the exclusive right to sign for a clustered validator.
@@ -25,7 +26,7 @@ public record SeatStatus(
     long takeovers,
     int machines,
     long answerMillis,
-    Optional<String> trouble,
+    Optional<PublicText> trouble,
     boolean asynchronous,
     Roster roster,
     Optional<String> obstacle) {
@@ -104,14 +105,13 @@ public record SeatStatus(
     return trouble.isEmpty() && holder.isPresent();
   }
 
-  /** Returns a summary for the operator. */
-  public String sentence() {
-    return trouble.orElseGet(
-        () ->
-            holder
-                    .map(name -> held() ? "held by this machine, " + name : "held by " + name)
-                    .orElse("held by no machine")
-                + ", epoch "
-                + epoch);
+  /** Returns a summary. Its details say how the database has failed. */
+  public PublicText sentence() {
+    PublicText who =
+        holder
+            .map(PublicText::vouchFor)
+            .map(name -> held() ? PublicText.of("this machine, %s", name) : name)
+            .orElse(PublicText.of("no machine"));
+    return trouble.orElse(PublicText.of("held by %s, epoch %s", who, PublicText.number(epoch)));
   }
 }

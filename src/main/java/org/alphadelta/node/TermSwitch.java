@@ -87,7 +87,9 @@ final class TermSwitch {
     last.term()
         .tenure()
         .map(Term.Tenure::taken)
-        .map(taken -> new NodeEvent.SeatLost(taken.machine(), taken.epoch(), end.reason()))
+        .map(
+            taken ->
+                new NodeEvent.SeatLost(taken.machine(), taken.epoch(), end.reason().toString()))
         .ifPresent(
             lost -> {
               machine.children().journal().tell(new NodeJournal.Happened(List.of(lost)));

@@ -62,8 +62,7 @@ public record JournalReplay(ActorSystem<?> system, Duration timeout) {
             JournalProtocol.ReplayedMessage.class,
             replayed -> {
               if (!(replayed.persistent().payload() instanceof Linked<?> linked)) {
-                return fail(
-                    result, new JournalDamage("stream " + stream + " holds a foreign event"));
+                return fail(result, JournalDamage.foreignEvent(stream));
               }
               events.add(linked);
               return Behaviors.same();

@@ -125,7 +125,7 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
     JournalAnchor.judge(anchored, last, link)
         .ifPresent(
             mismatch -> {
-              throw new JournalDamage(mismatch.sentence());
+              throw JournalDamage.of(mismatch);
             });
   }
 

@@ -210,7 +210,9 @@ class BadInputIT {
 
     assertThat(start.exitCode()).isNotZero();
     assertThat(Adn.run("journal", "show", "--home", home.toString()).out())
-        .containsPattern("Stopped with exit code " + start.exitCode() + ": .*admin.json");
+        .contains("Stopped with exit code " + start.exitCode() + ": a failed disk operation")
+        .doesNotContain(home.toString());
+    assertThat(start.err()).contains("admin.json");
   }
 
   @Tag("full")

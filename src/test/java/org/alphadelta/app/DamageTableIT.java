@@ -19,6 +19,7 @@ import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.home.StartCheck;
@@ -338,7 +339,8 @@ class DamageTableIT {
       return "2";
     }
     try {
-      List<String> said = StartCheck.run(new FileDisk(), layout);
+      List<PublicText> said = StartCheck.run(new FileDisk(), layout);
+      assertThat(said.toString()).as("what the journal gets").doesNotContain(home.toString());
       return said.isEmpty() ? "starts" : "restored";
     } catch (StoreDamage damage) {
       assertThat(damage).hasMessageContaining(" at byte ");

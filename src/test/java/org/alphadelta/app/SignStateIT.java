@@ -216,7 +216,7 @@ class SignStateIT {
     await().atMost(PATIENCE).until(() -> fillAndLook(ballast, node), alive -> !alive);
     assertThat(node.log())
         .contains(" node.failed the disk of " + there + " is full", "MiB free, expected");
-    assertThat(node.log()).contains("the disk of " + there + " is filling up");
+    assertThat(node.log()).containsPattern("the disk of [a-z ]+ is filling up");
     assertThat(node.exitCode()).as(node.log()).isEqualTo(NO_ROOM);
     running.remove(node);
     Adn.Outcome full = Adn.process("start", "--home", there.toString());

@@ -3,17 +3,21 @@ package org.alphadelta.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.SQLException;
+import org.alphadelta.core.PublicText;
 import org.junit.jupiter.api.Test;
 
 class HeldSeatTest {
   @Test
   void theReasonOfALossIsAWholeClause() {
-    assertThat(HeldSeat.reason(new SQLException("An I/O error occurred.", "08006")))
-        .isEqualTo("its connection to the database ended (An I/O error occurred)");
+    assertThat(DatabaseFailures.describeLoss(new SQLException("An I/O error occurred.", "08006")))
+        .hasToString("its connection to the database ended")
+        .returns(
+            "its connection to the database ended (An I/O error occurred)", PublicText::detailed);
     assertThat(
-            HeldSeat.reason(
+            DatabaseFailures.describeLoss(
                 new SQLException(
                     "ERROR: the seat is at epoch 6 and held by \n  Where: ...", "AD001")))
-        .isEqualTo("the seat is at epoch 6 and held by no machine");
+        .hasToString("the database no longer accepts its epoch")
+        .returns("the seat is at epoch 6 and held by no machine", PublicText::detailed);
   }
 }

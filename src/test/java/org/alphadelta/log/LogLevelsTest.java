@@ -31,7 +31,13 @@ class LogLevelsTest {
   }
 
   @Test
-  void aMisspelledLoggerChangesNothing() {
+  void aLibraryGetsAtMostInfo() {
+    assertThat(levels.set("akka", "debug")).isTrue();
+
+    assertThat(levels.all()).containsEntry("akka", "info");
+  }
+
+  @Test void aMisspelledLoggerChangesNothing() {
     assertThat(levels.set("peers", "debug")).isFalse();
     assertThat(levels.set("akka", "error")).isTrue();
 

@@ -1,5 +1,8 @@
 package org.alphadelta.log;
 
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.alphadelta.core.Secrets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -71,8 +74,30 @@ class LogLineTest {
         .contains("record 3 is missing");
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void masksSecretsAndTheirPartsInEveryTextOfALine(LogFormat format) {
+    String secret = Secrets.register("Qx7\"Qx8\\Qx9-Qx1-Qx2-Qx3");
+    String text =
+        String.join(" ", secret, secret.substring(9), "adn_" + "c0ffee".repeat(5), "http://Qx:Qx@host");
+    LoggingEvent event = event("adn.peer.slow", text, new IOException(text));
+    event.addKeyValuePair(new KeyValuePair("address", text));
+    LoggingEvent cut = event("a", "x".repeat(LogContent.MAX_TEXT_CHARS - 10) + secret, null);
+
+    assertThat(render(format, event).getFirst())
+        .contains("[secret] [secret] adn_[secret] http://[secret]@host");
+    assertThat(render(format, event).toString() + render(format, cut)).doesNotContain("Qx", "c0ffee");
+  }
+
   @Test
-  void aLongTextIsCut() {
+  void aShortSecretIsNotGivenAwayByItsMask() {
+    Secrets.register("4711");
+
+    assertThat(render(LogFormat.TEXT, event("adn.peer.slow", "height 4711", null)).getFirst())
+        .endsWith("height 4711");
+  }
+
+  @Test void aLongTextIsCut() {
     assertThat(render(LogFormat.TEXT, event("adn.peer.slow", "x".repeat(100_000), null)))
         .singleElement()
         .asString()

@@ -1,5 +1,6 @@
 package org.alphadelta.node;
 
+import org.alphadelta.core.PublicText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.Done;
@@ -114,7 +115,7 @@ class NodeJournalTest {
       ActorRef<NodeJournal.Command> journal =
           life.kit.spawn(NodeJournal.create(setup, setup.firstTerm()));
       journal.tell(new NodeJournal.Happened(conditions));
-      journal.tell(new NodeJournal.Ending(0, "told to stop", ended.getRef()));
+      journal.tell(new NodeJournal.Ending(0, PublicText.of("told to stop"), ended.getRef()));
       ended.receiveMessage();
       return life.journal(Streams.NODE);
     }
@@ -127,7 +128,7 @@ class NodeJournalTest {
       ActorRef<NodeJournal.Command> journal =
           life.kit.spawn(NodeJournal.create(setup, setup.firstTerm()));
       for (int i = 0; i < endings; i++) {
-        journal.tell(new NodeJournal.Ending(0, "told to stop", ended.getRef()));
+        journal.tell(new NodeJournal.Ending(0, PublicText.of("told to stop"), ended.getRef()));
         ended.receiveMessage();
       }
 

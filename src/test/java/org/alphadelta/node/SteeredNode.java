@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 import org.alphadelta.Records;
 import org.alphadelta.chain.ChainSettings;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -133,7 +134,7 @@ final class SteeredNode implements AutoCloseable {
    */
   TestProbe<UpgradeProtocol.Command> takeSeat() {
     CompletableFuture<Boolean> ended = new CompletableFuture<>();
-    guardian.tell(new Node.EndTerm("", false, () -> ended.complete(true)));
+    guardian.tell(new Node.EndTerm(PublicText.of(""), false, () -> ended.complete(true)));
     await().atMost(ActorSystemRun.PATIENCE).until(ended::isDone);
     TestProbe<UpgradeProtocol.Command> probe = kit.createTestProbe();
     var tenure =

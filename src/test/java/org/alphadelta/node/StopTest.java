@@ -13,12 +13,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.alphadelta.cluster.SeatLost;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
@@ -70,9 +72,26 @@ class StopTest {
     Files.createSymbolicLink(dangling, directory.resolve("nowhere"));
     Path folder = Files.createDirectory(directory.resolve("folder.log"));
     assertThat(opening(dangling))
-        .isEqualTo(new Stop(SAFETY_STOP, "pair: open " + dangling + ": no such file"));
+        .returns(SAFETY_STOP, Stop::exitCode)
+        .returns("pair: open " + dangling + ": no such file", Stop::reason);
     assertThat(opening(folder))
-        .isEqualTo(new Stop(SAFETY_STOP, "pair: open " + folder + ": Is a directory"));
+        .returns(SAFETY_STOP, Stop::exitCode)
+        .returns("pair: open " + folder + ": Is a directory", Stop::reason);
+  }
+
+  @Test
+  void theJournalLearnsOnlyTheKindOfAFailure() {
+    String address = "10.1.2.3";
+    assertThat(
+            List.of(
+                Stop.of("pair", new SQLException(address)),
+                Stop.of("pair", new DiskFailure("write", Path.of(address), address)),
+                Stop.of("pair", new UnsafeState(address)),
+                Stop.of("pair", new JournalFailureException(address, new IOException(address))),
+                Stop.of("pair", new IllegalStateException(address)),
+                new Stop(ExitCode.USAGE, address)))
+        .allSatisfy(stop -> assertThat(stop.reason()).contains(address))
+        .allSatisfy(stop -> assertThat(stop.why().toString()).doesNotContain(address));
   }
 
   @Test
@@ -85,12 +104,13 @@ class StopTest {
     assertThat(Stop.of("pair", new IllegalStateException("Queue full")).exitCode())
         .isEqualTo(FAILURE);
     assertThat(Stop.of("pair", new IllegalStateException("wrapped", new UnsafeState("x"))))
-        .isEqualTo(new Stop(SAFETY_STOP, "pair: x"));
+        .returns(SAFETY_STOP, Stop::exitCode)
+        .returns("pair: x", Stop::reason);
   }
 
   @Test
   void aLostSeatExplainsTheFailuresThatItCauses() {
-    SeatLost lost = new SeatLost("m2 holds it");
+    SeatLost lost = new SeatLost(PublicText.of("m2 holds it"));
     assertThat(
             List.of(
                 lost,
@@ -100,7 +120,8 @@ class StopTest {
         .allSatisfy(
             failure ->
                 assertThat(Stop.of("pair", failure))
-                    .isEqualTo(new Stop(ExitCode.UNREACHABLE, "pair: " + lost.getMessage())));
+                    .returns(ExitCode.UNREACHABLE, Stop::exitCode)
+                    .returns("pair: " + lost.getMessage(), Stop::reason));
   }
 
   /** Only the root actor writes the current-chain pointer. */

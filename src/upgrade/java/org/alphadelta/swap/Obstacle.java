@@ -155,11 +155,14 @@ public record Obstacle(
         "'adn signer recover' with a node of those chains, while this node is stopped");
   }
 
+  /**
+   * Creates the obstacle for a failed disk. An obstacle is public, so only the log names the file.
+   */
   static Obstacle disk(DiskFailure failure) {
     return of(
         Kind.DISK_FAILED,
-        failure.operation() + " " + failure.file(),
-        String.valueOf(failure.getMessage()),
+        "the home",
+        failure.kind().toString(),
         "a writable disk with free space and free inodes");
   }
 

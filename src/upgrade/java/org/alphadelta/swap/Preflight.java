@@ -87,7 +87,8 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, boolean i
       probe.run(1);
       return new Check("home", Answer.OK, "every folder of " + home.root() + " can be written");
     } catch (DiskFailure failure) {
-      return new Check("home", Answer.FAILS, Obstacle.disk(failure).sentence());
+      return new Check(
+          "home", Answer.FAILS, Obstacle.Kind.DISK_FAILED.label() + " at " + failure.getMessage());
     }
   }
 

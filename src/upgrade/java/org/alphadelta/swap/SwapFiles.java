@@ -21,6 +21,7 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.genesis.UpgradeVerdict;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.runtime.NodeEnvironment;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
@@ -99,7 +100,7 @@ public final class SwapFiles {
       }
       return check;
     } catch (DiskFailure failure) {
-      return new RebuiltPair.Obstructed(Obstacle.disk(failure));
+      return new RebuiltPair.Obstructed(reportDisk(failure));
     }
   }
 
@@ -366,6 +367,11 @@ public final class SwapFiles {
     if (failure.isOfSync()) {
       throw failure;
     }
+    return reportDisk(failure);
+  }
+
+  private static Obstacle reportDisk(DiskFailure failure) {
+    LogCode.STORAGE_WRITE_FAILED.log("the upgrade cannot use the disk: {}", failure.getMessage());
     return Obstacle.disk(failure);
   }
 }

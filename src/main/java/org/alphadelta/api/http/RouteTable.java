@@ -132,9 +132,8 @@ public final class RouteTable {
               "The chain has just stopped on this node. Try again in a few seconds.")
           .answer();
     }
-    if (cause instanceof JournalUnavailable) {
-      return Problem.of(
-              Status.UNAVAILABLE, "journal-unavailable", String.valueOf(cause.getMessage()))
+    if (cause instanceof JournalUnavailable away) {
+      return Problem.of(Status.UNAVAILABLE, "journal-unavailable", away.kind().toString())
           .withHint("Try again later, or ask another machine.")
           .answer();
     }
@@ -149,8 +148,8 @@ public final class RouteTable {
           .answer();
     }
     LogCode.HTTP_REQUEST_FAILED.log("the request {} has failed", request, cause);
-    if (cause instanceof JournalDamage) {
-      return Problem.of(Status.UNEXPECTED, JournalDamage.CODE, String.valueOf(cause.getMessage()))
+    if (cause instanceof JournalDamage damage) {
+      return Problem.of(Status.UNEXPECTED, JournalDamage.CODE, damage.kind().toString())
           .withHint("Stop the node and run 'adn journal verify'.")
           .answer();
     }

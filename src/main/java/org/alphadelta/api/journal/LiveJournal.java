@@ -125,7 +125,7 @@ public record LiveJournal(NodePort node, EventCodecs unnamed, JournalVerifier ve
       if (!(e.getCause() instanceof JournalDamage damage)) {
         throw e;
       }
-      String what = String.valueOf(damage.getMessage());
+      String what = damage.kind().toString();
       Finding found =
           new Finding(Finding.Kind.DAMAGED, Optional.empty(), Optional.empty(), 0, what);
       return new VerificationReport(records.streams().size(), 0, List.of(found));

@@ -38,6 +38,7 @@ import org.alphadelta.consensus.message.SignedProposal;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
@@ -66,17 +67,19 @@ final class NodeResponses {
     return new VersionJson(s.version(), s.build(), Runtime.version().toString(), heapBytes);
   }
 
-  /** Returns the status for the public port, which never shows where a peer is. */
+  /** Returns the status for the public port, which never shows where a peer or the database is. */
   static StatusJson status(NodeStatus s) {
-    return status(s, peer -> name(s.network(), peer));
+    return status(s, peer -> name(s.network(), peer), PublicText::toString);
   }
 
   static StatusJson adminStatus(NodeStatus s) {
-    return status(s, NodeStatus.ConnectedPeer::address);
+    return status(s, NodeStatus.ConnectedPeer::address, PublicText::detailed);
   }
 
   private static StatusJson status(
-      NodeStatus s, Function<NodeStatus.ConnectedPeer, String> peerName) {
+      NodeStatus s,
+      Function<NodeStatus.ConnectedPeer, String> peerName,
+      Function<PublicText, String> wording) {
     NodeStatus.GenesisProgress g = s.genesis();
     String source = g.source().map(GenesisSource::label).orElse("none");
     return new StatusJson(
@@ -102,7 +105,7 @@ final class NodeResponses {
         s.evidence(),
         Json.list(s.offenders(), key -> new Address(s.network(), key)),
         conditions(s).conditions(),
-        s.seat().map(NodeResponses::seat));
+        s.seat().map(seat -> seat(seat, wording)));
   }
 
   static ConditionsJson conditions(NodeStatus s) {
@@ -112,7 +115,7 @@ final class NodeResponses {
   static ClusterJson cluster(NodeStatus status) {
     Optional<SeatStatus> seat = status.seat();
     return new ClusterJson(
-        seat.map(NodeResponses::seat),
+        seat.map(s -> seat(s, PublicText::toString)),
         seat.map(s -> new DatabaseJson(s.trouble().isEmpty(), s.answerMillis(), s.asynchronous())),
         Json.list(
             seat.map(s -> s.roster().takeovers()).orElse(List.of()),
@@ -126,14 +129,14 @@ final class NodeResponses {
                     t.missedHeights())));
   }
 
-  private static SeatJson seat(SeatStatus s) {
+  private static SeatJson seat(SeatStatus s, Function<PublicText, String> wording) {
     return new SeatJson(
         s.machine(),
         s.holder(),
         s.held(),
         s.epoch(),
         s.machines(),
-        s.sentence(),
+        wording.apply(s.sentence()),
         Json.list(
             s.roster().members(),
             m ->

@@ -62,7 +62,7 @@ import picocli.CommandLine.ParentCommand;
     description =
         "Write a ZIP archive for a bug report, from a running, stuck or stopped node. It has the version, status, "
             + "settings, recent log, thread stacks, consensus logs and the signed journal. It has no private key, passphrase, "
-            + "password or token, but it shows the addresses of this machine and its peers.",
+            + "password or token, but it shows paths, and the addresses of this machine, its peers, its signer and its database.",
     footer = "  adn debug dump --home node1 --out dump.zip")
 final class DumpCommand extends AdnCommand {
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(12);

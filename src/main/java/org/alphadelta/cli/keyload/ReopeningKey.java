@@ -27,7 +27,7 @@ final class ReopeningKey implements Signer {
     Signer open() throws KeyFileException;
   }
 
-  private record Outage(Rejection reason, long lastTriedMillis) {}
+  private record Outage(Rejection reason, String details, long lastTriedMillis) {}
 
   private final PublicKey publicKey;
   private final Opener opener;
@@ -94,12 +94,14 @@ final class ReopeningKey implements Signer {
     Rejection reason =
         Rejection.of(
             isAway(failure) ? SignerRefused.TOKEN_AWAY : SignerRefused.UNKNOWN_KEY,
-            "The signer cannot use its token. " + failure.getMessage());
-    if (!outage.map(Outage::reason).equals(Optional.of(reason))) {
+            "The signer cannot use its token. The signer's log says why.");
+    String details = String.valueOf(failure.getMessage());
+    // A node shows the reason in public, so only the log gets the module's words.
+    if (!outage.map(Outage::details).equals(Optional.of(details))) {
       LogCode.SIGNER_KEY_UNUSABLE.log(
-          "cannot sign with the key {} for now: {}", publicKey.hex(), failure.getMessage());
+          "cannot sign with the key {} for now: {}", publicKey.hex(), details);
     }
-    outage = Optional.of(new Outage(reason, clock.millis()));
+    outage = Optional.of(new Outage(reason, details, clock.millis()));
   }
 
   private static boolean isAway(Exception failure) {

@@ -133,7 +133,7 @@ public final class StatusCommand extends AdnCommand {
   private static List<ConditionJson> disks(HomeLayout home, NodeConfig config, NetworkId network) {
     int warnBelowMib = config.settings().get(ConfigKeys.DISK_WARN);
     long now = InstantSource.system().millis();
-    return MachineGauges.volumes(FreeSpaceCheck.of(home, warnBelowMib)).stream()
+    return MachineGauges.volumes(home, FreeSpaceCheck.of(home, warnBelowMib)).stream()
         .flatMap(volume -> MachineRules.disk(volume, false, now).stream())
         .map(found -> ConditionJson.of(network, found))
         .toList();

@@ -7,6 +7,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.core.Stopping;
 
 /**
@@ -62,6 +63,16 @@ public final class DiskFailure extends UncheckedIOException implements Stopping 
 
   public Path file() {
     return file;
+  }
+
+  @Override
+  public PublicText kind() {
+    if (reason.contains(FreeSpaceCheck.NO_SPACE)) {
+      return PublicText.of("a full disk");
+    }
+    return getCause() instanceof AccessDeniedException
+        ? PublicText.of("a file that the node may not access")
+        : PublicText.of("a failed disk operation");
   }
 
   @Override

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -348,5 +349,14 @@ public record HomeLayout(Path root, Path records) {
   @Override
   public String toString() {
     return root.toString();
+  }
+
+  /** Names a file or folder of this home in public, which means without the home's own path. */
+  public PublicText nameOf(Path path) {
+    PublicText name =
+        path.startsWith(root) && !path.equals(root)
+            ? PublicText.vouchFor(root.relativize(path).toString())
+            : PublicText.of("the home");
+    return name.withDetails(path.toString());
   }
 }

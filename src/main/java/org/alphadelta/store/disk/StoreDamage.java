@@ -2,6 +2,7 @@ package org.alphadelta.store.disk;
 
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.core.UnsafeState;
 
 /**
@@ -32,6 +33,11 @@ public final class StoreDamage extends UnsafeState {
       throw failure;
     }
     return new StoreDamage(failure.file(), 0, "the file cannot be read: " + failure.reason());
+  }
+
+  @Override
+  public PublicText kind() {
+    return PublicText.of("a file of the home is damaged");
   }
 
   public Path file() {

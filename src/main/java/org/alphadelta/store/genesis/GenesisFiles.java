@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.store.chain.ChainPointer;
@@ -89,41 +90,46 @@ public final class GenesisFiles {
    * Moves damaged files to quarantine and restores them where possible. Returns one log line per
    * file.
    */
-  public List<String> restore(Disk writable) {
+  public List<PublicText> restore(Disk writable) {
     Quarantine quarantine = new Quarantine(writable, home);
-    List<String> lines = new ArrayList<>();
+    List<PublicText> lines = new ArrayList<>();
     for (Fault fault : faults) {
-      String damaged =
+      PublicText damaged =
           fault.missing()
-              ? " is missing"
-              : " was damaged: " + fault.what() + "; kept in " + quarantine.take(fault.file());
-      lines.add(fault.file() + damaged + "; " + recreate(writable, fault.file()));
+              ? PublicText.of("is missing")
+              : PublicText.of(
+                  "%s; kept in %s",
+                  PublicText.of("was damaged").withDetails("was damaged: " + fault.what()),
+                  home.nameOf(quarantine.take(fault.file())));
+      lines.add(
+          PublicText.of(
+              "%s %s; %s", home.nameOf(fault.file()), damaged, recreate(writable, fault.file())));
     }
     return lines;
   }
 
-  private String recreate(Disk writable, Path file) {
+  private PublicText recreate(Disk writable, Path file) {
     if (file.equals(home.genesisCache())) {
       return pairs.values().stream()
           .min(Comparator.comparing(GenesisSummary::pair, GenesisPairId.BY_SUCCESSION))
           .map(first -> copy(writable, home.genesis(first.pair()), file))
-          .orElse("it will be fetched again");
+          .orElse(PublicText.of("it will be fetched again"));
     }
     return cached
         .filter(pair -> home.genesis(pair.pair()).equals(file))
         .map(pair -> copy(writable, home.genesisCache(), file))
-        .orElse("the node writes it again on start");
+        .orElse(PublicText.of("the node writes it again on start"));
   }
 
   /** Restores a genesis file from its other copy. Returns a phrase for the log. */
-  private String copy(Disk writable, Path from, Path to) {
+  private PublicText copy(Disk writable, Path from, Path to) {
     GenesisPair pair = genesis(from);
     file(writable, to)
         .replace(
             to.equals(home.genesisCache())
                 ? new CachedGenesis(pair, List.of()).canonical()
                 : pair.canonical());
-    return "restored from " + from;
+    return PublicText.of("restored from %s", home.nameOf(from));
   }
 
   private Optional<GenesisSummary> summary(Path path) {

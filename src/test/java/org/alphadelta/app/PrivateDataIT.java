@@ -1,0 +1,328 @@
+package org.alphadelta.app;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.client.AdminFile;
+import org.alphadelta.cluster.OnPostgres;
+import org.alphadelta.harness.Directories;
+import org.alphadelta.harness.HomeSetup;
+import org.alphadelta.harness.Launch;
+import org.alphadelta.harness.OperatorCommands;
+import org.alphadelta.harness.Ports;
+import org.alphadelta.harness.Relay;
+import org.alphadelta.harness.SignerSetup;
+import org.alphadelta.harness.Terminal;
+import org.alphadelta.harness.Waiting;
+import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.store.disk.HomeLayout;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Plants a marker in each secret and private address of a cluster's machine, turns every logger up,
+ * and lets its disk, its signer and its database fail. The processes are real, because the
+ * simulator does not run Jetty.
+ */
+@NotInMainnetBuild
+class PrivateDataIT extends OnPostgres {
+  /** The address of the database, and of the machine as the database sees it. */
+  private static final String LOCAL = "127.0.0.1";
+
+  /** Every other private address is in this part of the loopback network. */
+  private static final String PRIVATE = "127.84.0.";
+
+  private static final String PASSWORD = "Zq8-database-Xw3-Kv7p";
+  private static final String GATEWAY_LOGIN = "Jy5gate:Hm2-gateway-Rt9c";
+  private static final String GATEWAY_KEY = "Bn4-query-Lp6d-Wz1";
+
+  private static final String EVENTS = "/v1/events";
+
+  /** A piece of a secret of this length counts as a leak. */
+  private static final int PIECE_CHARS = 10;
+
+  /** The ports for peers, the cluster, the signer and the public. */
+  private final List<Integer> ports = Ports.free(4, 23 * (int) ProcessHandle.current().pid());
+
+  private final List<String> secrets = new ArrayList<>();
+
+  /** All that strangers have been able to read, by where they found it. */
+  private final Map<String, String> published = new TreeMap<>();
+
+  @TempDir private Path directory;
+  private HomeLayout home;
+
+  @Test
+  void noSecretOrPrivateAddressLeaksWhenTheDiskTheSignerAndTheDatabaseFail() throws Exception {
+    home = new HomeLayout(directory.resolve("m1"));
+    SignerSetup signer = new SignerSetup(directory.resolve("signer"), OperatorCommands::json);
+    Map<String, String> dump;
+    String log;
+    String address;
+    CompletableFuture<String> events;
+    try (Relay database = Relay.to(server().port())) {
+      address = LOCAL + ":" + database.port();
+      String dialled = foundCluster(signer, address);
+      Process signing =
+          Launch.start(
+              Launch.ofBuiltJar().adn(signer.command("serve", "--node", dialled), false),
+              Map.of(),
+              directory.resolve("signer.log"));
+      try (Adn.RunningNode node = startWithEveryLoggerUp()) {
+        events = CompletableFuture.supplyAsync(() -> get(EVENTS), Thread::startVirtualThread);
+        sendTokens();
+        awaitCondition("snapshot-failed");
+        awaitCondition("disk-low");
+        readPublicPort("with a failing disk");
+
+        signing.destroyForcibly();
+        awaitCondition("signer-away");
+        readPublicPort("without the signer");
+        published.put("the shared export", adn("journal export"));
+
+        database.close();
+        awaitThat("the loss of the seat", () -> node.log().contains("seat.lost"));
+        awaitCondition("database-trouble");
+        awaitThat("the address in the operator's status", () -> adn("status").contains(address));
+        readPublicPort("without the database");
+        dump = dump();
+        log = node.log();
+
+      } finally {
+        signing.destroyForcibly();
+      }
+    }
+
+    published.put(EVENTS, events.join()); // the stream has ended with the node
+    assertThat(published.get(EVENTS)).contains("database-trouble");
+    assertThat(log).contains(address, home.root().toString(), " DEBUG ");
+    assertThat(dump).containsKeys("log.txt", "settings.txt", "status.json");
+    dump.forEach(
+        (name, content) -> {
+          if (name.endsWith(".jsonl")) {
+            published.put("the dump's " + name, content);
+          }
+        });
+    assertThat(String.join("", published.values()))
+        .contains("seat-lost", "a failed disk operation", "the database is unreachable");
+
+    Map<String, String> everything = new TreeMap<>(published);
+    everything.putAll(dump);
+    everything.put("standard error", log);
+    everything.put("the signer's log", Files.readString(directory.resolve("signer.log")));
+    SoftAssertions softly = new SoftAssertions();
+    published.forEach(
+        (where, text) ->
+            softly
+                .assertThat(search(text, Set.of(PRIVATE, LOCAL, directory.toString())))
+                .as("addresses and paths in %s", where)
+                .isEmpty());
+    Set<String> pieces = pieces();
+    everything.forEach(
+        (where, text) ->
+            softly.assertThat(search(text, pieces)).as("secrets in %s", where).isEmpty());
+    softly.assertAll();
+  }
+
+  /** Creates the signer, the genesis and the machine. Returns the signer's {@code --node}. */
+  private String foundCluster(SignerSetup signer, String database) throws IOException {
+    JsonNode keys = signer.run("init", "--network", "devnet");
+    String address =
+        HomeSetup.QUIET.init(
+            home.root(),
+            SoleValidator.NETWORK,
+            new InetSocketAddress(PRIVATE + 2, ports.get(0)),
+            ports.get(3),
+            List.of(1),
+            Terminal.words(
+                "--signer %s --validator-key %s --signer-port %s",
+                keys.path("link_key").asText(), keys.path("validator_key").asText(), ports.get(2)));
+    Path genesis = directory.resolve("genesis");
+    SoleValidator.genesis(genesis, SoleValidator.NETWORK, address);
+    HomeSetup.pin(genesis, home.root());
+    adn("genesis import %s", genesis.resolve("genesis.pair"));
+    signer.run("approve", "--genesis", genesis.resolve("genesis.pair").toString(), "--yes");
+    Files.write(
+        home.config(),
+        List.of(
+            "adn.signer.host = \"" + PRIVATE + "3\"",
+            "adn.ipfs.gateways = [\"http://"
+                + GATEWAY_LOGIN
+                + "@"
+                + PRIVATE
+                + "4:1/?key="
+                + GATEWAY_KEY
+                + "\"]",
+            "adn.state.snapshot-heights = 2",
+            "adn.disk.warn-below-mib = 1000000"),
+        StandardOpenOption.APPEND);
+    Files.writeString(home.keys().resolve("database-password"), PASSWORD);
+    String joined =
+        adn(
+            "cluster init --output json --machine m1 --no-tls --database %s --listen %s",
+            database, PRIVATE + "5:" + ports.get(1));
+
+    Directories.delete(home.state());
+    Files.writeString(home.state(), "in the way of every snapshot");
+    secrets.addAll(List.of(PASSWORD, GATEWAY_LOGIN, GATEWAY_KEY));
+    secrets.add(Base64.getEncoder().encodeToString(GATEWAY_LOGIN.getBytes(ISO_8859_1)));
+    secrets.add(Files.readString(home.passphrase()).strip());
+    secrets.add(Files.readString(signer.directory().resolve(SignerHome.PASSPHRASE)).strip());
+    return Json.parse(joined).path("signer_node").asText();
+  }
+
+  private Adn.RunningNode startWithEveryLoggerUp() throws IOException {
+    Path logback =
+        Files.writeString(
+            directory.resolve("logback.xml"),
+            """
+            <configuration>
+              <appender name="stderr" class="org.alphadelta.log.LogAppender"/>
+              <root level="TRACE"><appender-ref ref="stderr"/></root>
+            </configuration>
+            """);
+    Path jdk =
+        Files.writeString(
+            directory.resolve("logging.properties"),
+            """
+            handlers = java.util.logging.ConsoleHandler
+            java.util.logging.ConsoleHandler.level = ALL
+            .level = ALL
+            org.postgresql.Driver.level = ALL
+            org.postgresql.core.level = ALL
+            """);
+    List<String> options =
+        List.of("-Dlogback.configurationFile=" + logback, "-Djava.util.logging.config.file=" + jdk);
+    return Adn.RunningNode.start(
+        Launch.ofBuiltJar().withOptions(options).node(home.root(), false),
+        directory.resolve("node.log"));
+  }
+
+  /** Sends both kinds of token in good and in malformed requests, and where a path belongs. */
+  private void sendTokens() throws IOException {
+    AdminFile admin = AdminFile.of(home).orElseThrow();
+    awaitThat("the seat", () -> get("/v1/cluster").contains("\"held\":true"));
+    adn("log level org.eclipse.jetty debug");
+    String named = adn("token create payroll").strip();
+    for (String token : List.of(admin.token(), named)) {
+      secrets.add(token);
+      String header = "Authorization: Bearer " + token;
+      assertThat(send(admin.port(), "/v1/admin/status", header)).startsWith("HTTP/1.1 200");
+      assertThat(send(admin.port(), "/v1/admin/status", header + "\1")).startsWith("HTTP/1.1 400");
+      assertThat(send(admin.port(), "/" + token, header)).startsWith("HTTP/1.1 404");
+    }
+  }
+
+  private void awaitCondition(String code) throws IOException {
+    awaitThat(code, () -> get("/v1/node/conditions").contains("\"" + code + "\""));
+  }
+
+  private void awaitThat(String what, BooleanSupplier condition) throws IOException {
+    if (!Waiting.until(Duration.ofSeconds(20), condition)) {
+
+      fail("waited in vain for %s:%n%s", what, Files.readString(directory.resolve("node.log")));
+    }
+  }
+
+  /** Reads each GET route that the node's own OpenAPI document lists. */
+  private void readPublicPort(String when) {
+    Set<String> paths = new TreeSet<>(Set.of("/", "/readyz?verbose"));
+    String document = get("/openapi.json");
+    Json.parse(document.substring(document.indexOf('{'))).path("paths").properties().stream()
+        .filter(route -> route.getValue().has("get") && !route.getKey().equals(EVENTS))
+        .forEach(route -> paths.addAll(examples(route.getKey())));
+    assertThat(paths).hasSizeGreaterThan(50);
+    paths.forEach(path -> published.put(path + " " + when, get(path)));
+  }
+
+  private static List<String> examples(String template) {
+    return Stream.of("node", "node@m1", "genesis")
+        .map(
+            stream ->
+                template
+                    .replace("{stream}", stream)
+                    .replace("{chain}", "alpha")
+                    .replaceAll("\\{\\w+}", "1"))
+        .toList();
+  }
+
+  private String get(String path) {
+    return send(ports.get(3), path, "Accept: */*");
+  }
+
+  /** Returns the whole response, with its status line. */
+  private static String send(int port, String path, String header) {
+    ByteArrayOutputStream response = new ByteArrayOutputStream();
+    try (Socket socket = new Socket(LOCAL, port)) {
+      String request = "GET " + path + " HTTP/1.0\r\nHost: localhost\r\n" + header + "\r\n\r\n";
+      socket.getOutputStream().write(request.getBytes(ISO_8859_1));
+      socket.getInputStream().transferTo(response);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return response.toString(ISO_8859_1);
+  }
+
+  private String adn(String line, Object... values) {
+    return OperatorCommands.run(
+        Terminal.words("%s --home %s", Terminal.words(line, values), home.root()));
+  }
+
+  private Map<String, String> dump() throws IOException {
+    Path file = directory.resolve("dump.zip");
+    adn("debug dump --out %s", file);
+    Map<String, String> parts = new TreeMap<>();
+    try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(file))) {
+      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+        parts.put(entry.getName(), new String(zip.readAllBytes(), ISO_8859_1));
+      }
+    }
+    return parts;
+  }
+
+  private Set<String> pieces() {
+    Set<String> pieces = new TreeSet<>();
+    for (String secret : secrets) {
+      for (int at = 0; at + PIECE_CHARS <= secret.length(); at++) {
+        pieces.add(secret.substring(at, at + PIECE_CHARS));
+      }
+    }
+    return pieces;
+  }
+
+  /** Returns the surroundings of the first marker that a text contains. */
+  private static Optional<String> search(String text, Set<String> markers) {
+    return markers.stream()
+        .map(text::indexOf)
+        .filter(at -> at >= 0)
+        .findFirst()
+        .map(at -> text.substring(Math.max(0, at - 100), Math.min(text.length(), at + 60)));
+  }
+}
