@@ -469,7 +469,7 @@ final class NodeProcess {
     ProposalBudget budget =
         new ProposalBudget(
             config.settings().get(ConfigKeys.PROPOSAL_MIB),
-            new FreeSpaceCheck(home.state(), freeSpace.warnBelowMib())::warning);
+            () -> new FreeSpaceCheck(home.state(), freeSpace.warnBelowMib()).warning().isPresent());
     NodeEnvironment environment =
         new NodeEnvironment(disk, home, verifier, Optional.empty(), pins)
             .withKeys(validator)

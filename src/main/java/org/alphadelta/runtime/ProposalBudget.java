@@ -4,7 +4,7 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.math.LongMath;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.BooleanSupplier;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.governance.GovernanceRejections;
@@ -15,12 +15,12 @@ import org.alphadelta.governance.GovernanceRejections;
  * a block is valid.
  *
  * @param mib the disk space for the two parameter files and the accounts that they name, in MiB
- * @param diskShortage supplies a warning while the disk is too full for downloads
+ * @param isDiskLow whether the disk is too full for downloads
  */
-public record ProposalBudget(int mib, Supplier<Optional<String>> diskShortage) {
+public record ProposalBudget(int mib, BooleanSupplier isDiskLow) {
   /** The default budget, on a disk that never fills up. */
   public static final ProposalBudget STANDARD =
-      new ProposalBudget(ConfigKeys.STANDARD_PROPOSAL_MIB, Optional::empty);
+      new ProposalBudget(ConfigKeys.STANDARD_PROPOSAL_MIB, () -> false);
 
   /** An upper bound on the disk space of one valid account, in bytes, including file overhead. */
   private static final long ACCOUNT_BYTES = 128;
@@ -51,15 +51,13 @@ public record ProposalBudget(int mib, Supplier<Optional<String>> diskShortage) {
 
   /** Returns the reason to pause the download of accounts, or empty if the disk has room. */
   public Optional<Rejection> checkDisk() {
-    return diskShortage
-        .get()
-        .flatMap(
-            warning ->
-                tooLarge(
-                    lenientFormat(
-                        "The download of the proposal's accounts is paused because %s. Free some"
-                            + " space, or lower %s and restart the node.",
-                        warning, ConfigKeys.DISK_WARN.key())));
+    return isDiskLow.getAsBoolean()
+        ? tooLarge(
+            lenientFormat(
+                "The download of the proposal's accounts is paused because the disk of state/ is filling up. Free some"
+                    + " space, or lower %s and restart the node.",
+                ConfigKeys.DISK_WARN.key()))
+        : Optional.empty();
   }
 
   private static Optional<Rejection> tooLarge(String message) {

@@ -16,6 +16,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -98,13 +99,12 @@ class PrivateDataIT extends OnPostgres {
       try (Adn.RunningNode node = startWithEveryLoggerUp()) {
         events = CompletableFuture.supplyAsync(() -> get(EVENTS), Thread::startVirtualThread);
         sendTokens();
-        awaitCondition("snapshot-failed");
-        awaitCondition("disk-low");
-        readPublicPort("with a failing disk");
-
+        awaitThat("a failed snapshot", () -> node.log().contains("storage.snapshot-skipped"));
         signing.destroyForcibly();
-        awaitCondition("signer-away");
-        readPublicPort("without the signer");
+        for (String code : List.of("disk-low", "snapshot-failed", "signer-away")) {
+          awaitCondition(code);
+        }
+        readPublicPort("without the disk and the signer");
         published.put("the shared export", adn("journal export"));
 
         database.close();
@@ -137,14 +137,15 @@ class PrivateDataIT extends OnPostgres {
     everything.putAll(dump);
     everything.put("standard error", log);
     everything.put("the signer's log", Files.readString(directory.resolve("signer.log")));
+    Set<String> places = withHex(Set.of(PRIVATE, LOCAL, directory.toString()));
     SoftAssertions softly = new SoftAssertions();
     published.forEach(
         (where, text) ->
             softly
-                .assertThat(search(text, Set.of(PRIVATE, LOCAL, directory.toString())))
+                .assertThat(search(text, places))
                 .as("addresses and paths in %s", where)
                 .isEmpty());
-    Set<String> pieces = pieces();
+    Set<String> pieces = withHex(pieces());
     everything.forEach(
         (where, text) ->
             softly.assertThat(search(text, pieces)).as("secrets in %s", where).isEmpty());
@@ -315,6 +316,13 @@ class PrivateDataIT extends OnPostgres {
       }
     }
     return pieces;
+  }
+
+  /** Exports and routes also show each event's bytes in hexadecimal. */
+  private static Set<String> withHex(Set<String> markers) {
+    Set<String> both = new TreeSet<>(markers);
+    markers.forEach(marker -> both.add(HexFormat.of().formatHex(marker.getBytes(ISO_8859_1))));
+    return both;
   }
 
   /** Returns the surroundings of the first marker that a text contains. */

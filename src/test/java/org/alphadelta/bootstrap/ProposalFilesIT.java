@@ -78,10 +78,7 @@ class ProposalFilesIT extends RestartedActorTest {
   @Override
   protected void live() {
     environment =
-        Pairs.observer(home, PAIR)
-            .with(gateways)
-            .with(
-                new ProposalBudget(4, () -> Optional.of("full").filter(full -> diskIsFull.get())));
+        Pairs.observer(home, PAIR).with(gateways).with(new ProposalBudget(4, diskIsFull::get));
     life = new ActorSystemRun(home);
     stored.clear();
     ActorRef<GenesisStore.Command> started =

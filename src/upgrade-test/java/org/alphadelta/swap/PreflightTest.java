@@ -109,7 +109,7 @@ class PreflightTest {
 
     Check without = Preflight.build(BuildInfo.Kind.NETWORK_UPGRADES::runs, launcher, terms);
     assertThat(without.answer()).isEqualTo(Answer.FAILS);
-    assertThat(without.detail()).contains("found no " + home.resolve("mainnet/adn.jar"));
+    assertThat(without.detail()).contains(" at " + home.resolve("mainnet/adn.jar"));
 
     Files.createDirectories(home.resolve(installed).getParent());
     Files.createFile(home.resolve(installed));

@@ -245,7 +245,7 @@ class SwapFilesTest {
 
       Obstacle obstacle = ((RebuiltPair.Obstructed) check).obstacle();
       assertThat(obstacle.kind()).isEqualTo(Obstacle.Kind.DISK_FAILED);
-      assertThat(obstacle.subject()).startsWith("create " + folder);
+      assertThat(obstacle.subject()).startsWith("create " + HOME.relativize(folder));
     }
   }
 

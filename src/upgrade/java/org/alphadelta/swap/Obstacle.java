@@ -20,6 +20,7 @@ import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisDifference;
 import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.swap.ChainSwapEvent.Blocked;
 
 /**
@@ -156,12 +157,13 @@ public record Obstacle(
   }
 
   /**
-   * Creates the obstacle for a failed disk. An obstacle is public, so only the log names the file.
+   * Creates the obstacle for a failed disk. An obstacle is public, so it has neither the home's
+   * path nor the system's message.
    */
-  static Obstacle disk(DiskFailure failure) {
+  static Obstacle disk(HomeLayout home, DiskFailure failure) {
     return of(
         Kind.DISK_FAILED,
-        "the home",
+        failure.operation() + " " + home.nameOf(failure.file()),
         failure.kind().toString(),
         "a writable disk with free space and free inodes");
   }
@@ -241,7 +243,13 @@ public record Obstacle(
     return Upgrade.isHandover(target)
         ? launcher
             .flatMap(Launcher::lacksMainnet)
-            .map(jar -> of(Kind.OTHER_BUILD, "build", "no " + jar, "the mainnet build"))
+            .map(
+                jar ->
+                    of(
+                        Kind.OTHER_BUILD,
+                        "build",
+                        "no mainnet/adn.jar beside the launcher",
+                        "the mainnet build"))
         : ofBuild(runs, target);
   }
 

@@ -100,8 +100,16 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, boolean i
       Predicate<NetworkId> runs, Optional<Launcher> launcher, ProposalTerms terms) {
     NetworkId target = terms.targetNetwork();
     String good = runs.test(target) ? "runs " + target : "hands over to the build for " + target;
-    return Obstacle.ofBuilds(runs, launcher, UpgradeCertificates.successor(terms))
-        .map(obstacle -> new Check("build", Answer.FAILS, obstacle.sentence()))
+    GenesisPairId chains = UpgradeCertificates.successor(terms);
+    // An obstacle is public, so it lacks the path.
+    String place =
+        launcher
+            .filter(any -> Upgrade.isHandover(chains))
+            .flatMap(Launcher::lacksMainnet)
+            .map(jar -> " at " + jar)
+            .orElse("");
+    return Obstacle.ofBuilds(runs, launcher, chains)
+        .map(obstacle -> new Check("build", Answer.FAILS, obstacle.sentence() + place))
         .orElseGet(() -> new Check("build", Answer.OK, good));
   }
 

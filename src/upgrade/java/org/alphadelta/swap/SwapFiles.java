@@ -363,15 +363,15 @@ public final class SwapFiles {
    * retry succeeds. A failed sync is rethrown and stops the node, because the content on disk is
    * then unknown.
    */
-  private static Obstacle obstacle(DiskFailure failure) {
+  private Obstacle obstacle(DiskFailure failure) {
     if (failure.isOfSync()) {
       throw failure;
     }
     return reportDisk(failure);
   }
 
-  private static Obstacle reportDisk(DiskFailure failure) {
+  private Obstacle reportDisk(DiskFailure failure) {
     LogCode.STORAGE_WRITE_FAILED.log("the upgrade cannot use the disk: {}", failure.getMessage());
-    return Obstacle.disk(failure);
+    return Obstacle.disk(environment.home(), failure);
   }
 }

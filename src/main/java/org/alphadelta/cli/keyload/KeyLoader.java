@@ -45,8 +45,9 @@ public final class KeyLoader {
    * key. A key whose token is away refuses to sign until the token is back.
    */
   public Signer load(HeldKey key) throws KeyFileException {
-    return key.source() instanceof HeldKey.InToken
-        ? new ReopeningKey(key.publicKey(), () -> checked(key), MonotonicClock.system())
+    return key.source() instanceof HeldKey.InToken held
+        ? new ReopeningKey(
+            key.publicKey(), held.uri().token(), () -> checked(key), MonotonicClock.system())
         : checked(key);
   }
 

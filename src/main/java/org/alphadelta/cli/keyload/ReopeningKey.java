@@ -30,14 +30,20 @@ final class ReopeningKey implements Signer {
   private record Outage(Rejection reason, String details, long lastTriedMillis) {}
 
   private final PublicKey publicKey;
+
+  /** Names the token in public, so without the paths of its module and its PIN. */
+  private final String token;
+
   private final Opener opener;
   private final MonotonicClock clock;
   private Optional<Signer> session = Optional.empty();
   private volatile Optional<Outage> outage = Optional.empty();
 
   /** Tries the token once. Fails for a wrong PIN or key, but not for a token that is away. */
-  ReopeningKey(PublicKey publicKey, Opener opener, MonotonicClock clock) throws KeyFileException {
+  ReopeningKey(PublicKey publicKey, String token, Opener opener, MonotonicClock clock)
+      throws KeyFileException {
     this.publicKey = publicKey;
+    this.token = token;
     this.opener = opener;
     this.clock = clock;
     try {
@@ -94,7 +100,7 @@ final class ReopeningKey implements Signer {
     Rejection reason =
         Rejection.of(
             isAway(failure) ? SignerRefused.TOKEN_AWAY : SignerRefused.UNKNOWN_KEY,
-            "The signer cannot use its token. The signer's log says why.");
+            "The signer cannot use its token " + token + ". The signer's log says why.");
     String details = String.valueOf(failure.getMessage());
     // A node shows the reason in public, so only the log gets the module's words.
     if (!outage.map(Outage::details).equals(Optional.of(details))) {

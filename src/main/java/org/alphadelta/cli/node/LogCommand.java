@@ -52,7 +52,7 @@ public final class LogCommand extends CommandGroup {
         paramLabel = "[[LOGGER] LEVEL]",
         hideParamSyntax = true,
         description = {
-          "LOGGER is adn (default: all of the node's own lines), an area such as peer, a code such as peer.slow, or a library's logger such as akka.",
+          "LOGGER is adn (default: all of the node's own lines), an area such as peer, a code such as peer.slow, or a library's logger such as akka, which gets at most info.",
           "LEVEL is debug, info, warn, error, off, or inherit to follow the parent logger."
         })
     private List<String> words = new ArrayList<>();

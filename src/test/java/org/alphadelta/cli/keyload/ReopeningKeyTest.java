@@ -25,7 +25,7 @@ class ReopeningKeyTest {
   private long nanos;
 
   private ReopeningKey key() throws KeyFileException {
-    return new ReopeningKey(Actors.v(1), this::open, () -> nanos);
+    return new ReopeningKey(Actors.v(1), "pkcs11:token=adn", this::open, () -> nanos);
   }
 
   private Signer open() {
@@ -52,7 +52,7 @@ class ReopeningKeyTest {
 
   private static void refuses(Signer key, String code) {
     assertThatThrownBy(() -> key.sign(MESSAGE))
-        .hasMessageContaining("The reason.")
+        .hasMessageNotContaining("The reason.") // a node shows the refusal in public
         .isInstanceOfSatisfying(
             SignerRefused.class, refused -> assertThat(refused.rejection().code()).isEqualTo(code));
   }
