@@ -18,6 +18,8 @@ public final class IpfsUrl {
   /** Describes a valid URL. It follows the word "expected" in an error message. */
   public static final String EXPECTED = "http or https URLs, such as \"http://127.0.0.1:8080\"";
 
+  private static final String BASIC = "Basic ";
+
   private final URI url;
 
   private IpfsUrl(URI url) {
@@ -25,6 +27,7 @@ public final class IpfsUrl {
     Stream.of(url.getRawUserInfo(), url.getUserInfo(), url.getRawPath(), url.getRawQuery())
         .filter(Objects::nonNull)
         .forEach(Secrets::register);
+    authorization().ifPresent(header -> Secrets.register(header.substring(BASIC.length())));
   }
 
   /** Parses an http or https URL. Returns empty if it is malformed or has a fragment. */
@@ -72,9 +75,7 @@ public final class IpfsUrl {
 
   /** Returns the Authorization header for {@code user:password} (RFC 7617). */
   static String basic(String credentials) {
-    return "Basic "
-        + Secrets.register(
-            Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8)));
+    return BASIC + Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8));
   }
 
   private String scheme() {

@@ -87,6 +87,7 @@ class PrivateDataIT extends OnPostgres {
     Map<String, String> dump;
     String log;
     String address;
+    String refusedStatus;
     CompletableFuture<String> events;
     try (Relay database = Relay.to(server().port())) {
       address = LOCAL + ":" + database.port();
@@ -107,6 +108,10 @@ class PrivateDataIT extends OnPostgres {
         readPublicPort("without the disk and the signer");
         published.put("the shared export", adn("journal export"));
 
+        refuseHeartbeatsAndQuoteTheSecrets();
+        awaitThat("the masked error", () -> node.log().contains("quoted [secret] [secret]"));
+        published.put("/v1/cluster with a refusing database", get("/v1/cluster"));
+        refusedStatus = adn("status");
         database.close();
         awaitThat("the loss of the seat", () -> node.log().contains("seat.lost"));
         awaitCondition("database-trouble");
@@ -133,9 +138,11 @@ class PrivateDataIT extends OnPostgres {
     assertThat(String.join("", published.values()))
         .contains("seat-lost", "a failed disk operation", "the database is unreachable");
 
+    secrets.add(Files.readString(signer.directory().resolve(SignerHome.PASSPHRASE)).strip());
     Map<String, String> everything = new TreeMap<>(published);
     everything.putAll(dump);
     everything.put("standard error", log);
+    everything.put("the status that a dump would copy", refusedStatus);
     everything.put("the signer's log", Files.readString(directory.resolve("signer.log")));
     Set<String> places = withHex(Set.of(PRIVATE, LOCAL, directory.toString()));
     SoftAssertions softly = new SoftAssertions();
@@ -149,6 +156,10 @@ class PrivateDataIT extends OnPostgres {
     everything.forEach(
         (where, text) ->
             softly.assertThat(search(text, pieces)).as("secrets in %s", where).isEmpty());
+    softly
+        .assertThat(search(log, Set.of("FINE", "DEBUG library", "TRACE library")))
+        .as("a library's debug line")
+        .isEmpty();
     softly.assertAll();
   }
 
@@ -195,7 +206,7 @@ class PrivateDataIT extends OnPostgres {
     secrets.addAll(List.of(PASSWORD, GATEWAY_LOGIN, GATEWAY_KEY));
     secrets.add(Base64.getEncoder().encodeToString(GATEWAY_LOGIN.getBytes(ISO_8859_1)));
     secrets.add(Files.readString(home.passphrase()).strip());
-    secrets.add(Files.readString(signer.directory().resolve(SignerHome.PASSPHRASE)).strip());
+
     return Json.parse(joined).path("signer_node").asText();
   }
 
@@ -230,7 +241,7 @@ class PrivateDataIT extends OnPostgres {
   private void sendTokens() throws IOException {
     AdminFile admin = AdminFile.of(home).orElseThrow();
     awaitThat("the seat", () -> get("/v1/cluster").contains("\"held\":true"));
-    adn("log level org.eclipse.jetty debug");
+
     String named = adn("token create payroll").strip();
     for (String token : List.of(admin.token(), named)) {
       secrets.add(token);
@@ -241,6 +252,18 @@ class PrivateDataIT extends OnPostgres {
     }
   }
 
+  /** Makes the driver throw an exception whose message has every secret of the node in it. */
+  private void refuseHeartbeatsAndQuoteTheSecrets() {
+    server()
+        .query(
+            """
+        CREATE FUNCTION adn.refuse() RETURNS trigger LANGUAGE plpgsql
+          AS $$ BEGIN RAISE 'quoted %s from %s'; END $$;
+        CREATE TRIGGER refuse BEFORE INSERT OR UPDATE ON adn.machine EXECUTE FUNCTION adn.refuse()
+        """
+                .formatted(String.join(" ", secrets), LOCAL));
+  }
+
   private void awaitCondition(String code) throws IOException {
     awaitThat(code, () -> get("/v1/node/conditions").contains("\"" + code + "\""));
   }
@@ -248,7 +271,8 @@ class PrivateDataIT extends OnPostgres {
   private void awaitThat(String what, BooleanSupplier condition) throws IOException {
     if (!Waiting.until(Duration.ofSeconds(20), condition)) {
 
-      fail("waited in vain for %s:%n%s", what, Files.readString(directory.resolve("node.log")));
+      String log = Files.readString(directory.resolve("node.log"));
+      fail("waited in vain for %s:%n%s", what, log.substring(Math.max(0, log.length() - 2_500)));
     }
   }
 

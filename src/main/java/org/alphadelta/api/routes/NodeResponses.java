@@ -39,6 +39,7 @@ import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.PublicText;
+import org.alphadelta.core.Secrets;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
@@ -73,7 +74,7 @@ final class NodeResponses {
   }
 
   static StatusJson adminStatus(NodeStatus s) {
-    return status(s, NodeStatus.ConnectedPeer::address, PublicText::detailed);
+    return status(s, NodeStatus.ConnectedPeer::address, text -> Secrets.mask(text.detailed()));
   }
 
   private static StatusJson status(
