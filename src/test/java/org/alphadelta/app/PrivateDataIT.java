@@ -44,6 +44,7 @@ import org.alphadelta.harness.Waiting;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.store.disk.HomeLayout;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -99,6 +100,7 @@ class PrivateDataIT extends OnPostgres {
               directory.resolve("signer.log"));
       try (Adn.RunningNode node = startWithEveryLoggerUp()) {
         events = CompletableFuture.supplyAsync(() -> get(EVENTS), Thread::startVirtualThread);
+        awaitThat("the seat", () -> get("/v1/cluster").contains("\"held\":true"));
         sendTokens();
         awaitThat("a failed snapshot", () -> node.log().contains("storage.snapshot-skipped"));
         signing.destroyForcibly();
@@ -161,6 +163,20 @@ class PrivateDataIT extends OnPostgres {
         .as("a library's debug line")
         .isEmpty();
     softly.assertAll();
+  }
+
+  /** Here no flood of other lines has used up the log's limit before the tokens arrive. */
+  @Test
+  @Tag("full")
+  void raisingJettysLevelPutsNoTokenIntoTheLogOrADump() throws IOException {
+    home = new HomeLayout(SoleValidator.found(directory).home());
+    try (Adn.RunningNode node = Adn.RunningNode.start(home.root(), directory.resolve("node.log"))) {
+      adn("log level org.eclipse.jetty.http.HttpParser debug");
+      sendTokens();
+
+      assertThat(node.log()).contains("log.level-changed");
+      assertThat(search(node.log() + dump().values(), withHex(pieces()))).isEmpty();
+    }
   }
 
   /** Creates the signer, the genesis and the machine. Returns the signer's {@code --node}. */
@@ -240,7 +256,6 @@ class PrivateDataIT extends OnPostgres {
   /** Sends both kinds of token in good and in malformed requests, and where a path belongs. */
   private void sendTokens() throws IOException {
     AdminFile admin = AdminFile.of(home).orElseThrow();
-    awaitThat("the seat", () -> get("/v1/cluster").contains("\"held\":true"));
 
     String named = adn("token create payroll").strip();
     for (String token : List.of(admin.token(), named)) {
