@@ -34,13 +34,13 @@ final class ConditionWatch {
   static final Duration INTERVAL = Duration.ofSeconds(1);
 
   private final ConditionTracker tracker = new ConditionTracker();
-  private final Outbox machine;
+  private final Backlog machine;
   private final ActorRef<AuditWriter.Command> audit;
   private final NodeFeed feed;
   private final DutyWatch duties;
   private final MonotonicClock clock;
   private final Map<String, NodeEvent> lasting = new LinkedHashMap<>();
-  private Optional<Outbox> validator = Optional.empty();
+  private Optional<Backlog> validator = Optional.empty();
   private boolean hasDisk = true;
 
   /**
@@ -48,7 +48,7 @@ final class ConditionWatch {
    * write. The node or its term ends soon if that time does not come, and the tracker limits their
    * rate.
    */
-  private record Outbox(ActorRef<NodeJournal.Command> journal, List<NodeEvent> unwritten) {
+  private record Backlog(ActorRef<NodeJournal.Command> journal, List<NodeEvent> unwritten) {
     void add(List<NodeEvent> events, boolean canWrite) {
       unwritten.addAll(events);
       if (canWrite && !unwritten.isEmpty()) {
@@ -66,7 +66,7 @@ final class ConditionWatch {
     this.audit = audit;
     this.feed = feed;
     this.duties = new DutyWatch(setup);
-    this.machine = new Outbox(journal, new ArrayList<>());
+    this.machine = new Backlog(journal, new ArrayList<>());
     this.clock = setup.peers().ticks();
   }
 
@@ -77,7 +77,7 @@ final class ConditionWatch {
 
   /** While this machine holds the seat, its conditions are the validator's too. */
   void shareWith(Optional<ActorRef<NodeJournal.Command>> journal) {
-    validator = journal.map(to -> new Outbox(to, new ArrayList<>(lasting.values())));
+    validator = journal.map(to -> new Backlog(to, new ArrayList<>(lasting.values())));
   }
 
   /** Evaluates the facts, and returns the active conditions. */
