@@ -1,5 +1,6 @@
 package org.alphadelta.home;
 
+import org.alphadelta.core.PublicText;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -74,7 +75,7 @@ class AuditAtStartTest {
   }
 
   private List<String> start() {
-    return StartCheck.run(new FileDisk(), home, Histories.CODECS);
+    return StartCheck.run(new FileDisk(), home, Histories.CODECS).stream().map(PublicText::detailed).toList();
   }
 
   @Test

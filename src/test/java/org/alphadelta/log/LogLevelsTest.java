@@ -37,7 +37,8 @@ class LogLevelsTest {
     assertThat(levels.all()).containsEntry("akka", "info");
   }
 
-  @Test void aMisspelledLoggerChangesNothing() {
+  @Test
+  void aMisspelledLoggerChangesNothing() {
     assertThat(levels.set("peers", "debug")).isFalse();
     assertThat(levels.set("akka", "error")).isTrue();
 

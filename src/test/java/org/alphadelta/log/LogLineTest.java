@@ -1,8 +1,5 @@
 package org.alphadelta.log;
 
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.alphadelta.core.Secrets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -15,8 +12,11 @@ import java.time.ZoneOffset;
 import java.util.List;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.core.Printable;
+import org.alphadelta.core.Secrets;
 import org.alphadelta.journal.JournalDamage;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.event.KeyValuePair;
 
 /** Renders events that hold untrusted text. */
@@ -79,14 +79,16 @@ class LogLineTest {
   void masksSecretsAndTheirPartsInEveryTextOfALine(LogFormat format) {
     String secret = Secrets.register("Qx7\"Qx8\\Qx9-Qx1-Qx2-Qx3");
     String text =
-        String.join(" ", secret, secret.substring(9), "adn_" + "c0ffee".repeat(5), "http://Qx:Qx@host");
+        String.join(
+            " ", secret, secret.substring(9), "adn_" + "c0ffee".repeat(5), "http://Qx:Qx@host");
     LoggingEvent event = event("adn.peer.slow", text, new IOException(text));
     event.addKeyValuePair(new KeyValuePair("address", text));
     LoggingEvent cut = event("a", "x".repeat(LogContent.MAX_TEXT_CHARS - 10) + secret, null);
 
     assertThat(render(format, event).getFirst())
         .contains("[secret] [secret] adn_[secret] http://[secret]@host");
-    assertThat(render(format, event).toString() + render(format, cut)).doesNotContain("Qx", "c0ffee");
+    assertThat(render(format, event).toString() + render(format, cut))
+        .doesNotContain("Qx", "c0ffee");
   }
 
   @Test
@@ -97,7 +99,8 @@ class LogLineTest {
         .endsWith("height 4711");
   }
 
-  @Test void aLongTextIsCut() {
+  @Test
+  void aLongTextIsCut() {
     assertThat(render(LogFormat.TEXT, event("adn.peer.slow", "x".repeat(100_000), null)))
         .singleElement()
         .asString()

@@ -1,6 +1,5 @@
 package org.alphadelta.node;
 
-import org.alphadelta.core.PublicText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.Done;
@@ -10,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.governance.Actors;
