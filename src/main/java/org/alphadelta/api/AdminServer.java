@@ -6,17 +6,15 @@ import java.util.concurrent.CompletionStage;
 import org.alphadelta.api.http.ConnectionEviction;
 import org.alphadelta.api.http.Forwarding;
 import org.alphadelta.api.http.HttpGateway;
-import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.HttpPort;
 import org.alphadelta.api.http.RouteTable;
 import org.alphadelta.api.routes.AccessRoutes;
 import org.alphadelta.api.routes.AdminRoutes;
-import org.alphadelta.api.routes.RequestAudit;
 import org.alphadelta.cluster.machine.AdminRequest;
 import org.alphadelta.cluster.machine.HolderPort;
-import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.journal.AdminEvent;
 import org.alphadelta.node.NodePort;
+import org.alphadelta.runtime.RequestDeadline;
 
 /**
  * The admin port, through which an operator asks the node to sign. It listens only on loopback and
@@ -26,10 +24,10 @@ public final class AdminServer {
   private static final String LOOPBACK = "127.0.0.1";
 
   /**
-   * The connection limits of the admin port. The limit per address equals the total, because all
-   * clients connect from loopback.
+   * The limits for connections that have not shown a token yet. The oldest gives way, so there is
+   * room for many: a flood must not displace a new connection before its first request arrives.
    */
-  private static final ConnectionEviction SLOTS = new ConnectionEviction(64, 64);
+  private static final ConnectionEviction SLOTS = new ConnectionEviction(1024, 1024);
 
   private final NodePort node;
   private final HttpGateway gateway;
@@ -46,14 +44,9 @@ public final class AdminServer {
     this.node = node;
     this.transfers = new ForwardedTransfers(node);
     AdminRoutes routes = new AdminRoutes(node, holder.map(transfers::pooling), access);
-    this.gateway = new HttpGateway(audited(node, routes.endpoints(), false), access.tokens());
-    this.ofValidator = audited(node, routes.ofValidator(), true);
-  }
-
-  private static RouteTable audited(NodePort node, List<HttpOperation> routes, boolean asHolder) {
-    return new RouteTable(
-        new RequestAudit(events -> node.audit(events, asHolder), MonotonicClock.system())
-            .around(routes));
+    this.gateway = new HttpGateway(new RouteTable(routes.endpoints()), access.tokens());
+    this.ofValidator = new RouteTable(routes.holderEndpoints());
+    access.tokens().journalRevocations(events -> node.audit(events, false));
   }
 
   /** Adds requests that have come through a cluster's database to the validator's journal. */
@@ -65,8 +58,8 @@ public final class AdminServer {
    * Answers a machine of the cluster, which has checked its own token. Blocks, and never forwards
    * again.
    */
-  public HolderPort.AdminResponse answer(AdminRequest request) {
-    return transfers.attach(request, Forwarding.receive(ofValidator, request));
+  public HolderPort.AdminResponse answer(AdminRequest request, RequestDeadline deadline) {
+    return transfers.attach(request, Forwarding.receive(ofValidator, request, deadline));
   }
 
   /** Starts serving on 127.0.0.1. Port 0 picks any free port. */

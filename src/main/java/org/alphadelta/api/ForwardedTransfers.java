@@ -40,8 +40,8 @@ record ForwardedTransfers(NodePort node) {
   }
 
   HolderPort pooling(HolderPort holder) {
-    return request -> {
-      HolderPort.Outcome outcome = holder.forward(request);
+    return (request, deadline) -> {
+      HolderPort.Outcome outcome = holder.forward(request, deadline);
       if (outcome instanceof AdminResponse response && response.transfer().isPresent()) {
         await(node.broadcast(response.transfer().get(), true).handle((result, late) -> true));
       }

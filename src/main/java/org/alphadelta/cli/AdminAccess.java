@@ -10,7 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.alphadelta.api.http.Call;
 import org.alphadelta.api.json.AccessApi.HomeFactsJson;
+import org.alphadelta.api.json.AccessApi.Scope;
 import org.alphadelta.api.routes.AdminTokens;
 import org.alphadelta.client.AdminFile;
 import org.alphadelta.client.NodeHttpClient;
@@ -75,23 +77,25 @@ public final class AdminAccess {
   }
 
   /**
-   * Returns the caller of a change that bypasses the node. Fails with exit code 3 if its token may
-   * not change anything.
+   * Returns the caller of a change that bypasses the node. Fails with exit code 3 if its token
+   * lacks the scope.
    */
-  public static String caller(HomeLayout home, Shell shell) {
-    return token(shell)
-        .filter(token -> !isOfOwner(home, token))
-        .map(
-            token ->
-                new AdminTokens(AdminTokens.draw(), "", home.adminTokens())
-                    .identify(token)
-                    .filter(caller -> !caller.isReadOnly())
-                    .orElseThrow(
-                        () ->
-                            OperatorError.no(
-                                "The admin token is read-only, or is no named token of this machine. See 'adn token list'."))
-                    .name())
-        .orElse(AdminTokens.OWNER);
+  public static String caller(HomeLayout home, Shell shell, Scope needed) {
+    Optional<String> token = token(shell).filter(given -> !isOfOwner(home, given));
+    if (token.isEmpty()) {
+      return AdminTokens.OWNER;
+    }
+    Call.Caller caller =
+        AdminTokens.ofFile(home.adminTokens())
+            .identify(token.get())
+            .orElseThrow(
+                () ->
+                    OperatorError.no(
+                        "The admin token is revoked, has expired, or is not of this machine. See 'adn token list'."));
+    if (!caller.scopes().contains(needed)) {
+      throw OperatorError.no(AdminTokens.outOfScope(caller, needed).detail());
+    }
+    return caller.name();
   }
 
   private static boolean isOfOwner(HomeLayout home, String token) {

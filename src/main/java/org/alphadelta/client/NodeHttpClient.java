@@ -269,7 +269,7 @@ public final class NodeHttpClient {
     if (status == 401 && token.filter(own -> own.startsWith(AccessApi.TOKEN_PREFIX)).isPresent()) {
       throw OperatorError.no(
           REFUSED
-              + "no-token: The token is revoked, or is not of this machine. Get another with 'adn token create'.");
+              + "no-token: The token is revoked, has expired, or is not of this machine. Get another with 'adn token create'.");
     }
     throw switch (status) {
       case 401, 403 ->

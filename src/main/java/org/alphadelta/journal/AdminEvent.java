@@ -54,7 +54,8 @@ public sealed interface AdminEvent extends NodeEvent.Informational {
    *
    * @param outcome {@link #ACCEPTED}, {@link #UNKNOWN}, or the code of the refusal
    * @param result the id in the answer, usually that of a transaction that is not in a block yet
-   * @param skipped how many of this caller's requests got no event since its previous outcome
+   * @param skipped how many of this caller's requests were outside its scopes since its previous
+   *     outcome. Release 0.3.0 also counted repeats.
    */
   record AdminOutcome(
       @Field(1) String caller,

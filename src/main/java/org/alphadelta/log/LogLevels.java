@@ -73,6 +73,11 @@ public record LogLevels(LoggerContext loggers) {
     return logger.getName().equals(NODE) || logger.getName().startsWith(PREFIX);
   }
 
+  /** Returns whether {@link #set} knows a logger of this name. */
+  public boolean exists(String name) {
+    return find(name).isPresent();
+  }
+
   private Optional<Logger> find(String name) {
     if (name.equals(NODE)) {
       return Optional.of(loggers.getLogger(NODE));

@@ -72,7 +72,7 @@ class AdminServerTest {
     LoopbackServers.problem(servers.send(asBob), 401, "no-token");
     assertThat(servers.node.audited)
         .extracting(AdminEvent::caller)
-        .containsExactly("owner", "owner", "bob", "bob", "owner", "owner");
+        .containsExactly("owner", "owner", "owner", "owner");
     assertThat(servers.node.audited.toString()).doesNotContain(token);
   }
 

@@ -10,14 +10,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.HttpOperation;
+import org.alphadelta.api.json.AccessApi.Scope;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.routes.AccessRoutes;
 import org.alphadelta.api.routes.AdminRoutes;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.journal.NodeEvents;
+import org.alphadelta.runtime.RequestDeadline;
 
 /** Validates responses against the OpenAPI document of one port. Unknown keys are errors too. */
 final class ApiSchemas {
@@ -35,7 +38,9 @@ final class ApiSchemas {
     this.operations = operations;
     Call call =
         new Call("GET", List.of(), Map.of(), Map.of(), "", Bytes.EMPTY, Optional.empty(), false);
-    Bytes body = operations.getLast().handler().handle(call).body();
+    Call.Caller reader = new Call.Caller("reader", "", Set.of(Scope.READ), () -> true);
+    Bytes body =
+        operations.getLast().handler().handle(call.by(reader, RequestDeadline.NEVER)).body();
     this.document = Json.parse(body.utf8());
   }
 

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
@@ -86,6 +87,8 @@ import org.alphadelta.voting.Governor;
  * receives.
  */
 public final class FakeNode implements NodePort {
+  volatile Function<List<AdminEvent>, CompletionStage<Boolean>> auditing =
+      events -> CompletableFuture.completedFuture(true);
   final List<AdminEvent> audited = new CopyOnWriteArrayList<>();
   final List<AdminEvent> auditedAsHolder = new CopyOnWriteArrayList<>();
 
@@ -136,6 +139,7 @@ public final class FakeNode implements NodePort {
   void forget() {
     commands.clear();
     audited.clear();
+    auditing = events -> CompletableFuture.completedFuture(true);
     fates = List.of();
     pruned = false;
     stalePeer = false;
@@ -341,7 +345,7 @@ public final class FakeNode implements NodePort {
   @Override
   public CompletionStage<Boolean> audit(List<AdminEvent> events, boolean asHolder) {
     (asHolder ? auditedAsHolder : audited).addAll(events);
-    return CompletableFuture.completedFuture(true);
+    return auditing.apply(events);
   }
 
   /** Returns the tokens of a machine m1 that has no named ones yet. */
@@ -422,6 +426,9 @@ public final class FakeNode implements NodePort {
   }
 
   private CompletionStage<CommandResult> verdict(String wish, Hash id) {
+    if (failure.isPresent()) {
+      return CompletableFuture.failedFuture(failure.get());
+    }
     if (refusal.isPresent()) {
       return CompletableFuture.completedFuture(refusal.get());
     }

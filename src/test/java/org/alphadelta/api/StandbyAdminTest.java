@@ -9,23 +9,29 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.alphadelta.api.http.Answer;
+import org.alphadelta.api.http.HttpGateway;
 import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.Status;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.cluster.machine.AdminRequest;
 import org.alphadelta.cluster.machine.HolderPort;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionFate;
+import org.alphadelta.runtime.RequestDeadline;
+import org.alphadelta.wire.Samples;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,22 +58,50 @@ class StandbyAdminTest {
     HolderPort.AdminResponse marked =
         new HolderPort.AdminResponse(200, Answer.JSON, Bytes.utf8("{\"forwarded\":1}"));
     onStandby(
-        request -> marked,
+        (request, deadline) -> marked,
         client -> {
           for (HttpOperation route : ApiSchemas.ADMIN.operations) {
-            String path = route.template().replaceAll("[{}]", "");
+            String path = route.template().replaceAll("\\{\\w+}", "ab".repeat(32));
             if (!path.matches(
                 "/v1/admin/(status|peers|journal/.*|log/levels|tokens.*|home|backups|openapi.json)")) {
               String type = route.body().contentTypes().stream().findFirst().orElse(Answer.JSON);
               JsonNode answer =
                   route.method() == HttpOperation.Method.GET
                       ? client.get(path)
-                      : client.post(path, type, Bytes.utf8("x"));
+                      : client.post(path, type, wellFormedBody(route));
               assertThat(answer.has("forwarded")).as(path).isTrue();
             }
           }
           assertThat(client.get("/v1/admin/status").has("forwarded")).isFalse();
         });
+  }
+
+  private Bytes wellFormedBody(HttpOperation route) {
+    return switch (route.contract().id()) {
+      case "castVote" -> Json.write(Map.of("proposal", "ab".repeat(32), "ballot", "no"));
+      case "submitProposal" ->
+          Json.write(Map.of("terms", holder.world.proposal.terms().canonical()));
+      case "transfer" -> Json.write(Map.of("chain", "delta", "to", "ab".repeat(32), "amount", "7"));
+      case "followUpgrade" -> new Samples(1).of(UpgradeCertificate.class).canonical();
+      case "proposeValidatorChange" -> Json.write(Map.of("kind", "remove"));
+      case "voteOnValidatorChange" -> Json.write(Map.of("ballot", "no"));
+      default -> Bytes.utf8("{}");
+    };
+  }
+
+  @Test
+  void theHolderBeginsNothingAfterTheStandbysDeadline() {
+    onStandby(
+        (request, deadline) -> {
+          assertThat(deadline.remaining()).isLessThanOrEqualTo(HttpGateway.TIME_TO_BEGIN);
+          return holders.answer(request, deadline.atMost(Duration.ZERO));
+        },
+        client ->
+            assertThatThrownBy(() -> client.post("/v1/admin/upgrades/retry", Map.of()))
+                .hasMessageContaining("deadline-passed"));
+
+    assertThat(holder.commands).isEmpty();
+    assertThat(holder.auditedAsHolder).hasSize(2).isEqualTo(standby.audited);
   }
 
   @Test
@@ -86,7 +120,7 @@ class StandbyAdminTest {
         });
     assertThat(holder.commands).endsWith("withdraw " + id);
     assertThat(standby.commands).hasSize(1);
-    assertThat(holder.auditedAsHolder).hasSize(8).isEqualTo(standby.audited);
+    assertThat(holder.auditedAsHolder).hasSize(6).isEqualTo(standby.audited.subList(0, 6));
     assertThat(holder.audited).isEmpty();
   }
 
@@ -94,7 +128,7 @@ class StandbyAdminTest {
   @CsvSource({"NO_HOLDER, no-holder, 5", "OUTCOME_UNKNOWN, outcome-unknown, 4"})
   void aCommandSaysWhetherItMayHaveTakenEffect(HolderPort.Unanswered why, String code, int exit) {
     onStandby(
-        request -> why,
+        (request, deadline) -> why,
         client ->
             assertThatThrownBy(() -> client.post("/v1/admin/upgrades/retry", Map.of()))
                 .hasMessageContaining(code)
@@ -115,7 +149,7 @@ class StandbyAdminTest {
             Bytes.of(new byte[bytes]),
             "alice",
             "m2");
-    assertThat(holders.answer(request).status()).isEqualTo(status);
+    assertThat(holders.answer(request, RequestDeadline.NEVER).status()).isEqualTo(status);
   }
 
   @Test
@@ -128,7 +162,8 @@ class StandbyAdminTest {
   void theOutcomeIsUnknownIfTheHoldersActorsDoNotAnswer() {
     Answer silent = Problem.of(Status.UNAVAILABLE, "node-silent", "silence", "an answer").answer();
     onStandby(
-        request -> new HolderPort.AdminResponse(503, silent.contentType(), silent.body()),
+        (request, deadline) ->
+            new HolderPort.AdminResponse(503, silent.contentType(), silent.body()),
         client -> assertThat(exitCodeOfAVote(client)).isEqualTo(4));
   }
 
@@ -148,7 +183,10 @@ class StandbyAdminTest {
   }
 
   private static int exitCodeOfAVote(NodeHttpClient client) {
-    return assertThrows(OperatorError.class, () -> client.post("/v1/admin/votes", Map.of()))
+    return assertThrows(
+            OperatorError.class,
+            () ->
+                client.post("/v1/admin/votes", Map.of("proposal", "ab".repeat(32), "ballot", "no")))
         .exitCode();
   }
 

@@ -8,8 +8,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import org.alphadelta.api.json.AccessApi.Scope;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
@@ -18,6 +21,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.runtime.RequestDeadline;
 
 /**
  * An HTTP request, with methods that parse its parts. These methods throw a {@link
@@ -27,7 +31,8 @@ import org.alphadelta.core.chain.NetworkId;
  * @param path the path parameters by name; empty until a route has matched
  * @param lastEventId the {@code Last-Event-ID} header, with which a client resumes an event stream
  * @param isLocal whether the client is a program on this machine that does not relay for others
- * @param caller present on the admin port, if the token is still valid when the handler runs
+ * @param caller present on the admin port, where the token has identified it
+ * @param deadline after which an admin request must not be begun
  */
 public record Call(
     String method,
@@ -38,9 +43,19 @@ public record Call(
     Bytes body,
     Optional<String> lastEventId,
     boolean isLocal,
-    Optional<Caller> caller) {
-  /** The name of an admin token, and the cluster's machine that has checked it, or "". */
-  public record Caller(String name, String machine, boolean isReadOnly) {}
+    Optional<Caller> caller,
+    RequestDeadline deadline) {
+  /**
+   * The holder of an admin token.
+   *
+   * @param machine the cluster's machine that has checked the token, or ""
+   * @param isValid tells whether the token has been neither revoked nor has expired by now
+   */
+  public record Caller(String name, String machine, Set<Scope> scopes, BooleanSupplier isValid) {
+    boolean isOwner() {
+      return scopes.contains(Scope.OWNER);
+    }
+  }
 
   public Call(
       String method,
@@ -51,7 +66,17 @@ public record Call(
       Bytes body,
       Optional<String> lastEventId,
       boolean isLocal) {
-    this(method, segments, path, query, contentType, body, lastEventId, isLocal, Optional.empty());
+    this(
+        method,
+        segments,
+        path,
+        query,
+        contentType,
+        body,
+        lastEventId,
+        isLocal,
+        Optional.empty(),
+        RequestDeadline.NEVER);
   }
 
   public Call {
@@ -70,16 +95,37 @@ public record Call(
         body,
         lastEventId,
         isLocal,
-        caller);
+        caller,
+        deadline);
   }
 
-  Call by(Optional<Caller> known) {
-    return new Call(method, segments, path, query, contentType, body, lastEventId, isLocal, known);
+  /** Returns this request as that of an admin token. */
+  public Call by(Caller known, RequestDeadline due) {
+    return new Call(
+        method,
+        segments,
+        path,
+        query,
+        contentType,
+        body,
+        lastEventId,
+        isLocal,
+        Optional.of(known),
+        due);
   }
 
   Call withBody(Bytes content) {
     return new Call(
-        method, segments, path, query, contentType, content, lastEventId, isLocal, caller);
+        method,
+        segments,
+        path,
+        query,
+        contentType,
+        content,
+        lastEventId,
+        isLocal,
+        caller,
+        deadline);
   }
 
   /** Returns a path parameter. The route's template must declare it. */

@@ -84,6 +84,8 @@ final class ClientConnection extends SocketChannelEndPoint {
   private volatile Client client;
 
   private volatile boolean isDismissed;
+  private volatile boolean isIdentified;
+  private boolean isEvicted;
   private boolean isResponding;
   private @Nullable Thread worker;
   private int unchargedBytes;
@@ -168,6 +170,19 @@ final class ClientConnection extends SocketChannelEndPoint {
     slot = slot.trusted();
   }
 
+  /** Records that an admin token has been shown. Returns false if the connection is evicted. */
+  boolean identify() {
+    synchronized (lock) {
+      isIdentified = true;
+      return !isEvicted;
+    }
+  }
+
+  /** Returns whether {@link CallerConnections} limits this connection, in place of the port. */
+  boolean isIdentified() {
+    return isIdentified;
+  }
+
   void now(Activity activity) {
     synchronized (lock) {
       slot = slot.now(activity, CLOCK.nanos());
@@ -246,13 +261,23 @@ final class ClientConnection extends SocketChannelEndPoint {
   /**
    * Closes the connection at once, and first sends status 503 where that is possible without
    * waiting: no response has begun, and the connection is not encrypted.
+   *
+   * @return false for an admin request in progress, which is left alone, because status 503 says
+   *     that nothing was done
    */
-  void evict() {
+  boolean evict() {
+    synchronized (lock) {
+      if (isIdentified && phase != Phase.IDLE && phase != Phase.CLOSING) {
+        return false;
+      }
+      isEvicted = true;
+    }
     if (sendBusy()) {
       close();
     } else {
       abort();
     }
+    return true;
   }
 
   private boolean sendBusy() {

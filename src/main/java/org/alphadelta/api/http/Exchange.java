@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.alphadelta.api.http.ConnectionEviction.Activity;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.runtime.RequestDeadline;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
@@ -64,6 +65,7 @@ final class Exchange {
   private final Response response;
   private final EndPoint plaintext;
   private final ClientConnection connection;
+  private final long arrivedMillis = CLOCK.millis();
   private BodyState body = BodyState.UNREAD;
   private Optional<String> route = Optional.empty();
 
@@ -73,6 +75,11 @@ final class Exchange {
     this.plaintext = request.getConnectionMetaData().getConnection().getEndPoint();
     this.connection =
         (ClientConnection) (plaintext instanceof EndPoint.Wrapper tls ? tls.unwrap() : plaintext);
+  }
+
+  /** Returns the deadline that is {@code time} after the arrival of the request's head. */
+  RequestDeadline deadline(Duration time) {
+    return new RequestDeadline(CLOCK, arrivedMillis + time.toMillis());
   }
 
   Client client() {

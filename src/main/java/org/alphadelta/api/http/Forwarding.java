@@ -3,9 +3,11 @@ package org.alphadelta.api.http;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.alphadelta.api.json.AccessApi.Scope;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cluster.machine.AdminRequest;
 import org.alphadelta.cluster.machine.HolderPort;
+import org.alphadelta.runtime.RequestDeadline;
 
 /** Both ends of an HTTP request that a standby passes to the machine that holds the seat. */
 public final class Forwarding {
@@ -24,7 +26,7 @@ public final class Forwarding {
             call.body(),
             call.caller().map(Call.Caller::name).orElse(""),
             call.caller().map(Call.Caller::machine).orElse(""));
-    return switch (holder.forward(request)) {
+    return switch (holder.forward(request, call.deadline())) {
       case HolderPort.AdminResponse response ->
           Answer.of(Status.of(response.status()), response.contentType(), response.body());
       case HolderPort.Unanswered why -> problem(why).answer();
@@ -39,15 +41,16 @@ public final class Forwarding {
               "no-holder",
               "Cannot reach a machine that holds the seat, so nothing was signed. Run 'adn cluster status', and try again.");
       case OUTCOME_UNKNOWN ->
-          Problem.of(
-              Status.GATEWAY_TIMEOUT,
-              "outcome-unknown",
-              "The machine that holds the seat has not answered, and may have carried out the request. Check the chain before you repeat it.");
+          Problem.outcomeUnknown("The machine that holds the seat has not answered.");
     };
   }
 
-  /** Answers a standby's request from {@code routes}. Blocks. */
-  public static HolderPort.AdminResponse receive(RouteTable routes, AdminRequest request) {
+  /**
+   * Answers a standby's request from {@code routes}. The standby has checked the token and its
+   * scope. Blocks.
+   */
+  public static HolderPort.AdminResponse receive(
+      RouteTable routes, AdminRequest request, RequestDeadline deadline) {
     Map<String, String> query = new TreeMap<>();
     request.query().forEach(one -> query.put(one.name(), one.value()));
     Answer answer =
@@ -62,7 +65,9 @@ public final class Forwarding {
                 request.body(),
                 Optional.empty(),
                 false,
-                Optional.of(new Call.Caller(request.caller(), request.machine(), false))));
+                Optional.of(
+                    new Call.Caller(request.caller(), request.machine(), Scope.NAMED, () -> true)),
+                deadline));
     return new HolderPort.AdminResponse(
         answer.status().code(), answer.contentType(), answer.body());
   }

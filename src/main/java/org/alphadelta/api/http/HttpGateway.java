@@ -3,6 +3,7 @@ package org.alphadelta.api.http;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,10 +17,12 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.metrics.HttpMetrics;
+import org.alphadelta.runtime.RequestDeadline;
 
 /**
  * Passes HTTP requests to a route table. Only a few requests are processed at a time and the rest
  * are queued, which bounds the CPU and heap that clients can use. Health checks bypass the queue.
+ * So do the holders of admin tokens, whom {@link CallerConnections} limits one by one.
  */
 public final class HttpGateway {
   /** Headers that forbid browsers to execute, frame or MIME-sniff a response. */
@@ -32,6 +35,11 @@ public final class HttpGateway {
 
   /** A whole 503 response, for a connection that is closed to make room. */
   static final Bytes BUSY_RESPONSE = withoutJetty(busy());
+
+  /**
+   * An admin request is begun within this time of its arrival, or never. It outlasts a takeover.
+   */
+  public static final Duration TIME_TO_BEGIN = Duration.ofSeconds(10);
 
   private static final int MAX_SERVED = 4;
   private static final int QUEUE_SECONDS = 10;
@@ -53,6 +61,7 @@ public final class HttpGateway {
   private final ClientPolicy policy;
   private final Optional<HttpMetrics> metrics;
   private final RequestSlots requests;
+  private final CallerConnections callers = new CallerConnections();
   private final AtomicBoolean hasReportedProxy = new AtomicBoolean();
   private final Semaphore served = new Semaphore(MAX_SERVED, true);
 
@@ -75,10 +84,7 @@ public final class HttpGateway {
   public interface Gate {
     Optional<Answer> refuse(Optional<String> value);
 
-    /**
-     * Returns whom the header identifies. It is asked after the body and the queues, which take
-     * time.
-     */
+    /** Returns whom the header identifies, on a port that has admin tokens. */
     default Optional<Call.Caller> caller(Optional<String> value) {
       return Optional.empty();
     }
@@ -126,11 +132,13 @@ public final class HttpGateway {
       return RouteTable.notFound(call);
     }
     HttpOperation operation = route.operation().forOneRequest();
+    Call identified =
+        gate.caller(headers.apply(gate.header()))
+            .map(caller -> call.by(caller, RequestDeadline.after(TIME_TO_BEGIN)))
+            .orElse(call);
     Answer answer;
     do {
-      answer =
-          routes.answer(
-              operation, call.at(route.parameters()).by(gate.caller(headers.apply(gate.header()))));
+      answer = routes.answer(operation, identified.at(route.parameters()));
     } while (answer.equals(HttpOperation.InTurns.UNFINISHED));
     return answer;
   }
@@ -216,6 +224,10 @@ public final class HttpGateway {
     if (refused.isPresent()) {
       return refused.get();
     }
+    Optional<Call.Caller> caller = gate.caller(exchange.header(gate.header()));
+    if (caller.isPresent() && !callers.admit(exchange.connection(), caller.get())) {
+      return tooManyConnections(caller.get());
+    }
     exchange.connection().trust();
     if (exchange.isAllowedPreflight()) {
       return Answer.of(Status.NO_CONTENT, "", Bytes.EMPTY);
@@ -228,7 +240,9 @@ public final class HttpGateway {
         case RouteTable.Found.WrongMethod(String allowed) ->
             RouteTable.wrongMethod(call.method(), allowed);
         case RouteTable.Found.Route(HttpOperation operation, Map<String, String> parameters) ->
-            handle(operation, call.at(parameters), exchange)
+            (caller.isPresent()
+                    ? serveCaller(caller.get(), operation, call.at(parameters), exchange)
+                    : handle(operation, call.at(parameters), exchange))
                 .unless(exchange.header("If-None-Match"));
       };
     } catch (ProblemException e) {
@@ -247,20 +261,10 @@ public final class HttpGateway {
     if (!operation.isVital() && !requests.enter(exchange.connection())) {
       return overloaded(policy.requestsPerClient());
     }
-    HttpOperation.Body body = operation.body();
-    if (body.maxBytes() == 0) {
+    if (operation.body().maxBytes() == 0) {
       return withinShare(operation, call, exchange);
     }
-    if (!body.contentTypes().contains(call.contentType())) {
-      String expected = String.join(" or ", body.contentTypes());
-      throw Problem.of(
-              Status.UNSUPPORTED_MEDIA_TYPE,
-              "wrong-content-type",
-              Call.brief(call.contentType()),
-              expected)
-          .exception();
-    }
-    Call whole = call.withBody(exchange.body(body.maxBytes()));
+    Call whole = readBody(operation.body(), call, exchange);
     Client client = exchange.connection().client();
     int waiting = submitted.merge(client, 1, Integer::sum);
     try {
@@ -270,6 +274,48 @@ public final class HttpGateway {
     } finally {
       submitted.computeIfPresent(client, (same, count) -> count == 1 ? null : count - 1);
     }
+  }
+
+  private Answer serveCaller(
+      Call.Caller caller, HttpOperation operation, Call head, Exchange exchange)
+      throws IOException {
+    exchange.matched(operation);
+    Call call = head.by(caller, exchange.deadline(TIME_TO_BEGIN));
+    try {
+      if (operation.body().maxBytes() > 0) {
+        call = readBody(operation.body(), call, exchange);
+      }
+    } catch (ProblemException malformed) {
+      return operation.handler().refuse(call, malformed.problem());
+    }
+    exchange.connection().now(Activity.SERVED);
+    Answer answer = routes.answer(operation, call);
+    return caller.isOwner() ? answer : limitLarge(answer, exchange);
+  }
+
+  private static Call readBody(HttpOperation.Body body, Call call, Exchange exchange)
+      throws IOException {
+    if (!body.contentTypes().contains(call.contentType())) {
+      String expected = String.join(" or ", body.contentTypes());
+      throw Problem.of(
+              Status.UNSUPPORTED_MEDIA_TYPE,
+              "wrong-content-type",
+              Call.brief(call.contentType()),
+              expected)
+          .exception();
+    }
+    return call.withBody(exchange.body(body.maxBytes()));
+  }
+
+  private static Answer tooManyConnections(Call.Caller caller) {
+    return Problem.of(
+            Status.UNAVAILABLE,
+            "busy",
+            "This token has "
+                + CallerConnections.limit(caller)
+                + " requests in progress, so nothing was done. Send fewer at a time.")
+        .answer()
+        .with("Connection", "close");
   }
 
   private Answer inTurns(HttpOperation operation, Call whole, Exchange exchange)
@@ -324,14 +370,14 @@ public final class HttpGateway {
     }
     try {
       exchange.connection().now(Activity.SERVED);
-      Answer answer =
-          routes.answer(operation, whole.by(gate.caller(exchange.header(gate.header()))));
-      return answer.body().length() <= LargeAnswers.BYTES || large.begin(exchange)
-          ? answer
-          : busy();
+      return limitLarge(routes.answer(operation, whole), exchange);
     } finally {
       served.release();
     }
+  }
+
+  private Answer limitLarge(Answer answer, Exchange exchange) {
+    return answer.body().length() <= LargeAnswers.BYTES || large.begin(exchange) ? answer : busy();
   }
 
   private static Answer busy() {

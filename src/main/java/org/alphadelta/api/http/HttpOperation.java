@@ -69,6 +69,11 @@ public record HttpOperation(
   @FunctionalInterface
   public interface Handler {
     Answer handle(Call call);
+
+    /** Answers a request whose query or body the port has found malformed. */
+    default Answer refuse(Call call, Problem problem) {
+      return problem.answer();
+    }
   }
 
   /**
@@ -126,6 +131,11 @@ public record HttpOperation(
   public HttpOperation handledBy(Handler other) {
     return new HttpOperation(
         method, template, summary, queries, body, isVital, isOpenToFiles, other, contract);
+  }
+
+  public HttpOperation summarized(String text) {
+    return new HttpOperation(
+        method, template, text, queries, body, isVital, isOpenToFiles, handler, contract);
   }
 
   private HttpOperation with(Contract changed) {

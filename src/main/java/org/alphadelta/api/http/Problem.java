@@ -20,6 +20,16 @@ public record Problem(
     Optional<String> expected,
     Optional<String> hint) {
 
+  public static final String OUTCOME_UNKNOWN = "outcome-unknown";
+
+  /** Returns the problem of an admin request that may or may not have been carried out. */
+  public static Problem outcomeUnknown(String advice) {
+    return of(
+        Status.GATEWAY_TIMEOUT,
+        OUTCOME_UNKNOWN,
+        "The node cannot tell whether the request was carried out. " + advice);
+  }
+
   static Problem of(Status status, String code, String detail) {
     return new Problem(status, code, detail, Optional.empty(), Optional.empty(), Optional.empty());
   }

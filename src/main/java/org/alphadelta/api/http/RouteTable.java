@@ -79,8 +79,9 @@ public final class RouteTable {
   /** Runs an operation. A failure becomes an error response. */
   Answer answer(HttpOperation operation, Call call) {
     try {
-      checkQueries(operation, call);
-      return operation.handler().handle(call);
+      return checkQueries(operation, call)
+          .map(problem -> operation.handler().refuse(call, problem))
+          .orElseGet(() -> operation.handler().handle(call));
     } catch (RuntimeException e) {
       return answer(call, e);
     }
@@ -98,22 +99,38 @@ public final class RouteTable {
     }
   }
 
-  private static void checkQueries(HttpOperation operation, Call call) {
+  private static Optional<Problem> checkQueries(HttpOperation operation, Call call) {
     List<String> known = operation.queries().stream().map(HttpOperation.Query::name).toList();
     for (String name : new TreeSet<>(call.query().keySet())) {
       if (!known.contains(name) && !known.contains(HttpOperation.Query.ANY)) {
         String expected = known.isEmpty() ? "no query parameters" : String.join(", ", known);
-        throw Problem.of(Status.BAD_REQUEST, "unknown-query", Call.brief(name), expected)
-            .exception();
+        return Optional.of(
+            Problem.of(Status.BAD_REQUEST, "unknown-query", Call.brief(name), expected));
       }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the failure that {@link #await} has wrapped, or else {@code failure} itself. */
+  public static Throwable cause(Throwable failure) {
+    return failure instanceof CompletionException && failure.getCause() != null
+        ? failure.getCause()
+        : failure;
+  }
+
+  /** Logs why a request has failed inside the node. */
+  public static void logFailure(Call call, Throwable cause) {
+    String request = call.method() + " /" + String.join("/", call.segments());
+    if (cause instanceof TimeoutException) {
+      // The node is busy or stopping. A stack trace would suggest a bug.
+      LogCode.HTTP_REQUEST_FAILED.log("the request {} has timed out", request);
+    } else {
+      LogCode.HTTP_REQUEST_FAILED.log("the request {} has failed", request, cause);
     }
   }
 
   private Answer answer(Call call, Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
+    Throwable cause = cause(failure);
     if (cause instanceof ProblemException problem) {
       return problem.problem().answer();
     }
@@ -137,17 +154,14 @@ public final class RouteTable {
           .withHint("Try again later, or ask another machine.")
           .answer();
     }
-    String request = call.method() + " /" + String.join("/", call.segments());
+    logFailure(call, cause);
     if (cause instanceof TimeoutException) {
-      // The node is busy or stopping. A stack trace would suggest a bug.
-      LogCode.HTTP_REQUEST_FAILED.log("the request {} has timed out", request);
       return Problem.of(
               Status.UNAVAILABLE,
               "node-silent",
               "The node did not respond in time. Try again in a few seconds.")
           .answer();
     }
-    LogCode.HTTP_REQUEST_FAILED.log("the request {} has failed", request, cause);
     if (cause instanceof JournalDamage damage) {
       return Problem.of(Status.UNEXPECTED, JournalDamage.CODE, damage.kind().toString())
           .withHint("Stop the node and run 'adn journal verify'.")

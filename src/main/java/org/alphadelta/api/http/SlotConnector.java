@@ -160,7 +160,9 @@ final class SlotConnector extends ServerConnector {
   protected synchronized void onEndPointOpened(EndPoint endPoint) {
     ClientConnection opened = (ClientConnection) endPoint;
     ConnectionEviction limits = opened.isFromProxy() ? eviction.forProxy() : eviction;
-    limits.victim(slots(), opened.slot().from()).ifPresent(ClientConnection::evict);
+    Map<ClientConnection, Slot> anonymous = slots();
+    anonymous.keySet().removeIf(ClientConnection::isIdentified);
+    limits.victim(anonymous, opened.slot().from()).ifPresent(ClientConnection::evict);
     super.onEndPointOpened(opened);
     admitted.release();
     if (isShutdown()) {

@@ -1,23 +1,26 @@
 package org.alphadelta.api.routes;
 
+import com.google.common.collect.Sets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Problem;
-import org.alphadelta.api.http.Status;
 import org.alphadelta.api.json.AccessApi.AdminTokensJson;
 import org.alphadelta.api.json.AccessApi.CallerJson;
 import org.alphadelta.api.json.AccessApi.HomeFactsJson;
 import org.alphadelta.api.json.AccessApi.NewTokenJson;
+import org.alphadelta.api.json.AccessApi.Scope;
 import org.alphadelta.api.json.AccessApi.TokenRequestJson;
 
 /** The admin routes about callers. Each machine of a cluster answers them itself. */
 public record AccessRoutes(AdminTokens tokens, HomeFactsJson home) {
-  static final String REVOKE = "revokeToken";
-  private static final String PATH = "/v1/admin/tokens";
+
   private static final HttpOperation.Body SMALL =
       new HttpOperation.Body(List.of(Answer.JSON), 1024);
 
@@ -28,58 +31,76 @@ public record AccessRoutes(AdminTokens tokens, HomeFactsJson home) {
         new HomeFactsJson("", Optional.empty(), false));
   }
 
-  List<HttpOperation> endpoints() {
+  List<AdminRoute> routes() {
     return List.of(
-        HttpOperation.get(PATH, "List the admin tokens (owner only)", this::list)
-            .named("listTokens", AdminTokensJson.class),
-        HttpOperation.post(PATH, "Create an admin token (owner only)", SMALL, this::create)
-            .named("createToken", NewTokenJson.class)
-            .accepting(TokenRequestJson.class),
-        HttpOperation.post(
-                PATH + "/{name}/revoke",
-                "Revoke an admin token (owner only)",
-                HttpOperation.Body.NONE,
-                this::revoke)
-            .named(REVOKE, AdminTokensJson.class),
-        HttpOperation.get(
-                "/v1/admin/home",
-                "Get the settings that a command would read in the home",
-                call -> Answer.ok(home))
-            .named("getHomeFacts", HomeFactsJson.class),
-        HttpOperation.post(
-                "/v1/admin/backups",
-                "Journal that the caller begins a backup",
-                HttpOperation.Body.NONE,
-                call -> Answer.accepted(new CallerJson(call.caller().orElseThrow().name())))
-            .named("announceBackup", CallerJson.class));
+        new AdminRoute.Query(
+            Scope.OWNER,
+            HttpOperation.get(
+                    "/v1/admin/tokens", "List the admin tokens", call -> Answer.ok(tokens.list()))
+                .named("listTokens", AdminTokensJson.class)),
+        AdminRoute.change(
+            Scope.OWNER,
+            AdminRoute.post("/tokens", "Create an admin token", SMALL)
+                .named("createToken", NewTokenJson.class)
+                .accepting(TokenRequestJson.class),
+            AccessRoutes::parseCreation,
+            (wanted, deadline) ->
+                Answer.accepted(tokens.create(wanted.name(), wanted.scopes(), wanted.expires()))),
+        AdminRoute.change(
+            Scope.OWNER,
+            AdminRoute.post(
+                    "/tokens/{name}/revoke", "Revoke an admin token", HttpOperation.Body.NONE)
+                .named("revokeToken", AdminTokensJson.class),
+            call -> new AdminCommand.RevokeToken(parseName(call.pathParam("name"))),
+            (revocation, deadline) -> {
+              tokens.revoke(revocation.name());
+              return Answer.accepted(tokens.list());
+            }),
+        AdminRoute.read(
+            HttpOperation.get(
+                    "/v1/admin/home",
+                    "Get the settings that a command would read in the home",
+                    call -> Answer.ok(home))
+                .named("getHomeFacts", HomeFactsJson.class)),
+        AdminRoute.change(
+            Scope.OPERATE,
+            AdminRoute.post(
+                    "/backups", "Journal that the caller begins a backup", HttpOperation.Body.NONE)
+                .named("announceBackup", CallerJson.class),
+            call -> new AdminCommand.AnnounceBackup(call.caller().orElseThrow().name()),
+            (backup, deadline) -> Answer.accepted(new CallerJson(backup.caller()))));
   }
 
-  private Answer list(Call call) {
-    requireOwner(call);
-    return Answer.ok(tokens.list());
-  }
-
-  private Answer create(Call call) {
-    requireOwner(call);
+  private static AdminCommand.CreateToken parseCreation(Call call) {
     TokenRequestJson wanted = call.json(TokenRequestJson.class);
-    return Answer.accepted(tokens.create(wanted.name(), wanted.readOnly().orElse(false)));
+    return new AdminCommand.CreateToken(
+        parseName(wanted.name()),
+        parseScopes(wanted),
+        wanted
+            .expires()
+            .map(
+                text ->
+                    Call.parsed(
+                        "expires",
+                        text,
+                        "a time such as 2030-01-31T12:00:00Z",
+                        AdminTokens::parseTime)));
   }
 
-  private Answer revoke(Call call) {
-    requireOwner(call);
-    tokens.revoke(call.pathParam("name"));
-    return Answer.accepted(tokens.list());
+  private static String parseName(String name) {
+    if (!name.matches(AdminTokens.NAME)) {
+      throw Problem.malformed("name", Call.brief(name), AdminTokens.NAME_FORM).exception();
+    }
+    return name;
   }
 
-  /** Otherwise a caller could outlast its revocation, or act under a colleague's name. */
-  private static void requireOwner(Call call) {
-    if (!call.caller().orElseThrow().name().equals(AdminTokens.OWNER)) {
-      throw Problem.of(
-              Status.FORBIDDEN,
-              "owner-only",
-              "A named token cannot manage tokens. Run this as the node's user, without ADN_TOKEN and ADN_TOKEN_FILE.",
-              "")
+  private static Set<Scope> parseScopes(TokenRequestJson wanted) {
+    Set<Scope> most = wanted.readOnly().orElse(false) ? Set.of(Scope.READ) : Scope.NAMED;
+    Collection<Scope> asked = wanted.scopes().isPresent() ? wanted.scopes().get() : most;
+    if (asked.isEmpty() || !new ArrayList<>(most).containsAll(asked)) {
+      throw Problem.malformed("scopes", Call.brief(asked.toString()), "some of " + most)
           .exception();
     }
+    return Sets.immutableEnumSet(Scope.READ, asked.toArray(Scope[]::new));
   }
 }

@@ -1,13 +1,13 @@
 package org.alphadelta.api.routes;
 
 import static org.alphadelta.api.http.RouteTable.await;
+import static org.alphadelta.api.routes.AdminRoute.change;
+import static org.alphadelta.api.routes.AdminRoute.read;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
@@ -15,6 +15,7 @@ import org.alphadelta.api.http.Forwarding;
 import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.Status;
+import org.alphadelta.api.json.AccessApi.Scope;
 import org.alphadelta.api.json.JournalApi.RecordsJson;
 import org.alphadelta.api.json.JournalApi.StreamsJson;
 import org.alphadelta.api.json.Json;
@@ -29,6 +30,7 @@ import org.alphadelta.cluster.machine.HolderPort;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.UpgradeCertificate;
@@ -50,7 +52,7 @@ import org.alphadelta.runtime.RequestDeadline;
  * @param holder present in a cluster, where it takes all requests for the validator
  */
 public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRoutes access) {
-  private static final String PIN_PARAMETERS = "pinParameters";
+
   private static final HttpOperation.Body SMALL =
       new HttpOperation.Body(List.of(Answer.JSON), 4 * 1024);
   private static final HttpOperation.Body TERMS =
@@ -61,20 +63,45 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
   private static final HttpOperation.Body CERTIFICATE =
       new HttpOperation.Body(List.of(ChainRoutes.BINARY), UpgradeCertificate.MAX_BYTES);
 
+  /** Returns the operations of this machine's port, which journal in this machine's journal. */
   public List<HttpOperation> endpoints() {
-    List<HttpOperation> all = new ArrayList<>(ofValidator());
-    holder.ifPresent(
-        to -> all.replaceAll(route -> route.handledBy(call -> forward(to, route, call))));
-    all.addAll(ofMachine());
-    all.addAll(access.endpoints());
-    all.add(OpenApi.adminEndpoint(List.copyOf(all)));
+    List<AdminRoute> routes = new ArrayList<>(ofValidator());
+    holder.ifPresent(to -> routes.replaceAll(route -> forwarded(to, route)));
+    routes.addAll(ofMachine());
+    routes.addAll(new LogRoutes(LogLevels.ofProcess()).routes());
+    routes.addAll(access.routes());
+    AdminDoor door = new AdminDoor(events -> node.audit(events, false), access.tokens().refusals());
+    List<HttpOperation> all = new ArrayList<>(Json.list(routes, door::guard));
+    all.add(door.guard(read(OpenApi.adminEndpoint(List.copyOf(all)))));
     return all;
   }
 
+  /** Returns the operations of a cluster's holder, which journal in the validator's journal. */
+  public List<HttpOperation> holderEndpoints() {
+    AdminDoor door = new AdminDoor(events -> node.audit(events, true), new ScopeRefusals());
+    return Json.list(ofValidator(), door::guard);
+  }
+
+  private static AdminRoute forwarded(HolderPort to, AdminRoute route) {
+    return switch (route) {
+      case AdminRoute.Query query ->
+          new AdminRoute.Query(
+              query.scope(), query.operation().handledBy(call -> Forwarding.send(to, call)));
+      case AdminRoute.Change change ->
+          new AdminRoute.Change(
+              change.scope(),
+              change.operation(),
+              call -> {
+                AdminRoute.Parsed here = change.parser().apply(call);
+                return new AdminRoute.Parsed(here.command(), () -> forward(to, here, call));
+              });
+    };
+  }
+
   /** A parameter file also stays here, so that its only copy is not lost with the holder. */
-  private static Answer forward(HolderPort to, HttpOperation route, Call call) {
-    if (route.contract().id().equals(PIN_PARAMETERS)) {
-      Answer stored = route.handler().handle(call);
+  private static Answer forward(HolderPort to, AdminRoute.Parsed here, Call call) {
+    if (here.command() instanceof AdminCommand.PinParameters) {
+      Answer stored = here.action().get();
       if (stored.status() != Status.ACCEPTED) {
         return stored;
       }
@@ -83,126 +110,159 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
   }
 
   /** Returns the routes that need the validator's keys or state. They run on this node. */
-  public List<HttpOperation> ofValidator() {
-    List<HttpOperation> routes =
+  private List<AdminRoute> ofValidator() {
+    List<AdminRoute> routes =
         List.of(
-            post("castVote", "/votes", "Vote on a proposal", SMALL, this::vote)
-                .accepting(VoteRequestJson.class),
-            post("submitProposal", "/proposals", "Submit a proposal", TERMS, this::propose)
-                .accepting(ProposalRequestJson.class),
-            post(
-                "withdrawProposal",
-                "/proposals/{proposal}/withdraw",
-                "Withdraw this validator's proposal",
-                HttpOperation.Body.NONE,
-                this::withdraw),
-            HttpOperation.post("/v1/admin/transfers", "Transfer credits", SMALL, this::transfer)
-                .named("transfer", AcceptedJson.class)
-                .accepting(TransferRequestJson.class),
-            post(
-                PIN_PARAMETERS,
-                "/parameters",
-                "Store a parameter file and serve it to peers",
-                PARAMETERS,
-                call -> node.pinParameters(call.body(), deadline())),
-            post(
-                "retryUpgrade",
-                "/upgrades/retry",
-                "Retry a blocked upgrade",
-                HttpOperation.Body.NONE,
-                call -> node.retryUpgrade(deadline())),
-            post(
-                    "followUpgrade",
-                    "/upgrades/follow",
-                    "Follow the upgrade that a certificate proves, without a Yes",
-                    CERTIFICATE,
-                    this::follow)
-                .with(
-                    "skip_closing",
-                    "If true, the node leaves the source Delta without its closing block."),
-            HttpOperation.get(
-                    "/v1/admin/holder/status",
-                    "Get the status of the machine that signs",
-                    this::status)
-                .named("getHolderStatus", StatusJson.class));
+            change(
+                Scope.GOVERN,
+                post("castVote", "/votes", "Vote on a proposal", SMALL)
+                    .accepting(VoteRequestJson.class),
+                AdminRoutes::parseVote,
+                (vote, deadline) -> verdict(node.castVote(vote.id(), vote.ballot(), deadline))),
+            change(
+                Scope.GOVERN,
+                post("submitProposal", "/proposals", "Submit a proposal", TERMS)
+                    .accepting(ProposalRequestJson.class),
+                AdminRoutes::parseProposal,
+                (proposal, deadline) ->
+                    submit(new Payload.SubmitProposal(proposal.terms()), deadline)),
+            change(
+                Scope.GOVERN,
+                post(
+                    "withdrawProposal",
+                    "/proposals/{proposal}/withdraw",
+                    "Withdraw this validator's proposal",
+                    HttpOperation.Body.NONE),
+                call -> new AdminCommand.WithdrawProposal(call.hash("proposal")),
+                (withdrawal, deadline) ->
+                    submit(new Payload.WithdrawProposal(withdrawal.id()), deadline)),
+            change(
+                Scope.PAY,
+                post("transfer", "/transfers", "Transfer credits", SMALL)
+                    .accepting(TransferRequestJson.class),
+                this::parseTransfer,
+                this::transfer),
+            change(
+                Scope.GOVERN,
+                post(
+                    "pinParameters",
+                    "/parameters",
+                    "Store a parameter file and serve it to peers",
+                    PARAMETERS),
+                call -> new AdminCommand.PinParameters(call.body()),
+                (pin, deadline) -> verdict(node.pinParameters(pin.content(), deadline))),
+            change(
+                Scope.OPERATE,
+                post(
+                    "retryUpgrade",
+                    "/upgrades/retry",
+                    "Retry a blocked upgrade",
+                    HttpOperation.Body.NONE),
+                call -> new AdminCommand.RetryUpgrade(),
+                (retry, deadline) -> verdict(node.retryUpgrade(deadline))),
+            // Like a Yes, this makes the validator leave its chain.
+            change(
+                Scope.GOVERN,
+                post(
+                        "followUpgrade",
+                        "/upgrades/follow",
+                        "Follow the upgrade that a certificate proves, without a Yes",
+                        CERTIFICATE)
+                    .with(
+                        "skip_closing",
+                        "If true, the node leaves the source Delta without its closing block."),
+                AdminRoutes::parseFollow,
+                (follow, deadline) ->
+                    verdict(
+                        node.followUpgrade(follow.certificate(), follow.skipsClosing(), deadline))),
+            read(
+                HttpOperation.get(
+                        "/v1/admin/holder/status",
+                        "Get the status of the machine that signs",
+                        this::status)
+                    .named("getHolderStatus", StatusJson.class)));
     return Stream.concat(
-            routes.stream(), new ValidatorAdminRoutes(new NodeClient(node)).endpoints().stream())
+            routes.stream(), new ValidatorAdminRoutes(new NodeClient(node)).routes().stream())
         .toList();
   }
 
-  private List<HttpOperation> ofMachine() {
-    List<HttpOperation> routes =
-        List.of(
+  private List<AdminRoute> ofMachine() {
+    return List.of(
+        read(
             HttpOperation.get("/v1/admin/status", "Get the node's status", this::status)
-                .named("getAdminStatus", StatusJson.class),
+                .named("getAdminStatus", StatusJson.class)),
+        read(
             HttpOperation.get("/v1/admin/peers", "List the peers with their addresses", this::peers)
-                .named("listAdminPeers", PeersJson.class),
+                .named("listAdminPeers", PeersJson.class)),
+        read(
             HttpOperation.get(
                     "/v1/admin/journal/streams", "List the journal's streams", this::streams)
-                .named("listAdminStreams", StreamsJson.class),
+                .named("listAdminStreams", StreamsJson.class)),
+        read(
             JournalPage.paged(
                     HttpOperation.get(
                         "/v1/admin/journal/streams/{stream}/records",
                         "List a stream's records as canonical bytes, for verification",
                         this::records))
-                .named("listRecords", RecordsJson.class));
-    return Stream.concat(routes.stream(), new LogRoutes(LogLevels.ofProcess()).endpoints().stream())
-        .toList();
+                .named("listRecords", RecordsJson.class)));
   }
 
   private static HttpOperation post(
-      String id,
-      String path,
-      String summary,
-      HttpOperation.Body body,
-      Function<Call, CompletionStage<CommandResult>> command) {
-    HttpOperation.Handler handler =
-        call -> ChainRoutes.verdict(await(command.apply(call)), any -> false);
-    return HttpOperation.post("/v1/admin" + path, summary, body, handler)
-        .named(id, AcceptedJson.class);
+      String id, String path, String summary, HttpOperation.Body body) {
+    return AdminRoute.post(path, summary, body).named(id, AcceptedJson.class);
   }
 
-  private CompletionStage<CommandResult> vote(Call call) {
+  private static AdminCommand.CastVote parseVote(Call call) {
     VoteRequestJson vote = call.json(VoteRequestJson.class);
-    return node.castVote(vote.proposal(), vote.ballot(), deadline());
+    return new AdminCommand.CastVote(vote.proposal(), vote.ballot());
   }
 
-  private CompletionStage<CommandResult> propose(Call call) {
+  private static AdminCommand.SubmitProposal parseProposal(Call call) {
     Bytes bytes = call.json(ProposalRequestJson.class).terms();
-    ProposalTerms terms = ChainRoutes.decoded(ProposalTerms.CODEC.decode(bytes));
-    return node.submit(ChainKind.ALPHA, Draft.of(new Payload.SubmitProposal(terms)), deadline());
+    return new AdminCommand.SubmitProposal(ChainRoutes.decoded(ProposalTerms.CODEC.decode(bytes)));
   }
 
-  private CompletionStage<CommandResult> follow(Call call) {
-    return node.followUpgrade(
+  private static AdminCommand.FollowUpgrade parseFollow(Call call) {
+    return new AdminCommand.FollowUpgrade(
         ChainRoutes.decoded(UpgradeCertificate.CODEC.decode(call.body())),
-        call.flag("skip_closing"),
-        deadline());
+        call.flag("skip_closing"));
   }
 
-  private CompletionStage<CommandResult> withdraw(Call call) {
-    return node.submit(
-        ChainKind.ALPHA, Draft.of(new Payload.WithdrawProposal(call.hash("proposal"))), deadline());
-  }
-
-  private Answer transfer(Call call) {
+  private AdminCommand.Transfer parseTransfer(Call call) {
     TransferRequestJson transfer = call.json(TransferRequestJson.class);
     Optional<PublicKey> sender =
         transfer.from().map(text -> Call.key("from", node.network(), text));
     Optional<Long> sequence = transfer.sequence().map(number -> atLeast(0, "sequence", number));
     TransferPublic terms = payload(transfer);
-    Optional<Long> maxFee =
-        transfer
-            .maxFee()
-            .or(
-                () ->
-                    await(node.view(PairSelector.RUNNING, transfer.chain()))
-                        .map(view -> fee(terms, view)));
-    Draft draft =
-        new Draft(
-            transfer.genesisHash(), sender, sequence, maxFee.map(terms::withMaxFee).orElse(terms));
+    return new AdminCommand.Transfer(
+        transfer.chain(),
+        new Address(node.network(), terms.recipient()),
+        terms,
+        transfer.maxFee().isPresent(),
+        sender,
+        sequence,
+        transfer.genesisHash());
+  }
+
+  private Answer submit(Payload payload, RequestDeadline deadline) {
+    return verdict(node.submit(ChainKind.ALPHA, Draft.of(payload), deadline));
+  }
+
+  private static Answer verdict(CompletionStage<CommandResult> result) {
+    return ChainRoutes.verdict(await(result), any -> false);
+  }
+
+  private Answer transfer(AdminCommand.Transfer transfer, RequestDeadline deadline) {
+    TransferPublic terms = transfer.terms();
+    TransferPublic priced =
+        transfer.hasMaxFee()
+            ? terms
+            : await(node.view(PairSelector.RUNNING, transfer.chain()))
+                .map(view -> terms.withMaxFee(fee(terms, view)))
+                .orElse(terms);
+    Draft draft = new Draft(transfer.genesis(), transfer.sender(), transfer.sequence(), priced);
     return ChainRoutes.verdict(
-        await(node.submit(transfer.chain(), draft, deadline())),
+        await(node.submit(transfer.chain(), draft, deadline)),
         id -> missedSplit(transfer.chain(), id));
   }
 
@@ -239,10 +299,6 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
     long lastValidHeight = atLeast(0, "last_valid_height", transfer.lastValidHeight().orElse(0L));
     long maxFee = atLeast(0, "max_fee", transfer.maxFee().orElse(0L));
     return new TransferPublic(recipient, amount, memo, nonce, lastValidHeight, idempotent, maxFee);
-  }
-
-  static RequestDeadline deadline() {
-    return RequestDeadline.after(Duration.ofSeconds(5));
   }
 
   private static long atLeast(long least, String name, long value) {

@@ -36,6 +36,10 @@ record CommitteeView(LedgerView alpha, Set<PublicKey> seen, List<NodeStatus.Chai
     return of(client, client.chain(call, ChainKind.ALPHA));
   }
 
+  static CommitteeView ofRunning(NodeClient client) {
+    return of(client, client.running(ChainKind.ALPHA));
+  }
+
   /**
    * Finds the validators that are running. Commit certificates alone would leave out the slowest
    * validators and every newcomer, and connections alone those behind other nodes. A member whose

@@ -5,6 +5,7 @@ import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Problem;
+import org.alphadelta.api.json.AccessApi.Scope;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.LogApi.LogLevelJson;
 import org.alphadelta.api.json.LogApi.LogLevelsJson;
@@ -15,34 +16,43 @@ import org.alphadelta.log.LogLevels;
  * node.
  */
 record LogRoutes(LogLevels levels) {
-  static final String SET = "setLogLevel";
-  private static final String PATH = "/v1/admin/log/levels";
+
+  private static final String PATH = "/log/levels";
   private static final HttpOperation.Body SMALL =
       new HttpOperation.Body(List.of(Answer.JSON), 1024);
 
-  List<HttpOperation> endpoints() {
+  List<AdminRoute> routes() {
     return List.of(
-        HttpOperation.get(PATH, "List the log levels", call -> Answer.ok(all()))
-            .named("listLogLevels", LogLevelsJson.class),
-        HttpOperation.post(PATH, "Set a log level until the node's process exits", SMALL, this::set)
-            .named(SET, LogLevelsJson.class)
-            .accepting(LogLevelJson.class));
+        AdminRoute.read(
+            HttpOperation.get("/v1/admin" + PATH, "List the log levels", call -> Answer.ok(all()))
+                .named("listLogLevels", LogLevelsJson.class)),
+        AdminRoute.change(
+            Scope.OPERATE,
+            AdminRoute.post(PATH, "Set a log level until the node's process exits", SMALL)
+                .named("setLogLevel", LogLevelsJson.class)
+                .accepting(LogLevelJson.class),
+            this::parseLevel,
+            (wanted, deadline) -> {
+              levels.set(wanted.logger(), wanted.level());
+              return Answer.accepted(all());
+            }));
   }
 
-  private Answer set(Call call) {
+  private AdminCommand.SetLogLevel parseLevel(Call call) {
     LogLevelJson wanted = call.json(LogLevelJson.class);
     if (!LogLevels.LEVELS.contains(wanted.level())) {
-      return Problem.malformed(
+      throw Problem.malformed(
               "level", wanted.level(), "one of " + String.join(", ", LogLevels.LEVELS))
-          .answer();
+          .exception();
     }
-    return levels.set(wanted.logger(), wanted.level())
-        ? Answer.accepted(all())
-        : Problem.malformed(
-                "logger",
-                wanted.logger(),
-                "adn, an area or a code of docs/reference/log-codes.md, or a library's logger")
-            .answer();
+    if (!levels.exists(wanted.logger())) {
+      throw Problem.malformed(
+              "logger",
+              wanted.logger(),
+              "adn, an area or a code of docs/reference/log-codes.md, or a library's logger")
+          .exception();
+    }
+    return new AdminCommand.SetLogLevel(wanted.logger(), wanted.level());
   }
 
   private LogLevelsJson all() {

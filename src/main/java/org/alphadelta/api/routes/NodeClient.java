@@ -109,6 +109,11 @@ public final class NodeClient {
             () -> (pair.equals(PairSelector.RUNNING) ? notOpen(kind) : notHere(pair)).exception());
   }
 
+  /** Returns the node's current chain. Fails with an error response if it is not open yet. */
+  LedgerView running(ChainKind kind) {
+    return view(PairSelector.RUNNING, kind).orElseThrow(() -> notOpen(kind).exception());
+  }
+
   /** Returns {@link LedgerView#missedSplit} of a transaction's own chain. It asks no actor. */
   boolean missedSplit(SignedTransaction signed) {
     return node.feed()

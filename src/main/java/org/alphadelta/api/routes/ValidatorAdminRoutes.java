@@ -1,9 +1,13 @@
 package org.alphadelta.api.routes;
 
 import static com.google.common.base.Strings.lenientFormat;
+import static org.alphadelta.api.http.RouteTable.await;
+import static org.alphadelta.api.routes.AdminRoute.change;
+import static org.alphadelta.api.routes.AdminRoute.read;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.alphadelta.api.http.Answer;
@@ -12,6 +16,7 @@ import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.ProblemException;
 import org.alphadelta.api.http.Refusals;
+import org.alphadelta.api.json.AccessApi.Scope;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.ValidatorApi.ApplicationJson;
@@ -24,6 +29,7 @@ import org.alphadelta.api.json.ValidatorApi.ParameterChangeJson;
 import org.alphadelta.api.json.ValidatorApi.SubmittedChangeJson;
 import org.alphadelta.chain.LedgerView;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signature;
@@ -47,55 +53,81 @@ import org.alphadelta.ledger.Draft;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.Transaction;
 import org.alphadelta.runtime.CommandResult;
+import org.alphadelta.runtime.RequestDeadline;
 
 /**
  * The admin routes that change the validators. They add this node's quorum check to the chain's
  * rules, and pass the chain's rejections on unchanged.
  */
 record ValidatorAdminRoutes(NodeClient client) {
-  private static final String PATH = "/v1/admin/validators";
+  static final String ID_UNKNOWN = "id-unknown";
+
   private static final HttpOperation.Body SMALL =
       new HttpOperation.Body(List.of(Answer.JSON), 4 * 1024);
 
   /** More than the transactions of one sender that a mempool holds. */
   private static final int MAX_PENDING = 2_000;
 
-  List<HttpOperation> endpoints() {
+  List<AdminRoute> routes() {
     return List.of(
-        post(
-                "/application",
-                "Sign an application to join the committee",
-                HttpOperation.Body.NONE,
-                this::apply)
-            .named("signApplication", ApplicationJson.class)
-            .with("name", "The name that the validator asks for. Default: none."),
-        post("/changes", "Propose a validator change", SMALL, this::propose)
-            .named("proposeValidatorChange", SubmittedChangeJson.class)
-            .accepting(ChangeRequestJson.class),
-        post("/changes/{change}/vote", "Vote on a validator change", SMALL, this::vote)
-            .named("voteOnValidatorChange", SubmittedChangeJson.class)
-            .accepting(ChangeVoteRequestJson.class),
-        post("/rotation", "Give this validator a new key", HttpOperation.Body.NONE, this::rotate)
-            .named("rotateKey", SubmittedChangeJson.class),
-        post("/departure", "Take this validator out of the committee", SMALL, this::leave)
-            .named("leaveCommittee", SubmittedChangeJson.class)
-            .accepting(DepartureRequestJson.class),
-        HttpOperation.get(
-                PATH + "/keys",
-                "List this validator's keys, and why each is still needed",
-                this::ownKeys)
-            .named("listOwnKeys", OwnKeysJson.class));
+        govern(
+            post(
+                    "/application",
+                    "Sign an application to join the committee",
+                    HttpOperation.Body.NONE)
+                .named("signApplication", ApplicationJson.class)
+                .with("name", "The name that the validator asks for. Default: none."),
+            call ->
+                new AdminCommand.SignApplication(call.text("name").map(ValidatorAdminRoutes::name)),
+            this::apply),
+        govern(
+            post("/changes", "Propose a validator change", SMALL)
+                .named("proposeValidatorChange", SubmittedChangeJson.class)
+                .accepting(ChangeRequestJson.class),
+            ValidatorAdminRoutes::parseChange,
+            this::propose),
+        govern(
+            post("/changes/{change}/vote", "Vote on a validator change", SMALL)
+                .named("voteOnValidatorChange", SubmittedChangeJson.class)
+                .accepting(ChangeVoteRequestJson.class),
+            ValidatorAdminRoutes::parseVote,
+            this::vote),
+        govern(
+            post("/rotation", "Give this validator a new key", HttpOperation.Body.NONE)
+                .named("rotateKey", SubmittedChangeJson.class),
+            call -> new AdminCommand.RotateKey(),
+            (rotation, deadline) -> rotate(deadline)),
+        govern(
+            post("/departure", "Take this validator out of the committee", SMALL)
+                .named("leaveCommittee", SubmittedChangeJson.class)
+                .accepting(DepartureRequestJson.class),
+            call ->
+                new AdminCommand.LeaveCommittee(
+                    call.json(DepartureRequestJson.class).force().orElse(false)),
+            this::leave),
+        read(
+            HttpOperation.get(
+                    "/v1/admin/validators/keys",
+                    "List this validator's keys, and why each is still needed",
+                    this::ownKeys)
+                .named("listOwnKeys", OwnKeysJson.class)));
   }
 
-  private static HttpOperation post(
-      String path, String summary, HttpOperation.Body body, Function<Call, Record> command) {
-    return HttpOperation.post(
-        PATH + path,
-        summary,
-        body,
-        call -> {
+  private static HttpOperation post(String path, String summary, HttpOperation.Body body) {
+    return AdminRoute.post("/validators" + path, summary, body);
+  }
+
+  private static <C extends AdminCommand> AdminRoute govern(
+      HttpOperation operation,
+      Function<Call, C> parser,
+      BiFunction<C, RequestDeadline, Record> action) {
+    return change(
+        Scope.GOVERN,
+        operation,
+        parser,
+        (command, deadline) -> {
           try {
-            return Answer.accepted(command.apply(call));
+            return Answer.accepted(action.apply(command, deadline));
           } catch (SignerRefused e) {
             throw refused(e.rejection());
           } catch (SignerUnavailable e) {
@@ -104,20 +136,43 @@ record ValidatorAdminRoutes(NodeClient client) {
         });
   }
 
+  private static AdminCommand.ProposeChange parseChange(Call call) {
+    ChangeRequestJson asked = call.json(ChangeRequestJson.class);
+    return Labeled.of(AdminCommand.ProposeChange.Kind.class, asked.kind())
+        .map(kind -> new AdminCommand.ProposeChange(kind, asked))
+        .orElseThrow(
+            () ->
+                Problem.malformed(
+                        "kind",
+                        Call.brief(asked.kind()),
+                        "add, remove, replace, role or parameters")
+                    .exception());
+  }
+
+  private static AdminCommand.VoteOnChange parseVote(Call call) {
+    Hash id = call.hash("change");
+    ChangeVoteRequestJson vote = call.json(ChangeVoteRequestJson.class);
+    if (vote.ballot() == Ballot.ABSTAIN) {
+      throw Problem.malformed("ballot", vote.ballot().label(), "yes or no").exception();
+    }
+    return new AdminCommand.VoteOnChange(id, vote.ballot(), vote.force().orElse(false));
+  }
+
   private Answer ownKeys(Call call) {
     List<PublicKey> own = Json.list(keys().all(), Signer::publicKey);
     LedgerView alpha = client.chain(call, ChainKind.ALPHA);
     return Answer.ok(KeyRetention.read(client, alpha, own).json());
   }
 
-  private ApplicationJson apply(Call call) {
-    Optional<DisplayName> name = call.text("name").map(ValidatorAdminRoutes::name);
-    CommitteeView view = CommitteeView.read(client, call);
+  private ApplicationJson apply(AdminCommand.SignApplication command, RequestDeadline deadline) {
+    CommitteeView view = CommitteeView.ofRunning(client);
     ChainId chain = view.alpha().chain();
     Signer key = keys().current();
     ChangeRules.checkNewKey(key.publicKey(), view.committee(), view.changes())
         .ifPresent(ValidatorAdminRoutes::refuse);
-    return ApplicationJson.of(chain, Application.sign(chain, key, Optional.empty(), name));
+    AdminDoor.requireTimeLeft(deadline);
+    return ApplicationJson.of(
+        chain, Application.sign(chain, key, Optional.empty(), command.name()));
   }
 
   private static DisplayName name(String text) {
@@ -128,50 +183,48 @@ record ValidatorAdminRoutes(NodeClient client) {
                     .exception());
   }
 
-  private SubmittedChangeJson propose(Call call) {
-    ChangeRequestJson asked = call.json(ChangeRequestJson.class);
-    CommitteeView view = CommitteeView.read(client, call);
+  private SubmittedChangeJson propose(
+      AdminCommand.ProposeChange command, RequestDeadline deadline) {
+    ChangeRequestJson asked = command.asked();
+    CommitteeView view = CommitteeView.ofRunning(client);
     return submit(
         view,
-        switch (asked.kind()) {
-          case "add" ->
+        switch (command.kind()) {
+          case ADD ->
               new ValidatorChange.Add(
                   application(asked, view), required("role", asked.role()), asked.rationale());
-          case "remove" -> new ValidatorChange.Remove(named(asked, view), asked.rationale());
-          case "replace" ->
+          case REMOVE -> new ValidatorChange.Remove(named(asked, view), asked.rationale());
+          case REPLACE ->
               new ValidatorChange.Replace(
                   named(asked, view), application(asked, view), asked.rationale());
-          case "role" ->
+          case ROLE ->
               new ValidatorChange.SetRole(
                   named(asked, view), required("role", asked.role()), asked.rationale());
-          case "parameters" -> parameters(asked);
-          default ->
-              throw Problem.malformed(
-                      "kind", Call.brief(asked.kind()), "add, remove, replace, role or parameters")
-                  .exception();
-        });
+          case PARAMETERS -> parameters(asked);
+        },
+        deadline);
   }
 
-  private SubmittedChangeJson vote(Call call) {
-    Hash id = call.hash("change");
-    ChangeVoteRequestJson vote = call.json(ChangeVoteRequestJson.class);
-    if (vote.ballot() == Ballot.ABSTAIN) {
-      throw Problem.malformed("ballot", vote.ballot().label(), "yes or no").exception();
-    }
-    CommitteeView view = CommitteeView.read(client, call);
+  private SubmittedChangeJson vote(AdminCommand.VoteOnChange vote, RequestDeadline deadline) {
+    Hash id = vote.id();
+    CommitteeView view = CommitteeView.ofRunning(client);
     ChangeProposal proposal = view.change(id);
     Optional<ChangeOutlook> outlook =
         view.outlook(proposal).filter(one -> vote.ballot() == Ballot.YES);
     // If the chain would refuse the vote anyway, its reason is the more useful one.
     if (proposal.awaitsVoteOf(self(view), view.committee())) {
-      outlook.ifPresent(one -> requireQuorum(view, one, vote.force()));
+      outlook.ifPresent(one -> requireQuorum(view, one, vote.isForced()));
     }
     return response(
-        view, id, send(new Payload.VoteOnChange(id, vote.ballot())), proposal.change(), outlook);
+        view,
+        id,
+        send(new Payload.VoteOnChange(id, vote.ballot()), deadline),
+        proposal.change(),
+        outlook);
   }
 
-  private SubmittedChangeJson rotate(Call call) {
-    CommitteeView view = CommitteeView.read(client, call);
+  private SubmittedChangeJson rotate(RequestDeadline deadline) {
+    CommitteeView view = CommitteeView.ofRunning(client);
     PublicKey self = self(view);
     if (keys().in(view.committee()).isEmpty()) {
       refuse(
@@ -179,22 +232,21 @@ record ValidatorAdminRoutes(NodeClient client) {
               "not-a-member",
               "This node holds no key of the committee, so it has none to rotate. Run `adn validator list`."));
     }
+    AdminDoor.requireTimeLeft(deadline);
     Application next =
         Application.sign(view.alpha().chain(), keys().rotation().prepare(), Optional.of(self));
-    return submit(view, new ValidatorChange.Rotate(self, next));
+    return submit(view, new ValidatorChange.Rotate(self, next), deadline);
   }
 
-  private SubmittedChangeJson leave(Call call) {
-    Optional<Boolean> force = call.json(DepartureRequestJson.class).force();
-    CommitteeView view = CommitteeView.read(client, call);
+  private SubmittedChangeJson leave(AdminCommand.LeaveCommittee command, RequestDeadline deadline) {
+    CommitteeView view = CommitteeView.ofRunning(client);
     ValidatorChange leave = new ValidatorChange.Leave(self(view));
-    view.outlook(leave).ifPresent(outlook -> requireQuorum(view, outlook, force));
-    return submit(view, leave);
+    view.outlook(leave).ifPresent(outlook -> requireQuorum(view, outlook, command.isForced()));
+    return submit(view, leave, deadline);
   }
 
-  private static void requireQuorum(
-      CommitteeView view, ChangeOutlook outlook, Optional<Boolean> force) {
-    if (!force.orElse(false)) {
+  private static void requireQuorum(CommitteeView view, ChangeOutlook outlook, boolean isForced) {
+    if (!isForced) {
       outlook.refusal(view.network()).ifPresent(ValidatorAdminRoutes::refuse);
     }
   }
@@ -203,11 +255,12 @@ record ValidatorAdminRoutes(NodeClient client) {
    * Submits a change. Its id depends on the sequence number that the signing machine chooses, which
    * the transaction's id reveals.
    */
-  private SubmittedChangeJson submit(CommitteeView view, ValidatorChange change) {
+  private SubmittedChangeJson submit(
+      CommitteeView view, ValidatorChange change, RequestDeadline deadline) {
     ChainId chain = view.alpha().chain();
     PublicKey self = self(view);
     Payload payload = new Payload.ProposeChange(change);
-    Hash transaction = send(payload);
+    Hash transaction = send(payload, deadline);
     long first = view.alpha().state().account(self).nextSequence();
     long sequence =
         LongStream.range(first, first + MAX_PENDING)
@@ -217,7 +270,7 @@ record ValidatorAdminRoutes(NodeClient client) {
                 () ->
                     refused(
                         Rejection.of(
-                            "id-unknown",
+                            ID_UNKNOWN,
                             "The change was sent as transaction "
                                 + transaction
                                 + " while the validator's key or chain changed. Run `adn proposal list` to see its id.")));
@@ -225,12 +278,8 @@ record ValidatorAdminRoutes(NodeClient client) {
         view, change.id(chain, self, sequence), transaction, change, view.outlook(change));
   }
 
-  private Hash send(Payload payload) {
-    return switch (client
-        .node()
-        .submit(ChainKind.ALPHA, Draft.of(payload), AdminRoutes.deadline())
-        .toCompletableFuture()
-        .join()) {
+  private Hash send(Payload payload, RequestDeadline deadline) {
+    return switch (await(client.node().submit(ChainKind.ALPHA, Draft.of(payload), deadline))) {
       case CommandResult.Accepted(Hash transaction) -> transaction;
       case CommandResult.Refused why ->
           throw refused(Rejection.of(why.code(), why.found(), why.expected()));

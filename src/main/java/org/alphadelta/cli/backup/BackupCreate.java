@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Optional;
+import org.alphadelta.api.json.AccessApi.Scope;
 import org.alphadelta.backup.Backup;
 import org.alphadelta.backup.BackupManifest;
 import org.alphadelta.backup.MoveTicket;
@@ -70,7 +71,10 @@ final class BackupCreate extends AdnCommand {
   @Override
   protected int run() throws IOException, ConfigException {
     HomeLayout existing = home.existing();
-    AdminAccess.caller(existing, shell()); // or the journal would call a finished backup refused
+    AdminAccess.caller(existing, shell(), Scope.OPERATE);
+    if (moveTo.isPresent()) {
+      AdminAccess.caller(existing, shell(), Scope.GOVERN); // it hands the validator to another home
+    }
     Volumes.requireLinksResolve(existing);
     SigningHold.of(existing).requireWhole();
     requireNewDirectory();

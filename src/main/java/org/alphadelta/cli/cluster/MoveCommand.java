@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.alphadelta.api.json.AccessApi.Scope;
 import org.alphadelta.cli.AdminAccess;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.Heartbeats;
@@ -64,7 +65,7 @@ final class MoveCommand extends DatabaseCommand {
 
   @Override
   int run(Database database, NodeConfig config) throws SQLException {
-    String caller = AdminAccess.caller(config.home(), shell());
+    String caller = AdminAccess.caller(config.home(), shell(), Scope.OPERATE);
     progress().busy("Moving the seat");
     try (Connection open = database.watch()) {
       MachineSession session = new MachineSession(open, machine, "");

@@ -1,6 +1,7 @@
 package org.alphadelta.cli.cluster;
 
 import java.sql.SQLException;
+import org.alphadelta.api.json.AccessApi.Scope;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdminAccess;
 import org.alphadelta.cluster.Database;
@@ -27,7 +28,10 @@ final class ReleaseCommand extends DatabaseCommand {
     Seat seat = database.poll().seat();
     seat.requireMovable();
     SeatRequests.add(
-        database, seat.epoch(), AdminAccess.caller(config.home(), shell()), SeatHandoff.ANY);
+        database,
+        seat.epoch(),
+        AdminAccess.caller(config.home(), shell(), Scope.OPERATE),
+        SeatHandoff.ANY);
     database.offer(seat.epoch(), SeatHandoff.ANY);
     record Report(@Json.Numeric long epoch) {}
     print("released the seat held in epoch " + seat.epoch(), new Report(seat.epoch()));

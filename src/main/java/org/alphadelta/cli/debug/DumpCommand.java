@@ -28,6 +28,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.alphadelta.api.json.AccessApi.Scope;
+import org.alphadelta.cli.AdminAccess;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Failures;
@@ -92,6 +94,7 @@ final class DumpCommand extends AdnCommand {
   @Override
   protected int run() throws IOException, InterruptedException {
     HomeLayout home = homeOption.existing();
+    AdminAccess.caller(home, shell(), Scope.OPERATE);
     Instant now = InstantSource.system().instant();
     Path file =
         out.orElse(Path.of("adn-" + home.root().getFileName() + "-" + STAMP.format(now) + ".zip"));

@@ -1,11 +1,21 @@
 package org.alphadelta.cli.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Joiner;
 import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.api.http.Problem;
+import org.alphadelta.api.http.ProblemException;
+import org.alphadelta.api.http.Status;
+import org.alphadelta.api.json.AccessApi.AdminTokenJson;
 import org.alphadelta.api.json.AccessApi.AdminTokensJson;
 import org.alphadelta.api.json.AccessApi.NewTokenJson;
+import org.alphadelta.api.json.AccessApi.Scope;
 import org.alphadelta.api.json.AccessApi.TokenRequestJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.routes.AdminTokens;
@@ -13,15 +23,20 @@ import org.alphadelta.cli.AdminAccess;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.Table;
+import org.alphadelta.cli.TimeInput;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Labeled;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.HomeLock;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code adn token}: manages the named tokens of a running node's admin port. */
+/** {@code adn token}: manages the named tokens of a node's admin port. */
 @Command(
     name = "token",
     subcommands = {
@@ -32,9 +47,9 @@ import picocli.CommandLine.Parameters;
     description = {
       "Create, list and revoke named admin tokens.",
       "The journal, which is public, names the token of each request that changes something. Commands take a token from ADN_TOKEN_FILE or ADN_TOKEN. A user who cannot read the home also sets ADN_ADMIN_PORT.",
-      "The node must be running. Each machine of a cluster has its own tokens, and no backup holds them."
+      "Only create needs a running node. Each machine of a cluster has its own tokens, and no backup holds them."
     },
-    footer = "  adn token create payroll --home node1")
+    footer = "  adn token create payroll --scope pay --home node1")
 public final class TokenCommand extends CommandGroup {
   private static final String PATH = "/v1/admin/tokens";
 
@@ -45,12 +60,21 @@ public final class TokenCommand extends CommandGroup {
     return name;
   }
 
+  /** Returns the home if no process holds it, so that a command can use the file of tokens. */
+  private static Optional<HomeLayout> stoppedHome(HomeOption home, Shell shell) throws IOException {
+    if (AdminAccess.isGuest(home.path(), shell) || HomeLock.heldBy(home.existing()).isPresent()) {
+      return Optional.empty();
+    }
+    AdminAccess.caller(home.existing(), shell, Scope.OWNER);
+    return Optional.of(home.existing());
+  }
+
   @Command(
       name = "create",
       description = "Create a token, and print it once. The node keeps only its hash.",
       footer = {
-        "  adn token create payroll --home node1",
-        "  adn token create monitor --read-only --home node1"
+        "  adn token create payroll --scope pay --expires 90d --home node1",
+        "  adn token create monitor --scope read --home node1"
       })
   static final class Create extends AdnCommand {
     @Mixin private final HomeOption home = new HomeOption();
@@ -58,14 +82,66 @@ public final class TokenCommand extends CommandGroup {
     @Parameters(paramLabel = "NAME", description = "Name that the public journal shows.")
     private String name = "";
 
-    @Option(names = "--read-only", description = "Allow only requests that change nothing.")
+    @Option(
+        names = "--scope",
+        split = ",",
+        paramLabel = "SCOPE",
+        description =
+            "What the token may do: read, pay (transfers), operate (log levels, backups, dumps, the seat, retrying an upgrade) or govern (proposals, votes, keys, membership). Every token may read. Default: all four.")
+    private List<String> scopes = new ArrayList<>();
+
+    @Option(names = "--read-only", description = "The same as --scope read.")
     private boolean readOnly;
+
+    @Option(
+        names = "--expires",
+        paramLabel = "WHEN",
+        description =
+            "End of the token: a time from now such as 12h or 90d, or a UTC time such as 2030-01-31T12:00:00Z. Default: never.")
+    private Optional<String> expires = Optional.empty();
+
+    private static Scope parseScope(String text) {
+      return Labeled.of(Scope.class, text)
+          .filter(Scope.NAMED::contains)
+          .orElseThrow(
+              () ->
+                  OperatorError.usage(
+                      "--scope: '" + text + "' is no scope. Use read, pay, operate or govern."));
+    }
+
+    private static Instant parseExpiry(String text) {
+      Instant now = Instant.now();
+      try {
+        Instant end = TimeInput.parse(text).map(now::plus).orElseGet(() -> Instant.parse(text));
+        if (!end.isAfter(now)) {
+          throw OperatorError.usage(
+              "--expires: '" + text + "' is not in the future. Give a later time.");
+        }
+        return end;
+      } catch (DateTimeException malformed) {
+        throw OperatorError.usage(
+            "--expires: '"
+                + text
+                + "' is no time. Use a form such as 12h, 90d or 2030-01-31T12:00:00Z.");
+      }
+    }
 
     @Override
     protected int run() throws IOException {
-      var request = new TokenRequestJson(checked(name), Optional.of(readOnly));
+      if (readOnly && !scopes.isEmpty()) {
+        throw OperatorError.usage("Give only one of --read-only and --scope.");
+      }
+      var request =
+          new TokenRequestJson(
+              checked(name),
+              Optional.of(readOnly),
+              Optional.of(Json.list(scopes, Create::parseScope)).filter(all -> !all.isEmpty()),
+              expires.map(Create::parseExpiry).map(Instant::toString));
       JsonNode created = AdminAccess.node(home.path(), shell()).post(PATH, request);
       print(Json.read(created, NewTokenJson.class).token(), created);
+      if (!readOnly && scopes.isEmpty()) {
+        say("warning: this token may pay, operate and govern. Limit a token with --scope.");
+      }
       say(
           "note: the token is shown only once. Keep it in a file of mode 600, and name that in ADN_TOKEN_FILE.");
       return ExitCode.DONE;
@@ -74,25 +150,50 @@ public final class TokenCommand extends CommandGroup {
 
   @Command(
       name = "list",
-      description = "List the valid tokens. The one in run/admin.json is named owner.",
+      description =
+          "List the tokens with their scopes and expiry, and how many requests outside its scopes each has made since the node started. The one in run/admin.json is named owner.",
       footer = "  adn token list --home node1")
   static final class ListAll extends AdnCommand {
     @Mixin private final HomeOption home = new HomeOption();
 
     @Override
     protected int run() throws IOException {
-      AdminTokensJson all = AdminAccess.node(home.path(), shell()).get(PATH, AdminTokensJson.class);
-      Table table = new Table();
-      all.tokens()
-          .forEach(one -> table.row(one.name(), one.readOnly() ? "read-only" : "read-write"));
+      Optional<HomeLayout> stopped = stoppedHome(home, shell());
+      AdminTokensJson all =
+          stopped.isPresent()
+              ? AdminTokens.ofFile(stopped.get().adminTokens()).list()
+              : AdminAccess.node(home.path(), shell()).get(PATH, AdminTokensJson.class);
+      Table table = new Table().row("NAME", "SCOPES", "EXPIRES", "NOTES");
+      for (AdminTokenJson one : all.tokens()) {
+        table.row(
+            one.name(),
+            Joiner.on(",").join(one.scopes()),
+            one.expires().orElse("never"),
+            describe(one));
+      }
       print(table, all);
       return ExitCode.DONE;
+    }
+
+    private static String describe(AdminTokenJson token) {
+      List<String> notes = new ArrayList<>();
+      if (token.expired()) {
+        notes.add("expired");
+      }
+      if (token.predatesScopes()) {
+        notes.add("keeps its rights of release 0.3.0");
+      }
+      if (token.outOfScope() > 0) {
+        notes.add("requests outside its scopes: " + token.outOfScope());
+      }
+      return String.join("; ", notes);
     }
   }
 
   @Command(
       name = "revoke",
-      description = "Revoke a token at once.",
+      description =
+          "Revoke a token at once. If the node is stopped, its next start journals the revocation.",
       footer = "  adn token revoke payroll --home node1")
   static final class Revoke extends AdnCommand {
     @Mixin private final HomeOption home = new HomeOption();
@@ -103,8 +204,26 @@ public final class TokenCommand extends CommandGroup {
     @Override
     protected int run() throws IOException {
       String path = PATH + "/" + checked(name) + "/revoke";
-      print("revoked " + name, AdminAccess.node(home.path(), shell()).post(path, Map.of()));
+      Optional<HomeLayout> stopped = stoppedHome(home, shell());
+      print(
+          "revoked " + name,
+          stopped.isPresent()
+              ? revokeInFile(stopped.get())
+              : AdminAccess.node(home.path(), shell()).post(path, Map.of()));
       return ExitCode.DONE;
+    }
+
+    private AdminTokensJson revokeInFile(HomeLayout stopped) {
+      try (HomeLock lock = HomeLock.require(stopped)) {
+        AdminTokens tokens = AdminTokens.ofFile(stopped.adminTokens());
+        tokens.revokeWhileStopped(name);
+        return tokens.list();
+      } catch (ProblemException refused) {
+        Problem problem = refused.problem();
+        throw new OperatorError(
+            problem.status() == Status.UNEXPECTED ? ExitCode.FAILURE : ExitCode.NO,
+            problem.code() + ": " + problem.detail());
+      }
     }
   }
 }

@@ -74,25 +74,29 @@ public abstract class GovernanceCommand extends AdnCommand {
 
   /**
    * Sends a request about a validator change. While another change is about to take effect, it
-   * waits and tries again.
+   * waits for that on the public port, and then tries again.
    */
   protected final SubmittedChangeJson send(String path, Bytes body)
-      throws IOException, InterruptedException {
+      throws IOException, ConfigException, InterruptedException {
     NodeHttpClient admin = admin();
-    return poll(
-        "the scheduled change to take effect",
-        "Nothing was sent.",
-        () -> {
-          try {
-            return Optional.of(
-                admin.post(ADMIN + path, "application/json", body, SubmittedChangeJson.class));
-          } catch (OperatorError refused) {
-            if (NodeHttpClient.isRefusal(refused, ChangeRejections.CHANGE_SCHEDULED)) {
-              return Optional.empty();
-            }
-            throw refused;
-          }
-        });
+    String awaited = "the scheduled change to take effect";
+    Deadline deadline = deadline();
+    do {
+      try {
+        return admin.post(ADMIN + path, "application/json", body, SubmittedChangeJson.class);
+      } catch (OperatorError refused) {
+        if (!NodeHttpClient.isRefusal(refused, ChangeRejections.CHANGE_SCHEDULED)) {
+          throw refused;
+        }
+      }
+      ChangeLookup lookup = new ChangeLookup(publicPort());
+      poll(
+          deadline,
+          awaited,
+          "Nothing was sent.",
+          () -> Optional.of(lookup.validators()).filter(now -> now.scheduled().isEmpty()));
+    } while (deadline.pause());
+    throw deadline.exceeded(awaited, "Nothing was sent.");
   }
 
   /**
@@ -106,6 +110,7 @@ public abstract class GovernanceCommand extends AdnCommand {
         now -> wait ? now.deltaEffectiveHeight().isPresent() : included.test(now.change());
     ChangeDetailJson detail =
         poll(
+            deadline(),
             wait ? "the change to take effect" : "a block with the transaction",
             "It may still happen, so check with 'adn proposal show " + id.brief() + "'.",
             () -> lookup.find(id).filter(isDone.or(GovernanceCommand::hasFailed)));
@@ -128,9 +133,9 @@ public abstract class GovernanceCommand extends AdnCommand {
     return status != ChangeStatus.OPEN && !status.isApproved();
   }
 
-  private <T> T poll(String awaited, String advice, Supplier<Optional<T>> attempt)
+  private <T> T poll(
+      Deadline deadline, String awaited, String advice, Supplier<Optional<T>> attempt)
       throws InterruptedException {
-    Deadline deadline = deadline();
     progress().busy("Waiting for " + awaited);
     Optional<T> result = attempt.get();
     while (result.isEmpty() && deadline.pause()) {

@@ -37,6 +37,9 @@ final class ValidatorRequests {
   static final class RotateKey extends GovernanceCommand {
     private static final Pattern APPROVE = Pattern.compile("adn signer approve [0-9a-f]+");
 
+    /** Each attempt is journaled, so attempts are rarer than the polls of other waits. */
+    private static final int POLLS_PER_ATTEMPT = 4;
+
     @Mixin private final ConfirmOption confirmation = new ConfirmOption();
 
     @Override
@@ -52,12 +55,17 @@ final class ValidatorRequests {
     }
 
     /**
-     * Waits for a remote signer's operator. The node journals nothing until the signer has agreed.
+     * Waits for a remote signer's operator. The node learns of the approval only by asking for the
+     * signature again, so each attempt is a request of its own.
      */
-    private Hash sendWhenApproved() throws IOException, InterruptedException {
+    private Hash sendWhenApproved() throws IOException, ConfigException, InterruptedException {
       Set<String> shown = new HashSet<>();
       Deadline deadline = deadline();
+      int polls = 0;
       do {
+        if (polls++ % POLLS_PER_ATTEMPT != 0) {
+          continue;
+        }
         try {
           return send("/rotation", Bytes.EMPTY).changeId();
         } catch (OperatorError refused) {

@@ -6,10 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import org.alphadelta.cluster.machine.HolderPort.Outcome;
 import org.alphadelta.cluster.machine.HolderPort.Unanswered;
 import org.alphadelta.cluster.machine.MachineMessage.ExecuteRequest;
@@ -20,34 +19,35 @@ import org.alphadelta.cluster.machine.MachineMessage.RequestPart;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.runtime.RequestDeadline;
 import org.alphadelta.wire.ListenAddress;
 import org.jspecify.annotations.Nullable;
 
-/** Assembles and executes the requests of each machine's {@link HolderRoute}. Thread-safe. */
+/**
+ * Assembles and executes the requests of each machine's {@link HolderRoute}. Thread-safe.
+ *
+ * <p>Each machine's admin port limits the requests of each token. A limit here would be shared by
+ * all tokens, so that one of them could keep the owner out.
+ */
 final class HolderInbox {
-  /**
-   * A request starts within this time of its last part, or never. One that a partition has delayed
-   * therefore cannot surprise an operator who has already checked its outcome.
-   */
-  static final Duration UPLOAD_LIFETIME = Duration.ofSeconds(5);
+  /** How long the parts of a request stay in memory if nothing follows them. */
+  private static final Duration UPLOAD_RETENTION = Duration.ofSeconds(10);
 
-  private static final int MAX_UPLOADS = 8;
-  private static final int MAX_RUNNING = 4;
   private static final int FIRST_ERROR_STATUS = 400;
 
   /** See {@link Machines#serve}. */
   record Binding(
       long epoch,
       BooleanSupplier isHeld,
-      Function<AdminRequest, HolderPort.AdminResponse> handler) {}
+      BiFunction<AdminRequest, RequestDeadline, HolderPort.AdminResponse> handler) {}
 
-  private record Upload(List<Bytes> parts, long untilMillis) {}
+  private record Upload(List<Bytes> parts, long arrivedMillis) {}
 
   private final MachineLink link;
   private final MachinePort machine;
   private final MonotonicClock clock;
   private final Map<Long, Upload> uploads = new TreeMap<>();
-  private final Semaphore running = new Semaphore(MAX_RUNNING);
+
   private final AtomicReference<@Nullable Binding> binding = new AtomicReference<>();
 
   HolderInbox(MachineLink link, MachinePort machine, MonotonicClock clock) {
@@ -62,7 +62,9 @@ final class HolderInbox {
   }
 
   synchronized void expire() {
-    uploads.values().removeIf(upload -> clock.millis() > upload.untilMillis());
+    uploads
+        .values()
+        .removeIf(upload -> clock.millis() - upload.arrivedMillis() > UPLOAD_RETENTION.toMillis());
   }
 
   synchronized void append(ListenAddress from, RequestPart part) {
@@ -70,20 +72,19 @@ final class HolderInbox {
         Optional.ofNullable(uploads.remove(part.id())).map(Upload::parts).orElseGet(ArrayList::new);
     int length = parts.stream().mapToInt(Bytes::length).sum();
     if (binding.get() == null
-        || uploads.size() >= MAX_UPLOADS
         || length != part.offset()
         || length + part.bytes().length() > AdminRequest.MAX_BYTES) {
       link.send(from, new RequestDeclined(part.id()));
       return;
     }
     parts.add(part.bytes());
-    uploads.put(part.id(), new Upload(parts, clock.millis() + UPLOAD_LIFETIME.toMillis()));
+    uploads.put(part.id(), new Upload(parts, clock.millis()));
     link.send(from, new PartReceived(part.id()));
   }
 
   synchronized void execute(ListenAddress from, ExecuteRequest order) {
     Upload upload = uploads.remove(order.id());
-    if (upload == null || !running.tryAcquire()) {
+    if (upload == null) {
       link.send(from, new RequestDeclined(order.id()));
       return;
     }
@@ -92,16 +93,12 @@ final class HolderInbox {
         .name("forwarded-request")
         .start(
             () -> {
-              try {
-                Outcome outcome = answer(order, upload);
-                if (outcome instanceof HolderPort.AdminResponse response) {
-                  link.send(from, new RequestAnswered(order.id(), response));
-                } else if (outcome.equals(Unanswered.NO_HOLDER)) {
-                  link.send(from, new RequestDeclined(order.id()));
-                } // silence means an unknown outcome
-              } finally {
-                running.release();
-              }
+              Outcome outcome = answer(order, upload);
+              if (outcome instanceof HolderPort.AdminResponse response) {
+                link.send(from, new RequestAnswered(order.id(), response));
+              } else if (outcome.equals(Unanswered.NO_HOLDER)) {
+                link.send(from, new RequestDeclined(order.id()));
+              } // silence means an unknown outcome
             });
   }
 
@@ -115,23 +112,24 @@ final class HolderInbox {
         || !machine.view().server().equals(Optional.of(order.server()))) {
       return Unanswered.NO_HOLDER;
     }
-    return run(now, request.get(), upload.untilMillis());
+    return run(
+        now,
+        request.get(),
+        new RequestDeadline(clock, upload.arrivedMillis() + order.remainingMillis()));
   }
 
   /** Executes a request of this machine's own port on the calling thread, if it holds the seat. */
-  Outcome executeOwn(AdminRequest request, long untilMillis) {
+  Outcome executeOwn(AdminRequest request, RequestDeadline deadline) {
     Binding now = binding.get();
-    return now == null ? Unanswered.NO_HOLDER : run(now, request, untilMillis);
+    return now == null ? Unanswered.NO_HOLDER : run(now, request, deadline);
   }
 
   /** Asks the database first, because its triggers do not fence a transfer. */
-  private Outcome run(Binding now, AdminRequest request, long untilMillis) {
-    if (!now.isHeld().getAsBoolean()
-        || !now.equals(binding.get())
-        || clock.millis() > untilMillis) {
+  private Outcome run(Binding now, AdminRequest request, RequestDeadline deadline) {
+    if (!now.isHeld().getAsBoolean() || !now.equals(binding.get()) || deadline.hasPassed()) {
       return Unanswered.NO_HOLDER;
     }
-    HolderPort.AdminResponse response = now.handler().apply(request);
+    HolderPort.AdminResponse response = now.handler().apply(request, deadline);
     // The term's end may have caused the error, after the journal has taken the request.
     return response.status() >= FIRST_ERROR_STATUS && !now.equals(binding.get())
         ? Unanswered.OUTCOME_UNKNOWN

@@ -5,6 +5,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.runtime.RequestDeadline;
 
 /**
  * The way to the admin routes of the machine that holds the seat, which may be this one.
@@ -12,8 +13,11 @@ import org.alphadelta.ledger.SignedTransaction;
  */
 @FunctionalInterface
 public interface HolderPort {
-  /** Has the holder execute a request, at most once. Blocks for less than 45 seconds. */
-  Outcome forward(AdminRequest request);
+  /**
+   * Has the holder execute a request, at most once, and begin it only before the deadline. Blocks
+   * until at most 20 seconds after that.
+   */
+  Outcome forward(AdminRequest request, RequestDeadline deadline);
 
   sealed interface Outcome {}
 

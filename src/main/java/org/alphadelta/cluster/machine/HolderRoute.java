@@ -17,6 +17,7 @@ import org.alphadelta.cluster.machine.MachineMessage.RequestDeclined;
 import org.alphadelta.cluster.machine.MachineMessage.RequestPart;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.runtime.RequestDeadline;
 import org.alphadelta.wire.ListenAddress;
 
 /**
@@ -26,11 +27,8 @@ import org.alphadelta.wire.ListenAddress;
  * Thread-safe.
  */
 final class HolderRoute implements HolderPort {
-  /** Long enough for a takeover. */
-  static final Duration HOLDER_TIMEOUT = Duration.ofSeconds(10);
-
-  /** Longer than a handler waits for its node, and shorter than a command waits for this one. */
-  static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(30);
+  /** How long after the deadline the answer may take. It is longer than the holder's own waits. */
+  static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(20);
 
   private static final Duration PART_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -59,10 +57,9 @@ final class HolderRoute implements HolderPort {
   }
 
   @Override
-  public Outcome forward(AdminRequest request) {
-    long deadline = clock.millis() + HOLDER_TIMEOUT.toMillis();
+  public Outcome forward(AdminRequest request, RequestDeadline deadline) {
     try {
-      while (clock.millis() < deadline) {
+      while (!deadline.hasPassed()) {
         Outcome outcome = inbox.executeOwn(request, deadline);
         MachineView own = machine.view();
         Optional<ListenAddress> holder = statuses.holder(own);
@@ -97,19 +94,22 @@ final class HolderRoute implements HolderPort {
       this.own = own;
     }
 
-    Outcome run(Bytes request, long uploadDeadline) throws InterruptedException {
+    Outcome run(Bytes request, RequestDeadline deadline) throws InterruptedException {
       pending.put(id, replies);
       try {
         for (int at = 0; at < request.length(); at += MachineMessage.PART_BYTES) {
           Bytes part =
               request.slice(at, Math.min(request.length(), at + MachineMessage.PART_BYTES));
-          if (clock.millis() > uploadDeadline
+          if (deadline.hasPassed()
               || !ask(new RequestPart(id, at, part), PART_TIMEOUT)
                   .equals(Optional.of(new PartReceived(id)))) {
             return Unanswered.NO_HOLDER;
           }
         }
-        return ask(new ExecuteRequest(id, own.server().orElseThrow(), own.epoch()), ANSWER_TIMEOUT)
+        Duration left = deadline.remaining();
+        return ask(
+                new ExecuteRequest(id, own.server().orElseThrow(), own.epoch(), left.toMillis()),
+                left.plus(ANSWER_TIMEOUT))
             .map(HolderRoute::outcome)
             .orElse(Unanswered.OUTCOME_UNKNOWN);
       } finally {

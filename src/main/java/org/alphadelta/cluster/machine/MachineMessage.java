@@ -56,8 +56,17 @@ public record MachineMessage(@Field(1) ListenAddress from, @Field(2) Content con
       @Field(1) long id, @Field(2) int offset, @Field(value = 3, max = PART_BYTES) Bytes bytes)
       implements Content {}
 
-  /** Names the database server too, because epochs repeat after a restore. */
-  public record ExecuteRequest(@Field(1) long id, @Field(2) String server, @Field(3) long epoch)
+  /**
+   * Names the database server too, because epochs repeat after a restore.
+   *
+   * @param remainingMillis the time until the request's deadline. The holder counts it from the
+   *     arrival of the last part, which was earlier, so no delay of this message extends it.
+   */
+  public record ExecuteRequest(
+      @Field(1) long id,
+      @Field(2) String server,
+      @Field(3) long epoch,
+      @Field(4) long remainingMillis)
       implements Content {}
 
   /** The holder's reply to a step of the request with this id. */

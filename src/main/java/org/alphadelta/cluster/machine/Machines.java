@@ -1,10 +1,11 @@
 package org.alphadelta.cluster.machine;
 
 import java.time.Duration;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.metrics.RecentVotes;
+import org.alphadelta.runtime.RequestDeadline;
 
 /**
  * This process's contact with the other machines of its validator. It outlives takeovers, and
@@ -43,7 +44,7 @@ public final class Machines implements AutoCloseable {
   public Runnable serve(
       long epoch,
       BooleanSupplier isHeld,
-      Function<AdminRequest, HolderPort.AdminResponse> handler) {
+      BiFunction<AdminRequest, RequestDeadline, HolderPort.AdminResponse> handler) {
     return inbox.serve(new HolderInbox.Binding(epoch, isHeld, handler));
   }
 

@@ -22,11 +22,13 @@ import org.alphadelta.cluster.machine.MachineMessage.RequestAnswered;
 import org.alphadelta.cluster.machine.MachineMessage.RequestDeclined;
 import org.alphadelta.cluster.machine.MachineMessage.RequestPart;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.metrics.RecentVotes;
+import org.alphadelta.runtime.RequestDeadline;
 import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.Samples;
 import org.junit.jupiter.api.AfterEach;
@@ -48,6 +50,8 @@ class MachinesTest {
           "alice",
           "m2");
   static final AdminResponse ACCEPTED = new AdminResponse(202, "text/plain", Bytes.utf8("done"));
+
+  private static final Duration TIME_TO_BEGIN = Duration.ofSeconds(10);
 
   private final AtomicLong nanos = new AtomicLong();
   private final Map<String, MachinePort.Listed> database = new ConcurrentHashMap<>();
@@ -103,14 +107,19 @@ class MachinesTest {
     return holder.machines.serve(
         epoch,
         () -> isHeld,
-        request -> {
+        (request, deadline) -> {
           executed.add(request);
           return ACCEPTED;
         });
   }
 
+  private RequestDeadline deadline() {
+    MonotonicClock clock = nanos::get;
+    return new RequestDeadline(clock, clock.millis() + TIME_TO_BEGIN.toMillis());
+  }
+
   private HolderPort.Outcome forward() {
-    return standby.machines.holder().forward(LARGE);
+    return standby.machines.holder().forward(LARGE, deadline());
   }
 
   /** Runs an action just before the first message of a kind, which is then lost or delivered. */
@@ -139,15 +148,32 @@ class MachinesTest {
   }
 
   @Test
+  void aDelayedOrderDoesNotExtendTheDeadline() {
+    List<Duration> left = new CopyOnWriteArrayList<>();
+    holder.machines.serve(
+        1,
+        () -> true,
+        (request, deadline) -> {
+          left.add(deadline.remaining());
+          return ACCEPTED;
+        });
+    atFirst(ExecuteRequest.class, false, () -> pass(Duration.ofSeconds(4)));
+
+    assertThat(forward()).isEqualTo(ACCEPTED);
+    assertThat(left).containsExactly(Duration.ofMillis(5_999));
+  }
+
+  @Test
   void aSilentHolderHasExecutedNothing() {
-    atFirst(RequestPart.class, true, () -> pass(HolderRoute.HOLDER_TIMEOUT));
+    atFirst(RequestPart.class, true, () -> pass(TIME_TO_BEGIN));
     assertThat(forward()).isEqualTo(NO_HOLDER);
     assertThat(executed).isEmpty();
   }
 
   @Test
   void aLostAnswerLeavesTheOutcomeUnknown() {
-    atFirst(RequestAnswered.class, true, () -> pass(HolderRoute.ANSWER_TIMEOUT));
+    atFirst(
+        RequestAnswered.class, true, () -> pass(TIME_TO_BEGIN.plus(HolderRoute.ANSWER_TIMEOUT)));
     assertThat(forward()).isEqualTo(OUTCOME_UNKNOWN);
     assertThat(executed).hasSize(1);
   }
@@ -171,7 +197,7 @@ class MachinesTest {
   @ParameterizedTest
   @ValueSource(strings = {"stopped", "fenced", "new epoch", "new server", "late"})
   void theHolderDeclinesAnOrderThatIsOutOfDate(String reason) {
-    atFirst(RequestDeclined.class, false, () -> pass(HolderRoute.HOLDER_TIMEOUT));
+    atFirst(RequestDeclined.class, false, () -> pass(TIME_TO_BEGIN));
     atFirst(
         ExecuteRequest.class,
         false,
@@ -181,7 +207,7 @@ class MachinesTest {
             case "fenced" -> isHeld = false;
             case "new epoch" -> serve(2);
             case "new server" -> holder.machine.server = "restored";
-            default -> pass(HolderInbox.UPLOAD_LIFETIME);
+            default -> pass(TIME_TO_BEGIN);
           }
         });
     assertThat(forward()).isEqualTo(NO_HOLDER);
@@ -240,7 +266,7 @@ class MachinesTest {
     atFirst(
         RequestDeclined.class,
         false,
-        () -> standby.machines.serve(2, () -> true, request -> local));
+        () -> standby.machines.serve(2, () -> true, (request, deadline) -> local));
 
     assertThat(forward()).isEqualTo(local);
     assertThat(executed).isEmpty();
@@ -251,7 +277,7 @@ class MachinesTest {
     standby.machines.serve(
         0,
         () -> false,
-        request -> {
+        (request, deadline) -> {
           throw new AssertionError("fenced");
         });
 
@@ -265,12 +291,12 @@ class MachinesTest {
     holder.machines.serve(
         1,
         () -> true,
-        request -> {
+        (request, deadline) -> {
           serve(2);
           return response;
         });
 
-    assertThat(holder.machines.holder().forward(LARGE))
+    assertThat(holder.machines.holder().forward(LARGE, deadline()))
         .isEqualTo(status == 202 ? response : OUTCOME_UNKNOWN);
     assertThat(executed).isEmpty();
   }

@@ -21,6 +21,7 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.metrics.RecentVotes;
+import org.alphadelta.runtime.RequestDeadline;
 import org.alphadelta.serial.AdnSerialization;
 import org.alphadelta.wire.ListenAddress;
 import org.junit.jupiter.api.AfterEach;
@@ -73,8 +74,12 @@ class MembershipTest {
     FakeMachine second = start("m2", 3, key, database);
     awaitRoster(first, "m2");
     awaitRoster(second, "m1");
-    running.getFirst().serve(1, () -> true, request -> MachinesTest.ACCEPTED);
-    assertThat(running.getLast().holder().forward(MachinesTest.LARGE))
+    running.getFirst().serve(1, () -> true, (request, deadline) -> MachinesTest.ACCEPTED);
+    assertThat(
+            running
+                .getLast()
+                .holder()
+                .forward(MachinesTest.LARGE, RequestDeadline.after(Duration.ofSeconds(10))))
         .isEqualTo(MachinesTest.ACCEPTED);
 
     running.removeLast().close();

@@ -250,7 +250,10 @@ final class FollowCommand extends AdnCommand {
             });
   }
 
-  /** Repeats the choice, which a restart of the node forgets until it is journaled. */
+  /**
+   * Gives the node the choice, and waits by reading its status. A restart or a takeover forgets the
+   * choice until it is journaled, so the choice is sent again if the status suggests one.
+   */
   private void follow(UpgradeCertificate upgrade, NodeHttpClient admin)
       throws InterruptedException {
     GenesisPairId target = UpgradeCertificates.successor(upgrade.terms());
@@ -260,6 +263,9 @@ final class FollowCommand extends AdnCommand {
     String advice = "Run the command again, or see docs/runbooks/left-behind.md.";
     progress().busy("Following the upgrade to " + target);
     int signerPolls = 0;
+    int polls = 0;
+    boolean isAccepted = false;
+    Optional<Long> epoch = Optional.empty();
     do {
       Optional<StatusJson> now = deadline.attempt(() -> Optional.of(status(admin)));
       if (isHandover
@@ -296,14 +302,21 @@ final class FollowCommand extends AdnCommand {
         say(
             "Waiting for the signer. Its operator must approve the certificate that 'adn signer approvals' lists.");
       }
+      Optional<Long> epochNow = now.flatMap(StatusJson::seat).map(seat -> seat.epoch());
+      isAccepted &= now.isPresent() && epochNow.equals(epoch);
+      epoch = epochNow;
+      // The node skips the closing block only if it is asked while it waits for that block.
+      boolean skips = skipsClosing && isHandover;
+      boolean isReminderDue = (begun.isEmpty() || skips) && polls++ % POLLS_PER_RETRY == 0;
       try {
         if (awaitsSigner && signerPolls++ % POLLS_PER_RETRY == 0) {
           admin.post("/v1/admin/upgrades/retry", Map.of());
         }
-        admin.post(
-            "/v1/admin/upgrades/follow?skip_closing=" + (skipsClosing && isHandover),
-            BINARY,
-            upgrade.canonical());
+        if (!isAccepted || isReminderDue) {
+          admin.post(
+              "/v1/admin/upgrades/follow?skip_closing=" + skips, BINARY, upgrade.canonical());
+          isAccepted = true;
+        }
       } catch (OperatorError notNow) {
         // The node verifies a certificate that is new to it only after its first answer.
         if (notNow.exitCode() != ExitCode.UNREACHABLE
