@@ -9,11 +9,13 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.HttpGateway;
@@ -102,6 +104,27 @@ class StandbyAdminTest {
 
     assertThat(holder.commands).isEmpty();
     assertThat(holder.auditedAsHolder).hasSize(2).isEqualTo(standby.audited);
+  }
+
+  @Test
+  void aRevocationEndsARequestThatWaitsForAHolder() {
+    AtomicReference<NodeHttpClient> owner = new AtomicReference<>();
+    onStandby(
+        (request, deadline) -> {
+          owner.get().post("/v1/admin/tokens/bob/revoke", Map.of());
+          return holders.answer(request, deadline);
+        },
+        client -> {
+          owner.set(client);
+          String token =
+              client.post("/v1/admin/tokens", Map.of("name", "bob")).get("token").asText();
+          NodeHttpClient bob = NodeHttpClient.admin(URI.create(client.toString()).getPort(), token);
+          assertThatThrownBy(() -> bob.post("/v1/admin/upgrades/retry", Map.of()))
+              .hasMessageContaining("deadline-passed");
+          bob.shutdown();
+        });
+
+    assertThat(holder.commands).isEmpty();
   }
 
   @Test

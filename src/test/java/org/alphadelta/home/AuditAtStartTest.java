@@ -1,6 +1,5 @@
 package org.alphadelta.home;
 
-import org.alphadelta.core.PublicText;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,6 +15,7 @@ import org.alphadelta.TestFiles;
 import org.alphadelta.cli.JournalHome;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.read.AkkaKey;
 import org.alphadelta.inspect.read.JournalFiles;
@@ -75,7 +75,9 @@ class AuditAtStartTest {
   }
 
   private List<String> start() {
-    return StartCheck.run(new FileDisk(), home, Histories.CODECS).stream().map(PublicText::detailed).toList();
+    return StartCheck.run(new FileDisk(), home, Histories.CODECS).stream()
+        .map(PublicText::detailed)
+        .toList();
   }
 
   @Test

@@ -3,10 +3,12 @@ package org.alphadelta.api.http;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import org.alphadelta.api.json.AccessApi.Scope;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cluster.machine.AdminRequest;
 import org.alphadelta.cluster.machine.HolderPort;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.runtime.RequestDeadline;
 
 /** Both ends of an HTTP request that a standby passes to the machine that holds the seat. */
@@ -26,11 +28,22 @@ public final class Forwarding {
             call.body(),
             call.caller().map(Call.Caller::name).orElse(""),
             call.caller().map(Call.Caller::machine).orElse(""));
-    return switch (holder.forward(request, call.deadline())) {
+    return switch (holder.forward(request, untilRevoked(call))) {
       case HolderPort.AdminResponse response ->
           Answer.of(Status.of(response.status()), response.contentType(), response.body());
       case HolderPort.Unanswered why -> problem(why).answer();
     };
+  }
+
+  /**
+   * Returns the call's deadline, which also passes when its token is revoked. The holder knows no
+   * tokens, and a request may wait seconds for a holder.
+   */
+  private static RequestDeadline untilRevoked(Call call) {
+    BooleanSupplier isValid = call.caller().orElseThrow().isValid();
+    MonotonicClock clock = call.deadline().clock();
+    return new RequestDeadline(
+        () -> isValid.getAsBoolean() ? clock.nanos() : Long.MAX_VALUE, call.deadline().atMillis());
   }
 
   private static Problem problem(HolderPort.Unanswered why) {

@@ -26,6 +26,7 @@ import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.Table;
 import org.alphadelta.cli.TimeInput;
+import org.alphadelta.client.Deadline;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.OperatorError;
@@ -196,21 +197,34 @@ public final class TokenCommand extends CommandGroup {
           "Revoke a token at once. If the node is stopped, its next start journals the revocation.",
       footer = "  adn token revoke payroll --home node1")
   static final class Revoke extends AdnCommand {
+    /** How long to keep trying while the node starts or stops, or its port is flooded. */
+    private static final int PATIENCE_SECONDS = 20;
+
     @Mixin private final HomeOption home = new HomeOption();
 
     @Parameters(paramLabel = "NAME", description = "Name of the token.")
     private String name = "";
 
     @Override
-    protected int run() throws IOException {
+    protected int run() throws IOException, InterruptedException {
       String path = PATH + "/" + checked(name) + "/revoke";
-      Optional<HomeLayout> stopped = stoppedHome(home, shell());
-      print(
-          "revoked " + name,
-          stopped.isPresent()
-              ? revokeInFile(stopped.get())
-              : AdminAccess.node(home.path(), shell()).post(path, Map.of()));
-      return ExitCode.DONE;
+      Deadline deadline = new Deadline(PATIENCE_SECONDS);
+      while (true) {
+        Optional<HomeLayout> stopped = stoppedHome(home, shell());
+        try {
+          print(
+              "revoked " + name,
+              stopped.isPresent()
+                  ? revokeInFile(stopped.get())
+                  : AdminAccess.node(home.path(), shell()).post(path, Map.of()));
+          return ExitCode.DONE;
+        } catch (OperatorError failure) {
+          // This exit code says that nothing was done.
+          if (failure.exitCode() != ExitCode.UNREACHABLE || !deadline.pause()) {
+            throw failure;
+          }
+        }
+      }
     }
 
     private AdminTokensJson revokeInFile(HomeLayout stopped) {
