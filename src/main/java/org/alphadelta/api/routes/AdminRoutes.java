@@ -72,7 +72,7 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
     routes.addAll(access.routes());
     AdminDoor door = new AdminDoor(events -> node.audit(events, false), access.tokens().refusals());
     List<HttpOperation> all = new ArrayList<>(Json.list(routes, door::guard));
-    all.add(door.guard(read(OpenApi.adminEndpoint(List.copyOf(all)))));
+    all.add(OpenApi.adminEndpoint(List.copyOf(all), door));
     return all;
   }
 

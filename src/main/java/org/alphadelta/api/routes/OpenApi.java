@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.EventStream;
 import org.alphadelta.api.http.HttpOperation;
@@ -22,13 +23,18 @@ public final class OpenApi {
   private final List<HttpOperation> operations;
   private @Nullable Answer cached;
 
-  private OpenApi(String path, boolean isAdmin, List<HttpOperation> others) {
+  private OpenApi(
+      String path,
+      boolean isAdmin,
+      List<HttpOperation> others,
+      UnaryOperator<HttpOperation> guard) {
     this.isAdmin = isAdmin;
     this.operations = new ArrayList<>(others);
     operations.add(
-        HttpOperation.get(path, "Get this OpenAPI document", call -> answer())
-            .named("getOpenApi")
-            .producing(Answer.JSON));
+        guard.apply(
+            HttpOperation.get(path, "Get this OpenAPI document", call -> answer())
+                .named("getOpenApi")
+                .producing(Answer.JSON)));
   }
 
   /**
@@ -36,11 +42,13 @@ public final class OpenApi {
    * describes the routes in {@code others} and the route {@code /openapi.json} itself.
    */
   public static HttpOperation endpoint(List<HttpOperation> others) {
-    return new OpenApi("/openapi.json", false, others).operations.getLast();
+    return new OpenApi("/openapi.json", false, others, open -> open).operations.getLast();
   }
 
-  static HttpOperation adminEndpoint(List<HttpOperation> others) {
-    return new OpenApi("/v1/admin/openapi.json", true, others).operations.getLast();
+  static HttpOperation adminEndpoint(List<HttpOperation> others, AdminDoor door) {
+    return new OpenApi(
+            "/v1/admin/openapi.json", true, others, own -> door.guard(AdminRoute.read(own)))
+        .operations.getLast();
   }
 
   /**
