@@ -153,7 +153,7 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
       JournalAnchor.judge(anchored, record.sequence(), Optional.of(record.link()))
           .ifPresent(
               mismatch -> {
-                throw new JournalDamage(mismatch.sentence());
+                throw JournalDamage.of(mismatch);
               });
       end = LinkChain.before(record);
     }
@@ -162,8 +162,8 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
 
   private void finishRecovery(long highest) {
     if (end.sequence() < anchored.sequence()) {
-      throw new JournalDamage(
-          JournalAnchor.judge(anchored, highest, Optional.empty()).orElseThrow().sentence());
+      throw JournalDamage.of(
+          JournalAnchor.judge(anchored, highest, Optional.empty()).orElseThrow());
     } else if (end.sequence() != highest) {
       throw JournalDamage.missing(Streams.AUDIT, end.sequence() + 1);
     }
