@@ -56,6 +56,7 @@ tests:
       - {series: 'adn_condition{code="vote-needed", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="upgrade-scheduled", severity="info"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="links-missing", severity="info"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="slots-full", severity="info"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="change-pending", severity="info"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="proposal-open", severity="info"}', values: 0x11 1x5 0x5}
     promql_expr_test:
@@ -112,6 +113,7 @@ tests:
           - {labels: '{alertname="AdnVoteNeeded", code="vote-needed"}', value: 1}
           - {labels: '{alertname="AdnUpgradeScheduled", code="upgrade-scheduled"}', value: 1}
           - {labels: '{alertname="AdnLinksMissing", code="links-missing"}', value: 1}
+          - {labels: '{alertname="AdnSlotsFull", code="slots-full"}', value: 1}
           - {labels: '{alertname="AdnChangePending", code="change-pending"}', value: 1}
           - {labels: '{alertname="AdnProposalOpen", code="proposal-open"}', value: 1}
       - {expr: ALERTS, eval_time: 90s, exp_samples: []}

@@ -472,6 +472,14 @@ groups:
           next_step: "Ask those operators whether their nodes run, and advertise an address that you can dial."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/firewall.md"
 
+      - alert: AdnSlotsFull
+        expr: adn_condition{code="slots-full"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} has no connection slot for further untrusted peers."
+          next_step: "If the peers are yours or your users', raise adn.p2p.max-peers. If many come from one subnet, block it in the firewall."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/peers.md"
+
       - alert: AdnChangePending
         expr: adn_condition{code="change-pending"} == 1
         for: 15s

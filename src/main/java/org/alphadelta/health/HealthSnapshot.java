@@ -133,6 +133,8 @@ public record HealthSnapshot(
    * @param detoured the validator keys whose connections depend on a third party
    * @param slow the connections that delay messages
    * @param exhausted the validators that have recently exhausted their share of this node
+   * @param fullPeers the number of peers that keep refusing this node a connection slot
+   * @param full present if this node has recently had no slot for a peer
    */
   public record Peers(
       int connected,
@@ -142,7 +144,17 @@ public record HealthSnapshot(
       Set<PublicKey> detoured,
       List<SlowLink> slow,
       Sentries sentries,
-      List<PublicKey> exhausted) {}
+      List<PublicKey> exhausted,
+      int fullPeers,
+      Optional<Slots> full) {}
+
+  /**
+   * Who has the connection slots of this node.
+   *
+   * @param reserved the connections of validators, their sentries and configured peers
+   * @param largestSubnet the most untrusted connections from one subnet
+   */
+  public record Slots(int reserved, int untrusted, int largestSubnet) {}
 
   /**
    * A connection that delays messages. It has no address, because conditions are public.

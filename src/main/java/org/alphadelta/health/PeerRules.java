@@ -46,7 +46,8 @@ final class PeerRules {
                 .filter(any -> facts.seat().map(HealthSnapshot.Seat::heldHere).orElse(true)),
             sentries(facts),
             slow(facts),
-            exhausted(facts))
+            exhausted(facts),
+            full(facts))
         .flatMap(Optional::stream);
   }
 
@@ -164,7 +165,7 @@ final class PeerRules {
       return Optional.empty();
     }
     Condition found =
-        peers.foreign().isEmpty()
+        peers.foreign().isEmpty() || peers.fullPeers() > 0
             ? Condition.of(TOO_FEW_PEERS, Condition.NODE, facts.nowMillis(), unreached(peers))
             : Condition.of(OTHER_NETWORK, Condition.NODE, facts.nowMillis(), foreign(facts))
                 .with("foreign", peers.foreign().size());
@@ -172,6 +173,11 @@ final class PeerRules {
   }
 
   private static String unreached(HealthSnapshot.Peers peers) {
+    if (peers.fullPeers() > 0) {
+      return peers.fullPeers() == 1
+          ? "this node has no peer: the one that it reaches is full"
+          : "this node has no peer: the " + peers.fullPeers() + " that it reaches are full";
+    }
     return peers.configured() == 0
         ? "this node has no peer, and none is configured"
         : "this node has no peer: it reaches none of the "
@@ -336,6 +342,23 @@ final class PeerRules {
                             + ConditionRules.addresses(facts, keys)
                             + " for taking more than a validator's share of memory or connection slots")
                     .naming(keys));
+  }
+
+  private static Optional<Condition> full(HealthSnapshot facts) {
+    return facts
+        .peers()
+        .full()
+        .map(
+            slots ->
+                ofNode(
+                        facts,
+                        ConditionCode.SLOTS_FULL,
+                        lenientFormat(
+                            "this node turns peers away, because its connection slots are taken: %s by validators, sentries and configured peers, and %s by untrusted peers, up to %s of them from one subnet",
+                            slots.reserved(), slots.untrusted(), slots.largestSubnet()))
+                    .with("reserved", slots.reserved())
+                    .with("untrusted", slots.untrusted())
+                    .with("largest_subnet", slots.largestSubnet()));
   }
 
   private static Optional<Condition> sentries(HealthSnapshot facts) {

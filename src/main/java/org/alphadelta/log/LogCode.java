@@ -77,6 +77,7 @@ public enum LogCode {
   PEER_UNTRUSTED_DISCONNECTED(INFO, FEW, "An untrusted peer has left. Gives the reason."),
   PEER_UNREACHABLE(WARN, MANY, "A configured peer cannot be reached. Check its address."),
   PEER_REACHED(WARN, MANY, "An unreachable configured peer is connected again."),
+  PEER_FULL(WARN, MANY, "A peer keeps refusing this node a connection slot. Configure more peers."),
   PEER_SELF(INFO, FEW, "A configured peer is this node itself, which is harmless."),
   PEER_MISLEADING(
       INFO, ONCE, "A validator's address leads to a node that does not claim it, and is not used."),

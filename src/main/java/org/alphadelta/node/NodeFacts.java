@@ -121,7 +121,14 @@ final class NodeFacts {
                         peer.isUnclaimed()))
             .toList(),
         isArchive() ? HealthSnapshot.Sentries.FINE : sentries(connections.all()),
-        connections.exhausted());
+        connections.exhausted(),
+        connections.fullPeers(),
+        connections
+            .full()
+            .map(
+                usage ->
+                    new HealthSnapshot.Slots(
+                        usage.reserved(), usage.untrusted(), usage.largestSubnet())));
   }
 
   private HealthSnapshot.Sentries sentries(List<PeerConnection> connections) {

@@ -63,7 +63,8 @@ final class StatusBoard {
 
   private GenesisProgress genesis;
   private Peers.Connections connections =
-      new Peers.Connections(List.of(), Map.of(), Optional.empty(), List.of(), List.of());
+      new Peers.Connections(
+          List.of(), Map.of(), Optional.empty(), List.of(), List.of(), 0, Optional.empty());
   private Optional<GenesisFetcher.Verified> accepted = Optional.empty();
   private Map<GenesisPairId, ServedGenesis> served = Map.of();
   private boolean searching;

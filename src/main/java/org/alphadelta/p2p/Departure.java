@@ -16,6 +16,11 @@ public record Departure(Optional<GoodbyeReason> goodbye, boolean byPeer) {
     return new Departure(Optional.of(reason), false);
   }
 
+  /** Returns whether the peer has said that it has no connection slot for this node. */
+  public boolean isForLackOfSlot() {
+    return byPeer && goodbye.equals(Optional.of(GoodbyeReason.SLOT_NEEDED));
+  }
+
   /** Returns the label of the goodbye's reason, or {@code connection-lost}. */
   public String code() {
     return goodbye.map(GoodbyeReason::label).orElse("connection-lost");

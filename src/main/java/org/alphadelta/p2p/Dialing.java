@@ -2,6 +2,7 @@ package org.alphadelta.p2p;
 
 import akka.actor.typed.ActorRef;
 import java.net.SocketAddress;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,15 @@ public final class Dialing {
   public record Attempt(ListenAddress address, Wanted wanted) {}
 
   private record Backoff(int failures, long notBeforeMillis) {}
+
+  /** The connections in a row for which a peer has had no slot. */
+  private record Refusals(int count, long lastMillis) {}
+
+  /** A peer counts as full after so many refusals. One alone may be a request to reconnect. */
+  static final int REFUSALS_OF_FULL_PEER = 3;
+
+  /** Refusals are forgotten once there has been none for this long. */
+  static final long REFUSALS_MILLIS = 30_000;
 
   static final long FIRST_BACKOFF_MILLIS = 250;
   static final long LONGEST_BACKOFF_MILLIS = 5_000;
@@ -39,6 +49,9 @@ public final class Dialing {
   private final Map<Attempt, ActorRef<Peer.Command>> dialing = new LinkedHashMap<>();
   private final BoundedMap<Attempt, Backoff> backoffs = new BoundedMap<>(MAX_BACKOFFS);
   private final BoundedMap<Attempt, Integer> tries = new BoundedMap<>(MAX_BACKOFFS);
+
+  /** A handshake does not clear these, because a full peer refuses only after it. */
+  private final Map<Attempt, Refusals> refusals = new HashMap<>();
 
   public boolean isDue(Attempt attempt, long nowMillis) {
     return !dialing.containsKey(attempt)
@@ -67,13 +80,47 @@ public final class Dialing {
    * of that dial attempt and returns the attempt. Returns empty for an inbound peer.
    */
   public Optional<Attempt> established(ActorRef<Peer.Command> peer) {
-    Optional<Attempt> attempt =
-        dialing.entrySet().stream()
-            .filter(e -> e.getValue().equals(peer))
-            .map(Map.Entry::getKey)
-            .findFirst();
+    Optional<Attempt> attempt = attemptOf(peer);
     attempt.ifPresent(backoffs::remove);
     return attempt;
+  }
+
+  private Optional<Attempt> attemptOf(ActorRef<Peer.Command> peer) {
+    return dialing.entrySet().stream()
+        .filter(e -> e.getValue().equals(peer))
+        .map(Map.Entry::getKey)
+        .findFirst();
+  }
+
+  /**
+   * Records that a peer has closed a connection for lack of a slot. Returns the dialed address if
+   * the peer counts as full from now on.
+   */
+  public Optional<ListenAddress> refused(ActorRef<Peer.Command> peer, long nowMillis) {
+    forgetOldRefusals(nowMillis);
+    Optional<Attempt> attempt = attemptOf(peer);
+    attempt.ifPresent(own -> refusals.put(own, new Refusals(countRefusals(own) + 1, nowMillis)));
+    return attempt.filter(own -> countRefusals(own) == REFUSALS_OF_FULL_PEER).map(Attempt::address);
+  }
+
+  /** Returns the number of addresses that keep refusing this node a slot. */
+  public int countFull(long nowMillis) {
+    forgetOldRefusals(nowMillis);
+    return (int)
+        refusals.keySet().stream()
+            .filter(attempt -> countRefusals(attempt) >= REFUSALS_OF_FULL_PEER)
+            .map(Attempt::address)
+            .distinct()
+            .count();
+  }
+
+  private int countRefusals(Attempt attempt) {
+    Refusals known = refusals.get(attempt);
+    return known == null ? 0 : known.count();
+  }
+
+  private void forgetOldRefusals(long nowMillis) {
+    refusals.values().removeIf(known -> nowMillis - known.lastMillis() >= REFUSALS_MILLIS);
   }
 
   /**
@@ -97,11 +144,13 @@ public final class Dialing {
 
   public void forgetFailures() {
     backoffs.clear();
+    refusals.clear();
   }
 
   public void failed(Attempt attempt, long nowMillis) {
     int failures = backoffs.get(attempt).map(last -> last.failures() + 1).orElse(0);
-    backoffs.put(attempt, backoff(failures, nowMillis));
+    forgetOldRefusals(nowMillis);
+    backoffs.put(attempt, backoff(Math.max(failures, countRefusals(attempt) - 1), nowMillis));
   }
 
   private static Backoff backoff(int failures, long nowMillis) {

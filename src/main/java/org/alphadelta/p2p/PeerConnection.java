@@ -71,6 +71,11 @@ public record PeerConnection(
         : namedBy.stream().filter(routes().guarded()::contains).toList();
   }
 
+  /** Returns the accounts of the validators in {@link #sentryOf}. */
+  public List<PublicKey> guardedAccounts() {
+    return sentryOf().stream().map(standing::ownerOf).toList();
+  }
+
   /** A validator has one account also while it has several keys. */
   @Override
   public Optional<PublicKey> account() {

@@ -18,9 +18,10 @@
  * <p>Node keys cost nothing, so every quota belongs to a validator. {@code p2p/budget/PeerMemory}
  * charges the bytes of all its connections and tunnels to one share ({@code
  * docs/reference/memory.md}). {@code ledger/pool/PoolCapacity} does the same for the mempool. In
- * both, the largest share gives way. {@code wire/FrameKind} says what each frame takes in memory
- * and CPU time, and {@code p2p/PeerReader} charges it. A height keeps only a few blocks ({@code
- * consensus/engine/BodyRetention}) and its recent rounds, however long it lasts. {@code
+ * both, the largest share gives way. {@code p2p/mesh/ConnectionSlots} gives a validator and its
+ * sentries one share of the connections. {@code wire/FrameKind} says what each frame takes in
+ * memory and CPU time, and {@code p2p/PeerReader} charges it. A height keeps only a few blocks
+ * ({@code consensus/engine/BodyRetention}) and its recent rounds, however long it lasts. {@code
  * p2p/LinkChoice} never gives up a working link for an unproven one, and takes an address that
  * nobody vouches for only as the last resort.
  *

@@ -17,7 +17,7 @@ public enum GoodbyeReason implements Numbered, Labeled {
   MISBEHAVED,
   /** This node has switched to other chains. */
   CHAIN_CHANGED,
-  /** A committee member or a configured peer needs the connection slot. */
+  /** The node has no connection slot for the peer. */
   SLOT_NEEDED;
 
   /** Encodes this enum as a field of a {@code Codec}. */

@@ -53,6 +53,19 @@ class ConditionRulesTest {
   }
 
   @Test
+  void aNodeWithoutPeersSaysThatTheyAreFull() {
+    HealthSnapshot refused =
+        Records.with(
+            Records.with(SampleFacts.HEALTHY, "self", Optional.empty()),
+            "peers",
+            Records.with(SampleFacts.NO_PEERS, "fullPeers", 1));
+    assertThat(found(refused))
+        .singleElement()
+        .matches(
+            one -> one.code() == ConditionCode.TOO_FEW_PEERS && one.toString().contains("is full"));
+  }
+
+  @Test
   void healthyNodesOfEveryKindHaveNoCondition() {
     HealthSnapshot observer = with(chain("signing", Optional.empty()), "self", Optional.empty());
     HealthSnapshot sole = with(chain("committee", Actors.committee(1, 0)), "peers", NO_PEERS);
@@ -70,7 +83,9 @@ class ConditionRulesTest {
                         Set.of(),
                         List.of(),
                         HealthSnapshot.Sentries.FINE,
-                        List.of()))))
+                        List.of(),
+                        0,
+                        Optional.empty()))))
         .isEmpty();
     assertThat(codes(sole)).as("tolerates no fault, and needs no peer").isEmpty();
     assertThat(

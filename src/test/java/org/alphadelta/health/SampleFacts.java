@@ -73,7 +73,9 @@ public final class SampleFacts {
               Set.of(),
               List.of(),
               HealthSnapshot.Sentries.FINE,
-              List.of()),
+              List.of(),
+              0,
+              Optional.empty()),
           new HealthSnapshot.Upgrades(
               100,
               List.of(),
@@ -108,7 +110,16 @@ public final class SampleFacts {
 
   static final HealthSnapshot.Peers NO_PEERS =
       new HealthSnapshot.Peers(
-          0, Set.of(), 3, List.of(), Set.of(), List.of(), HealthSnapshot.Sentries.FINE, List.of());
+          0,
+          Set.of(),
+          3,
+          List.of(),
+          Set.of(),
+          List.of(),
+          HealthSnapshot.Sentries.FINE,
+          List.of(),
+          0,
+          Optional.empty());
 
   static final AwaitedAccounts AWAITED =
       new AwaitedAccounts(
@@ -239,6 +250,11 @@ public final class SampleFacts {
                       48)));
       case SHARE_EXHAUSTED ->
           with(HEALTHY, "peers", with(HEALTHY.peers(), "exhausted", List.of(v(4))));
+      case SLOTS_FULL ->
+          with(
+              HEALTHY,
+              "peers",
+              with(HEALTHY.peers(), "full", Optional.of(new HealthSnapshot.Slots(3, 61, 32))));
       case SENTRY_DOWN ->
           with(
               HEALTHY,

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.actor.typed.ActorRef;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.Wanted;
@@ -52,6 +54,25 @@ class DialingTest {
     dialing.ended(peer);
     assertThat(dialing.isDue(ATTEMPT, 0)).isTrue();
     assertThat(dialing.established(peer)).isEmpty();
+  }
+
+  @Test
+  void thePauseGrowsWhileAPeerRefusesAfterEachHandshake() {
+    long now = 0;
+    List<Boolean> announced = new ArrayList<>();
+    for (long pause : new long[] {250, 500, 1000, 2000, 4000, 5000}) {
+      dialing.started(ATTEMPT, peer);
+      dialing.established(peer);
+      announced.add(dialing.refused(peer, now).isPresent());
+      dialing.ended(peer);
+      dialing.failed(ATTEMPT, now);
+      assertThat(dialing.isDue(ATTEMPT, now + pause - 1)).as("%d", pause).isFalse();
+      now += pause;
+      assertThat(dialing.isDue(ATTEMPT, now)).as("%d", pause).isTrue();
+    }
+    assertThat(announced).containsExactly(false, false, true, false, false, false);
+    assertThat(dialing.countFull(now)).isOne();
+    assertThat(dialing.countFull(now + Dialing.REFUSALS_MILLIS)).isZero();
   }
 
   @Test

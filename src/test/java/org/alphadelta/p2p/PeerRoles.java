@@ -18,6 +18,13 @@ public final class PeerRoles {
     return peer;
   }
 
+  /** Sets the members that name a peer as their sentry, and those that it says it guards. */
+  public static void name(PeerConnection peer, List<PublicKey> namedBy, List<PublicKey> guarded) {
+    peer.standing().become(new PeerClassification.SentryRole(false, false, namedBy));
+    peer.standing()
+        .offers(new TunnelMessage.Routes(guarded, List.of(), List.of(), List.of()), peer.nodeKey());
+  }
+
   public static void makePrivate(PeerConnection peer) {
     peer.standing().become(new PeerClassification.SentryRole(false, true, List.of()));
   }

@@ -207,7 +207,7 @@ public enum ConditionCode implements Labeled {
       3,
       "peers",
       "The node needs a peer for its genesis or its blocks, and has none.",
-      "Check adn.p2p.peers, and that firewalls allow the peer port."),
+      "Check adn.p2p.peers, and that firewalls allow the peer port. If the peers are full, add others."),
   NO_COMMITTEE_PEERS(
       WARNING,
       10,
@@ -359,6 +359,13 @@ public enum ConditionCode implements Labeled {
       "firewall",
       "This validator reaches a quorum, but some members only through other validators, or not at all. A path through the sentries of either end counts as a link.",
       "Ask those operators whether their nodes run, and advertise an address that you can dial."),
+  SLOTS_FULL(
+      INFO,
+      0,
+      0,
+      "peers",
+      "Within the last minute, this node has had no connection slot for an untrusted peer. Validators, their sentries and configured peers are not affected.",
+      "If the peers are yours or your users', raise adn.p2p.max-peers. If many come from one subnet, block it in the firewall."),
   CHANGE_PENDING(
       INFO,
       0,

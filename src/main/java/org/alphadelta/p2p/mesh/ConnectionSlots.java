@@ -1,64 +1,70 @@
 package org.alphadelta.p2p.mesh;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.p2p.PeerConnection;
 import org.alphadelta.p2p.budget.AddressRange;
 import org.alphadelta.p2p.socket.RoundTrip;
+import org.alphadelta.wire.Endpoint;
 import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.Scope;
 
 /**
- * Limits the number of peer connections by deciding which connections keep a slot after a
- * handshake. The caller closes the evicted connections. The rules are:
+ * Decides which of the open connections keep a slot. {@link #allocate} is a pure function of those
+ * connections, their ages and their present owners. It does not know who owned a connection
+ * earlier, and a new connection is only the youngest one. The result has these properties:
  *
- * <ul>
- *   <li>If two nodes are connected twice for the same purpose, both nodes choose the same
- *       connection to keep. A new connection replaces a silent one, and a direct connection
- *       replaces a tunnel.
- *   <li>Committee members, their sentries and configured peers always get a slot, and may evict
- *       untrusted peers. If they need more than three quarters of the slots, the number of slots
- *       grows.
- *   <li>No validator gets more than {@link #MAX_PER_VALIDATOR} slots for one chain pair.
- *   <li>Some slots are reserved for joiners, which are nodes that still need the genesis.
- *   <li>An IP range or subnet may use only a fraction of the slots.
- *   <li>When all slots are taken, the oldest untrusted connection is evicted after a grace period,
- *       so that idle connections cannot lock others out.
- * </ul>
+ * <ol>
+ *   <li>An <em>owner</em> is a validator with its sentries, or a configured peer. It keeps up to
+ *       {@link #SHARE} connections for each chain pair, whatever others do, and no more.
+ *   <li>Untrusted peers share the remaining slots, which are at least a quarter of the limit. An
+ *       address and a subnet may each use only a part of them.
+ *   <li>If the untrusted peers are too many, their largest group gives way. The older half of that
+ *       group stays.
+ *   <li>A node that a validator names as its sentry is untrusted until it agrees. Naming it can
+ *       therefore never cost it its slot.
+ * </ol>
  *
  * @param self this node's key
  * @param limit the configured number of slots
  */
 record ConnectionSlots(PublicKey self, int limit) {
-  /**
-   * The number of connections that a committee member or a configured peer gets even when the
-   * connection limit is reached. Any number of nodes can use one validator key, so without this
-   * limit a single committee member could take every connection slot.
-   */
-  static final int RESERVED_PER_VALIDATOR = 3;
 
-  /** The most connections of one validator for one chain pair, even if slots are free. */
-  static final int MAX_PER_VALIDATOR = 8;
+  /** The machines of a clustered validator of the usual size. */
+  static final int MACHINES = 3;
 
   /**
-   * The time after connecting during which an untrusted peer cannot lose its connection slot to
-   * another untrusted peer.
+   * The slots of one owner for one chain pair, or for the search for a genesis: for its machines,
+   * for its sentries, and for a connection that replaces one of those.
    */
+  static final int SHARE = MACHINES + Endpoint.MAX_SENTRIES + 1;
+
+  /**
+   * How long a named node needs no slot. A sentry agrees only after the handshake, so a full node
+   * would otherwise turn it away first.
+   */
+  static final long AGREEMENT_MILLIS = 5_000;
+
+  /** The time after which an untrusted peer gives way to a younger one of its group. */
   static final long STAY_MILLIS = 10_000;
 
   static final long JOINER_STAY_MILLIS = 20_000;
 
-  /** One eighth of the connection slots is reserved for nodes that still need the genesis. */
-  private static final int JOINERS_PART = 8;
-
-  /** A quarter of the configured slots, including those for joiners, is left to untrusted peers. */
+  /** A quarter of the configured slots is left to untrusted peers. */
   private static final int UNTRUSTED_PART = 4;
 
   /** Untrusted peers from one IP range get at most a quarter of the connection slots. */
@@ -67,209 +73,224 @@ record ConnectionSlots(PublicKey self, int limit) {
   /** Untrusted peers from one subnet get at most half of the connection slots. */
   private static final int NETWORK_PART = 2;
 
+  /** A subnet or IP range with more than an eighth of the slots is the first to give way. */
+  private static final int CROWD_PART = 8;
+
   /**
-   * An established connection that counts, or is about to count, towards the connection limit.
+   * An established connection.
    *
-   * @param range the peer's IP range, which has a connection limit of its own. It is empty if no
-   *     such limit applies: for outbound connections, and for the hosts of configured peers,
-   *     trusted validators and committee members.
+   * @param range the IP range from which the peer has connected; empty if this node has dialed it
    */
   record Slot(PeerConnection connection, Optional<AddressRange> range, long sinceMillis) {
-    private boolean isUntrusted() {
-      return owner().isEmpty();
+
+    private Optional<Object> network() {
+      return range.map(AddressRange::network);
     }
 
-    /** Returns the key for which the connection may use a reserved slot, if any. */
-    private Optional<PublicKey> owner() {
-      return switch (connection.peerClass()) {
-        case MEMBER -> connection.account();
-        case PINNED -> Optional.of(connection.nodeKey());
-        case UNTRUSTED ->
-            Optional.of(connection.nodeKey())
-                .filter(sentry -> !connection.standing().role().namedBy().isEmpty());
-      };
+    private Kind kind() {
+      if (!connection.inbound()) {
+        return Kind.DIALED;
+      }
+      return connection.scope() == Scope.BOOTSTRAP ? Kind.JOINER : Kind.OBSERVER;
     }
 
-    private boolean isJoiner() {
-      return isUntrusted() && connection.inbound() && connection.scope() == Scope.BOOTSTRAP;
-    }
-
-    private boolean givesWay(long nowMillis) {
-      return isUntrusted()
-          && connection.inbound()
-          && nowMillis - sinceMillis > (isJoiner() ? JOINER_STAY_MILLIS : STAY_MILLIS);
+    private boolean hasHadItsTime(long nowMillis) {
+      return nowMillis - sinceMillis > (kind() == Kind.JOINER ? JOINER_STAY_MILLIS : STAY_MILLIS);
     }
   }
 
-  /** A connection to close, with the reason. */
-  record Eviction(PeerConnection connection, GoodbyeReason reason, String text) {}
+  /** The kinds of untrusted connections. No kind can crowd out a smaller one. */
+  private enum Kind {
+    OBSERVER,
+    /** A node that still needs the genesis. */
+    JOINER,
+    /** It may be this node's only connection to an honest peer. */
+    DIALED
+  }
+
+  /** Why a connection gets no slot. */
+  enum Cause {
+    DUPLICATE("another connection between these nodes exists"),
+    SHARE_USED("this validator and its sentries have too many connections"),
+    RANGE_FULL("too many peers are connected from this address"),
+    NETWORK_FULL("too many peers are connected from this subnet"),
+    NODE_FULL("all connection slots are taken");
+
+    private final String text;
+
+    Cause(String text) {
+      this.text = text;
+    }
+  }
+
+  /** A connection to close. */
+  record Eviction(PeerConnection connection, Cause cause) {
+    void close() {
+      connection.close(
+          cause == Cause.DUPLICATE ? GoodbyeReason.DUPLICATE : GoodbyeReason.SLOT_NEEDED,
+          cause.text);
+    }
+  }
+
+  /** The connections to close, and who has the slots after that. */
+  record Allocation(List<Eviction> evictions, SlotUsage usage) {}
+
+  /** A key's connections for one chain pair, or for the search for a genesis. */
+  private record Purpose(PublicKey key, Optional<GenesisPairId> pair) {}
+
+  /** What other threads may change about a connection, read once. */
+  private record Claim(Slot slot, List<PublicKey> owners, boolean isLost, boolean isSentry) {
+    static Claim of(Slot slot) {
+      PeerConnection peer = slot.connection();
+      PeerClass peerClass = peer.peerClass();
+      List<PublicKey> owners =
+          switch (peerClass) {
+            case MEMBER -> peer.account().stream().toList();
+            case PINNED -> List.of(peer.nodeKey());
+            case UNTRUSTED -> peer.guardedAccounts();
+          };
+      return new Claim(slot, owners, peer.isLost(), peerClass == PeerClass.UNTRUSTED);
+    }
+  }
 
   /**
-   * The decision on a new connection.
+   * Returns the connections that get no slot. Without them, a second call evicts nothing.
    *
-   * @param stays whether the new connection is kept
-   * @param evictions the connections to close, in order, including the new connection if it is not
-   *     kept
+   * @param open all connections, oldest first
+   * @param isKnownHost tests for the hosts of configured peers and validators, which have no limit
+   *     for their address
    */
-  record Allocation(boolean stays, List<Eviction> evictions) {
-    Allocation {
-      evictions = List.copyOf(evictions);
+  Allocation allocate(List<Slot> open, Predicate<AddressRange> isKnownHost, long nowMillis) {
+    List<Claim> claims = open.stream().map(Claim::of).toList();
+    List<Eviction> evictions = new ArrayList<>();
+    int reserved = fillShares(claims, evictions);
+    List<Slot> untrusted = untrusted(claims, nowMillis);
+
+    List<Slot> limited = new ArrayList<>(untrusted);
+    limited.removeIf(slot -> slot.range().filter(isKnownHost.negate()).isEmpty());
+    for (List<Slot> group : groups(limited, Slot::range)) {
+      List<Slot> leaving = excess(group, part(RANGE_PART), nowMillis);
+      limited.removeAll(leaving);
+      evict(leaving, Cause.RANGE_FULL, untrusted, evictions);
     }
+    for (List<Slot> group : groups(limited, Slot::network)) {
+      evict(excess(group, part(NETWORK_PART), nowMillis), Cause.NETWORK_FULL, untrusted, evictions);
+    }
+    int room = Math.max(limit - reserved, limit / UNTRUSTED_PART);
+    evict(excess(untrusted, room, nowMillis), Cause.NODE_FULL, untrusted, evictions);
+    return new Allocation(
+        evictions,
+        new SlotUsage(reserved, untrusted.size(), largest(untrusted, Slot::network).size()));
   }
 
   /**
-   * Decides whether a new connection is kept, and which connections must be closed. {@code
-   * newcomer.sinceMillis} must be the current time.
+   * Gives the owners' connections their slots, and returns how many. Working connections come
+   * before dead ones, and a validator's own before those of its sentries. A sentry of several
+   * validators takes any of their shares, so that one of them cannot take it from the others.
    */
-  Allocation allocate(Slot newcomer, Collection<Slot> present) {
-    List<Eviction> evictions = new ArrayList<>();
-    Optional<Slot> twin = present.stream().filter(s -> isTwin(s, newcomer)).findFirst();
-    if (twin.isPresent()) {
-      Slot loser = replaces(newcomer.connection(), twin.get().connection()) ? twin.get() : newcomer;
-      evictions.add(
-          new Eviction(
-              loser.connection(),
-              GoodbyeReason.DUPLICATE,
-              "another connection between these nodes exists"));
-      if (loser.equals(newcomer)) {
-        return new Allocation(false, evictions);
+  private static int fillShares(List<Claim> claims, List<Eviction> evictions) {
+    Multiset<Purpose> used = HashMultiset.create();
+    List<Claim> owned =
+        claims.stream()
+            .filter(claim -> !claim.owners().isEmpty())
+            .sorted(Comparator.comparing(Claim::isLost).thenComparing(Claim::isSentry))
+            .toList();
+    for (Claim claim : owned) {
+      PeerConnection peer = claim.slot().connection();
+      claim.owners().stream()
+          .map(owner -> new Purpose(owner, peer.pair()))
+          .filter(share -> used.count(share) < SHARE)
+          .findFirst()
+          .ifPresentOrElse(used::add, () -> evictions.add(new Eviction(peer, Cause.SHARE_USED)));
+    }
+    return used.size();
+  }
+
+  /** Returns the connections without an owner, except one for each node that may yet agree. */
+  private static List<Slot> untrusted(List<Claim> claims, long nowMillis) {
+    Set<Purpose> awaited = new HashSet<>();
+    List<Slot> untrusted = new ArrayList<>();
+    for (Claim claim : claims) {
+      PeerConnection peer = claim.slot().connection();
+      boolean mayAgree =
+          !peer.standing().role().namedBy().isEmpty()
+              && nowMillis - claim.slot().sinceMillis() < AGREEMENT_MILLIS;
+      if (claim.owners().isEmpty()
+          && !(mayAgree && awaited.add(new Purpose(peer.nodeKey(), peer.pair())))) {
+        untrusted.add(claim.slot());
       }
     }
-    List<Slot> others = present.stream().filter(s -> !twin.equals(Optional.of(s))).toList();
-    if (newcomer.isUntrusted()) {
-      return allocateToUntrusted(newcomer, others, evictions);
-    }
-    if (exceedsQuota(newcomer, others)) {
-      Optional<Slot> dead =
-          siblings(newcomer, others).filter(slot -> slot.connection().isLost()).findFirst();
-      return taken(
-          newcomer, dead, evictions, "another connection of this validator needs the slot");
-    }
-    if (hasFree(newcomer, others)) {
-      return new Allocation(true, evictions);
-    }
-    boolean keepsJoiners = joiners(others) <= limit / JOINERS_PART;
-    Optional<Slot> giving =
-        ofItsOwner(newcomer, others) < RESERVED_PER_VALIDATOR
-            ? others.stream()
-                .filter(s -> !(s.isJoiner() && keepsJoiners))
-                .filter(s -> s.isUntrusted() || ofItsOwner(s, others) > RESERVED_PER_VALIDATOR)
-                .min(
-                    Comparator.comparing((Slot s) -> !s.isUntrusted())
-                        .thenComparing(Slot::isJoiner)
-                        .thenComparing(Slot::sinceMillis))
-            : Optional.empty();
-    return taken(newcomer, giving, evictions, "a committee member needs the slot");
+    return untrusted;
   }
 
-  /** Returns whether the owner of a new connection already has all that it may have. */
-  static boolean exceedsQuota(Slot newcomer, Collection<Slot> others) {
-    return !newcomer.isUntrusted() && siblings(newcomer, others).count() >= MAX_PER_VALIDATOR;
+  private static void evict(
+      List<Slot> leaving, Cause cause, List<Slot> untrusted, List<Eviction> evictions) {
+    untrusted.removeAll(leaving);
+    leaving.forEach(slot -> evictions.add(new Eviction(slot.connection(), cause)));
   }
 
-  private static Stream<Slot> siblings(Slot of, Collection<Slot> others) {
-    return others.stream()
-        .filter(
-            slot ->
-                slot.owner().equals(of.owner())
-                    && slot.connection().pair().equals(of.connection().pair()));
-  }
-
-  private Allocation allocateToUntrusted(
-      Slot newcomer, List<Slot> others, List<Eviction> evictions) {
-    List<Slot> sameRange = rivals(newcomer, others, range -> range);
-    if (sameRange.size() >= Math.max(1, limit / RANGE_PART)) {
-      return taken(
-          newcomer,
-          oldest(sameRange, newcomer),
-          evictions,
-          "another peer at this address needs the slot");
+  /** Returns the untrusted connections that must leave so that at most {@code room} stay. */
+  private List<Slot> excess(List<Slot> rivals, int room, long nowMillis) {
+    List<Slot> staying = new ArrayList<>(rivals);
+    List<Slot> leaving = new ArrayList<>();
+    while (staying.size() > room) {
+      leaving.add(nextToLeave(staying, nowMillis));
+      staying.remove(leaving.getLast());
     }
-    List<Slot> sameNetwork = rivals(newcomer, others, AddressRange::network);
-    if (sameNetwork.size() >= Math.max(1, limit / NETWORK_PART)) {
-      return taken(
-          newcomer,
-          oldest(sameNetwork, newcomer),
-          evictions,
-          "another peer in this subnet needs the slot");
-    }
-    if (hasFree(newcomer, others)) {
-      return new Allocation(true, evictions);
-    }
-    boolean keepsJoiners = !newcomer.isJoiner() && joiners(others) <= limit / JOINERS_PART;
-    List<Slot> contested = others.stream().filter(s -> !(s.isJoiner() && keepsJoiners)).toList();
-    return taken(newcomer, oldest(contested, newcomer), evictions, "another peer needs the slot");
+    return leaving;
   }
 
   /**
-   * Returns the connections of untrusted peers that count against the same address limit as the new
-   * connection. {@code shared} maps a peer's IP range to the unit that is limited: either the range
-   * itself or its subnet.
+   * Chooses from the largest group. Its older half stays, so that a wave of connections does not
+   * wash out the peers that were there before. The younger half takes turns, so that idle
+   * connections lock nobody out. If none has had its time, the youngest of the largest subnet goes.
    */
-  private static List<Slot> rivals(
-      Slot newcomer, List<Slot> others, Function<AddressRange, Object> shared) {
-    Optional<Object> wanted = newcomer.range().map(shared);
-    return others.stream()
-        .filter(s -> s.isUntrusted() && s.range().isPresent())
-        .filter(s -> s.range().map(shared).equals(wanted))
-        .toList();
+  private Slot nextToLeave(List<Slot> rivals, long nowMillis) {
+    List<Slot> crowd = crowdOrAll(crowdOrAll(rivals, Slot::network), Slot::range);
+    List<Slot> group = largest(crowd, slot -> Optional.of(slot.kind()));
+    List<Slot> younger = group.subList((group.size() - 1) / 2, group.size());
+    List<Slot> subnet = largest(younger, Slot::network);
+    return younger.stream()
+        .filter(slot -> slot.hasHadItsTime(nowMillis))
+        .findFirst()
+        .orElse((subnet.isEmpty() ? younger : subnet).getLast());
+  }
+
+  private List<Slot> crowdOrAll(List<Slot> rivals, Function<Slot, Optional<?>> origin) {
+    List<Slot> crowd = largest(rivals, origin);
+    return crowd.size() > part(CROWD_PART) ? crowd : rivals;
+  }
+
+  /** Returns the largest group. Of equal groups, it is the one with the youngest connection. */
+  private static List<Slot> largest(List<Slot> slots, Function<Slot, Optional<?>> key) {
+    return groups(slots.reversed(), key).stream()
+        .reduce(List.of(), (most, next) -> next.size() > most.size() ? next : most)
+        .reversed();
+  }
+
+  /** Groups the slots that have a key, and keeps their order. */
+  private static Collection<List<Slot>> groups(List<Slot> slots, Function<Slot, Optional<?>> key) {
+    Map<Object, List<Slot>> groups = new LinkedHashMap<>();
+    for (Slot slot : slots) {
+      key.apply(slot)
+          .ifPresent(of -> groups.computeIfAbsent(of, first -> new ArrayList<>()).add(slot));
+    }
+    return groups.values();
+  }
+
+  private int part(int divisor) {
+    return Math.max(1, limit / divisor);
   }
 
   /**
-   * Returns whether a connection slot is free for the new connection. Some slots are reserved for
-   * inbound nodes that still need the genesis. An outbound connection may use those slots too,
-   * because it may be this node's only connection to an honest peer.
+   * Returns the connection to close if a new one does the same as an open one. Both nodes choose
+   * the same.
    */
-  private boolean hasFree(Slot newcomer, List<Slot> others) {
-    long slots = Math.max(limit, reserved(newcomer, others) + limit / UNTRUSTED_PART);
-    return others.size() < slots
-        && (newcomer.isJoiner()
-            || !newcomer.connection().inbound()
-            || others.size() - joiners(others) < slots - limit / JOINERS_PART);
-  }
-
-  /** Returns the number of connections, including the new one, that have a reserved slot. */
-  private static long reserved(Slot newcomer, List<Slot> others) {
-    return Stream.concat(Stream.of(newcomer), others.stream())
-        .flatMap(slot -> slot.owner().stream())
-        .collect(Collectors.groupingBy(owner -> owner, Collectors.counting()))
-        .values()
-        .stream()
-        .mapToLong(count -> Math.min(count, RESERVED_PER_VALIDATOR))
-        .sum();
-  }
-
-  private static long joiners(List<Slot> slots) {
-    return slots.stream().filter(Slot::isJoiner).count();
-  }
-
-  private static Optional<Slot> oldest(List<Slot> slots, Slot newcomer) {
-    return slots.stream()
-        .filter(s -> s.givesWay(newcomer.sinceMillis()))
-        .min(Comparator.comparingLong(Slot::sinceMillis));
-  }
-
-  private static Allocation taken(
-      Slot newcomer, Optional<Slot> giving, List<Eviction> evictions, String why) {
-    evictions.add(
-        giving
-            .map(s -> new Eviction(s.connection(), GoodbyeReason.SLOT_NEEDED, why))
-            .orElseGet(
-                () ->
-                    new Eviction(
-                        newcomer.connection(),
-                        GoodbyeReason.SLOT_NEEDED,
-                        "all connection slots are taken")));
-    return new Allocation(giving.isPresent(), evictions);
-  }
-
-  private static long ofItsOwner(Slot slot, List<Slot> among) {
-    return among.stream().filter(s -> s.owner().equals(slot.owner())).count();
-  }
-
-  private static boolean isTwin(Slot one, Slot other) {
-    PeerConnection second = other.connection();
-    return one.connection().standsIn(second.nodeKey(), second.wanted(), second.inbound());
+  Optional<Eviction> duplicate(PeerConnection newer, List<PeerConnection> open) {
+    return open.stream()
+        .filter(older -> older.standsIn(newer.nodeKey(), newer.wanted(), newer.inbound()))
+        .findFirst()
+        .map(older -> new Eviction(replaces(newer, older) ? older : newer, Cause.DUPLICATE));
   }
 
   /**

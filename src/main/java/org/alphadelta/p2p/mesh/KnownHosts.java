@@ -21,10 +21,9 @@ import org.alphadelta.p2p.budget.AddressRange;
 final class KnownHosts {
   /**
    * A committee member may connect from hosts other than its advertised address. This is the
-   * maximum number of such hosts that are remembered per validator. It equals the number of
-   * connection slots reserved for a validator.
+   * maximum number of such hosts that are remembered per validator.
    */
-  static final int MAX_PER_VALIDATOR = ConnectionSlots.RESERVED_PER_VALIDATOR;
+  static final int MAX_PER_VALIDATOR = ConnectionSlots.MACHINES;
 
   /**
    * How long this node remembers a host from which a committee member connected. After that, the

@@ -1,6 +1,7 @@
 package org.alphadelta.p2p.mesh;
 
 import akka.actor.typed.ActorRef;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,14 +25,19 @@ import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.PeerMessage.Recognition.Verdict;
 
 /**
- * The established connections of {@link Peers}. Classifies each as the committee changes, and
- * closes those for which {@link ConnectionSlots} has no room.
+ * The established connections of {@link Peers}. Classifies each as keys, endpoints and committees
+ * change, and then closes those for which {@link ConnectionSlots} has no room.
  */
 final class OpenConnections {
   /** Untrusted peers behind tunnels have no known address, and share the slots of one range. */
   private static final Optional<AddressRange> TUNNEL_RANGE = AddressRange.ofLiteral("0.0.0.0");
 
   private static final int MAX_TIMINGS = 1_024;
+
+  /** How long the node reports that it was full. */
+  private static final long FULL_MILLIS = 60_000;
+
+  private record Full(SlotUsage usage, long atMillis) {}
 
   private final PeerSettings settings;
   private final AddressBook book;
@@ -45,6 +51,8 @@ final class OpenConnections {
 
   /** The timing of the newest link to each trusted peer, by node key, even if it has closed. */
   private final BoundedMap<PublicKey, RoundTrip> timings = new BoundedMap<>(MAX_TIMINGS);
+
+  private Optional<Full> lastFull = Optional.empty();
 
   /**
    * Hears of the connections that get no slot.
@@ -90,14 +98,24 @@ final class OpenConnections {
     if (movesToMembersThread(connection)) {
       return false;
     }
-    ConnectionSlots.Slot slot = slot(connection);
-    ConnectionSlots.Allocation allocation = allocate(slot);
-    if (allocation.stays()) {
+    ConnectionSlots.Slot slot =
+        new ConnectionSlots.Slot(
+            connection,
+            connection.isTunnel() ? TUNNEL_RANGE : connection.standing().range(),
+            now());
+    List<ConnectionSlots.Slot> candidates = new ArrayList<>(slots());
+    candidates.add(slot);
+    List<ConnectionSlots.Eviction> evictions = new ArrayList<>();
+    slots.duplicate(connection, all()).ifPresent(evictions::add);
+    candidates.removeIf(candidate -> isAmong(candidate.connection(), evictions));
+    evictions.addAll(allocate(candidates));
+    boolean stays = !isAmong(connection, evictions);
+    if (stays) {
       // Before the evictions, so that a peer whose connection is replaced does not leave.
       roster.opened(connection);
     }
-    evict(allocation);
-    if (!allocation.stays()) {
+    evict(evictions);
+    if (!stays) {
       return false;
     }
     connections.put(connection.peer(), slot);
@@ -114,8 +132,19 @@ final class OpenConnections {
     return Optional.ofNullable(connections.remove(peer)).map(ConnectionSlots.Slot::connection);
   }
 
+  /** Returns who had the slots, if a peer has found none within the last minute. */
+  Optional<SlotUsage> full() {
+    return lastFull.filter(full -> now() - full.atMillis() < FULL_MILLIS).map(Full::usage);
+  }
+
+  /** A peer can prove keys without end, so only a change of its owner costs an allocation. */
   void keyProven(PeerConnection connection, PublicKey key) {
-    if (reclassify(connection, Stream.concat(Stream.of(key), connection.keys().stream()))) {
+    Optional<PublicKey> earlier = connection.member();
+    reclassify(connection, Stream.concat(Stream.of(key), connection.keys().stream()));
+    if (!earlier.equals(connection.member())) {
+      reallocate();
+    }
+    if (isOpen(connection)) {
       recognize(connection);
     }
   }
@@ -125,20 +154,35 @@ final class OpenConnections {
     all().stream()
         .filter(c -> c.nodeKey().equals(node))
         .forEach(c -> reclassify(c, c.keys().stream()));
+    reallocate();
   }
 
   void membersChanged() {
+    List<PeerConnection> changed = new ArrayList<>();
     for (PeerConnection connection : all()) {
       boolean wasMember = connection.member().isPresent();
-      if (reclassify(connection, connection.keys().stream())
-          && wasMember != connection.member().isPresent()) {
-        recognize(connection);
+      reclassify(connection, connection.keys().stream());
+      if (wasMember != connection.member().isPresent()) {
+        changed.add(connection);
       }
     }
+    hosts.renew(now());
+    reallocate();
+    changed.stream().filter(this::isOpen).forEach(OpenConnections::recognize);
   }
 
-  /** Asks the peers that have turned out to be sentries to reconnect to the members' thread. */
-  void moveSentries() {
+  void endpointsChanged() {
+    all().forEach(book::classifySentry);
+    reallocate();
+  }
+
+  /**
+   * Follows the sentries that have agreed or withdrawn since the last call, and asks new ones to
+   * reconnect to the members' thread. A peer can change its mind with every frame, so this is
+   * polled.
+   */
+  void followSentries() {
+    reallocate();
     all().stream().filter(peer -> peer.member().isEmpty()).forEach(this::movesToMembersThread);
   }
 
@@ -150,38 +194,41 @@ final class OpenConnections {
     }
   }
 
-  /**
-   * Classifies an open connection again. It competes for its slot in its new class. Returns whether
-   * the connection stays open.
-   */
-  private boolean reclassify(PeerConnection connection, Stream<PublicKey> proven) {
-    if (!connections.containsKey(connection.peer())) {
-      return false;
+  private boolean isOpen(PeerConnection connection) {
+    return connections.containsKey(connection.peer());
+  }
+
+  private void reclassify(PeerConnection connection, Stream<PublicKey> proven) {
+    if (!isOpen(connection)) {
+      return;
     }
     boolean wasMember = connection.member().isPresent();
     book.classify(connection, proven);
-    if (wasMember == connection.member().isPresent()) {
-      return true;
-    }
-    if (!wasMember && movesToMembersThread(connection)) {
+    if (!wasMember && connection.member().isPresent() && movesToMembersThread(connection)) {
       listener.evicted().accept(connection.peer()); // or its next connection is a duplicate
-      return false;
     }
-    hosts.renew(now());
-    ConnectionSlots.Slot slot = slot(connection);
-    ConnectionSlots.Allocation allocation = allocate(slot);
-    connections.put(connection.peer(), slot);
-    evict(allocation);
-    return allocation.stays();
   }
 
-  private ConnectionSlots.Allocation allocate(ConnectionSlots.Slot slot) {
-    List<ConnectionSlots.Slot> others =
-        slots().stream().filter(other -> !other.connection().equals(slot.connection())).toList();
-    if (ConnectionSlots.exceedsQuota(slot, others)) {
-      slot.connection().account().map(CostOwner::validator).ifPresent(listener.overQuota());
+  private void reallocate() {
+    evict(allocate(List.copyOf(slots())));
+  }
+
+  /** Returns the connections that get no slot, and notes the reasons for the operator. */
+  private List<ConnectionSlots.Eviction> allocate(List<ConnectionSlots.Slot> candidates) {
+    ConnectionSlots.Allocation allocation = slots.allocate(candidates, hosts::isNamed, now());
+    for (ConnectionSlots.Eviction eviction : allocation.evictions()) {
+      if (eviction.cause() == ConnectionSlots.Cause.SHARE_USED) {
+        eviction.connection().account().map(CostOwner::validator).ifPresent(listener.overQuota());
+      } else if (eviction.cause() == ConnectionSlots.Cause.NODE_FULL) {
+        lastFull = Optional.of(new Full(allocation.usage(), now()));
+      }
     }
-    return slots.allocate(slot, others);
+    return allocation.evictions();
+  }
+
+  private static boolean isAmong(
+      PeerConnection connection, List<ConnectionSlots.Eviction> evictions) {
+    return evictions.stream().anyMatch(eviction -> eviction.connection().equals(connection));
   }
 
   /** Asks a member or a sentry to reconnect if it shares the thread of untrusted peers. */
@@ -193,20 +240,10 @@ final class OpenConnections {
     return moves;
   }
 
-  private ConnectionSlots.Slot slot(PeerConnection connection) {
-    return new ConnectionSlots.Slot(
-        connection,
-        connection.isTunnel()
-            ? TUNNEL_RANGE
-            : connection.standing().range().filter(r -> !hosts.isNamed(r)),
-        now());
-  }
-
-  private void evict(ConnectionSlots.Allocation allocation) {
-    for (ConnectionSlots.Eviction eviction : allocation.evictions()) {
-      PeerConnection leaving = eviction.connection();
-      leaving.close(eviction.reason(), eviction.text());
-      listener.evicted().accept(leaving.peer());
+  private void evict(List<ConnectionSlots.Eviction> evictions) {
+    for (ConnectionSlots.Eviction eviction : evictions) {
+      eviction.close();
+      listener.evicted().accept(eviction.connection().peer());
     }
   }
 

@@ -193,7 +193,8 @@ final class PeerConnector {
             peer ->
                 peer.tell(new Peer.Close(GoodbyeReason.SLOT_NEEDED, "the handshake is too slow")));
     budgets.memory().tick();
-    if (alive.size() < slots + 2 * Handshakes.MAX) {
+    // Tunnels have their own limit. A validator could otherwise stall some, and keep everybody out.
+    if (alive.size() - tunnelHandshakes.size() < slots + 2 * Handshakes.MAX) {
       handshakes.next(now()).ifPresent(connection -> begin(connection, false));
     }
     return handshakes.hasWaiting() || budgets.memory().hasWaiting();

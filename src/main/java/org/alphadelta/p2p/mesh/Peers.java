@@ -146,13 +146,17 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
    *     it claims to run
    * @param exhausted the validators that have recently exhausted their share of memory or
    *     connections
+   * @param fullPeers the number of dialed addresses that keep refusing this node a slot
+   * @param full who had the slots of this node, if it has recently had none for a peer
    */
   public record Connections(
       List<PeerConnection> all,
       Map<PublicKey, Long> sinceMillis,
       Optional<UpgradeAnnouncements> upgrade,
       List<String> foreign,
-      List<PublicKey> exhausted) {
+      List<PublicKey> exhausted,
+      int fullPeers,
+      Optional<SlotUsage> full) {
     public Connections {
       all = List.copyOf(all);
       sinceMillis = Map.copyOf(sinceMillis);
@@ -286,7 +290,9 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
                       roster.sinceMillis(),
                       served.announcements(open.all()),
                       unreachable.foreign(),
-                      connector.memory().exhausted().stream().filter(served::isMember).toList()));
+                      connector.memory().exhausted().stream().filter(served::isMember).toList(),
+                      dialing.countFull(now()),
+                      open.full()));
       case EndpointsSigned(Term of, var signed) -> {
         if (term.equals(Optional.of(of))) {
           gossip.own().signed(signed, now());
@@ -375,7 +381,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
 
   private void releaseEndpoints() {
     if (gossip.release(open::all, now())) {
-      open.all().forEach(book::classifySentry);
+      open.endpointsChanged();
       dial(); // a member may have moved to a machine that cannot dial this one
     }
   }
@@ -397,7 +403,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
         .forEach(
             peer -> peer.close(GoodbyeReason.SLOT_NEEDED, "no known address leads to this node"));
     dial();
-    open.moveSentries();
+    open.followSentries();
     advanceTunnels();
     serveWaiting();
     maintainEvery(isAlone() ? ALONE_EVERY : DIAL_EVERY);
@@ -603,6 +609,15 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     tunnels.update(neighbors());
     connector.update(open.all());
     roster.closed(connection);
+    if (connection.standing().departure().isForLackOfSlot()) {
+      dialing
+          .refused(connection.peer(), now())
+          .ifPresent(
+              address ->
+                  LogCode.PEER_FULL.log(
+                      "the peer at {} is full: it has no connection slot for this node. The node keeps trying, with longer pauses.",
+                      address));
+    }
     settings.interceptor().closed(connection, connection.standing().departure());
     served.recipients(connection).forEach(to -> to.tell(new PeerConnection.Closed(connection)));
   }

@@ -132,7 +132,7 @@ class ChangingMembersTest {
         new Peers.Follow(
             ListeningNode.PAIR.id(),
             new Members(ListeningNode.MEMBERS, keys, Set.of(), Map.of(Actors.v(9), Actors.v(1)))));
-    for (int i = 0; i < ConnectionSlots.MAX_PER_VALIDATOR; i++) {
+    for (int i = 0; i < ConnectionSlots.SHARE; i++) {
       node.member(1).read(Recognition.class);
     }
     Dialer late = node.outsider(HERE);

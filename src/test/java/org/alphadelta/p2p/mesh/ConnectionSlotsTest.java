@@ -3,10 +3,15 @@ package org.alphadelta.p2p.mesh;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
@@ -16,18 +21,17 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.p2p.Peer;
 import org.alphadelta.p2p.PeerClassification;
 import org.alphadelta.p2p.PeerConnection;
+import org.alphadelta.p2p.PeerRoles;
 import org.alphadelta.p2p.budget.AddressRange;
 import org.alphadelta.p2p.socket.Silence;
 import org.alphadelta.runtime.Pairs;
-import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.Endpoint;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.Scope;
 import org.alphadelta.wire.Wanted;
 import org.junit.jupiter.api.Test;
 
-/**
- * Uses a node with 16 slots, two of them for joiners. Its key sorts between two other nodes' keys.
- */
+/** Uses a node with 16 slots. Its key sorts between two other nodes' keys. */
 class ConnectionSlotsTest {
   private static final List<PublicKey> KEYS =
       IntStream.rangeClosed(1, 3)
@@ -100,21 +104,37 @@ class ConnectionSlotsTest {
         since);
   }
 
-  /** Allocates slots in this order, applies the evictions, and returns the remaining slots. */
+  /** Lets connections arrive in this order, and returns those that remain. */
   private static List<ConnectionSlots.Slot> arrive(List<ConnectionSlots.Slot> newcomers) {
     List<ConnectionSlots.Slot> present = new ArrayList<>();
     for (ConnectionSlots.Slot newcomer : newcomers) {
-      ConnectionSlots.Allocation allocation = SLOTS.allocate(newcomer, present);
-      present.removeIf(
-          s -> allocation.evictions().stream().anyMatch(e -> e.connection() == s.connection()));
-      if (allocation.stays()) {
-        present.add(newcomer);
-      }
-      long trusted =
-          present.stream().filter(s -> s.connection().peerClass() != PeerClass.UNTRUSTED).count();
-      assertThat(present).hasSizeLessThanOrEqualTo((int) Math.max(SLOTS.limit(), trusted + 4));
+      Optional<PeerConnection> duplicate =
+          SLOTS
+              .duplicate(
+                  newcomer.connection(),
+                  present.stream().map(ConnectionSlots.Slot::connection).toList())
+              .map(ConnectionSlots.Eviction::connection);
+      present.add(newcomer);
+      present.removeIf(slot -> duplicate.equals(Optional.of(slot.connection())));
+      present = staying(present, newcomer.sinceMillis());
     }
     return present;
+  }
+
+  private static List<ConnectionSlots.Slot> staying(List<ConnectionSlots.Slot> open, long now) {
+    List<ConnectionSlots.Slot> staying = new ArrayList<>(open);
+    SLOTS
+        .allocate(open, host -> false, now)
+        .evictions()
+        .forEach(eviction -> staying.removeIf(slot -> slot.connection() == eviction.connection()));
+    return staying;
+  }
+
+  private ConnectionSlots.Slot sentry(long since, int... validators) {
+    ConnectionSlots.Slot slot = outsider(Scope.FULL, 200, since);
+    List<PublicKey> keys = IntStream.of(validators).mapToObj(ConnectionSlotsTest::key).toList();
+    PeerRoles.name(slot.connection(), keys, keys);
+    return slot;
   }
 
   private List<ConnectionSlots.Slot> outsiders(int count, Scope scope, long since) {
@@ -188,7 +208,9 @@ class ConnectionSlotsTest {
     List<ConnectionSlots.Slot> all = new ArrayList<>(wanted);
     all.addAll(outsiders(40, Scope.FULL, 0));
     IntStream.range(0, 40).forEach(i -> all.add(member(100, 0)));
-    assertThat(arrive(all)).containsAll(wanted).hasSize(wanted.size() + 2);
+    assertThat(arrive(all))
+        .containsAll(wanted.subList(0, 102))
+        .hasSize(wanted.size() + ConnectionSlots.SHARE - 1);
   }
 
   @Test
@@ -214,7 +236,7 @@ class ConnectionSlotsTest {
   }
 
   @Test
-  void joinersHaveSlotsThatNobodyElseGets() {
+  void neitherObserversNorMembersCrowdOutJoiners() {
     List<ConnectionSlots.Slot> all = new ArrayList<>(outsiders(40, Scope.FULL, 0));
     IntStream.range(0, 40).forEach(i -> all.add(member(100 + i, 0)));
     ConnectionSlots.Slot joiner = outsider(Scope.BOOTSTRAP, 70, 0);
@@ -226,10 +248,11 @@ class ConnectionSlotsTest {
   }
 
   @Test
-  void outboundConnectionsMayUseTheLastSlots() {
+  void inboundPeersDoNotCrowdOutAnOutboundConnection() {
     List<ConnectionSlots.Slot> all = new ArrayList<>(outsiders(40, Scope.FULL, 0));
     ConnectionSlots.Slot dialed = to(GREATER, false);
     all.add(dialed);
+    all.addAll(outsiders(40, Scope.FULL, LATER));
     assertThat(arrive(all)).contains(dialed);
   }
 
@@ -247,70 +270,151 @@ class ConnectionSlotsTest {
   }
 
   @Test
-  void evictsIdleUntrustedPeersAfterTheGracePeriod() {
-    List<ConnectionSlots.Slot> idle = new ArrayList<>(outsiders(40, Scope.FULL, 0));
-    idle.addAll(outsiders(40, Scope.BOOTSTRAP, 0));
+  void idleUntrustedPeersGiveWayOnceTheyHaveHadTheirTimeButTheOlderHalfStays() {
     for (Scope scope : List.of(Scope.FULL, Scope.BOOTSTRAP)) {
-      List<ConnectionSlots.Slot> soon = new ArrayList<>(idle);
-      soon.add(outsider(scope, 80, 1));
-      assertThat(arrive(soon)).doesNotContain(soon.getLast());
-      List<ConnectionSlots.Slot> late = new ArrayList<>(idle);
-      late.add(outsider(scope, 80, LATER));
-      assertThat(arrive(late)).contains(late.getLast());
+      List<ConnectionSlots.Slot> idle = outsiders(16, scope, 0);
+      List<ConnectionSlots.Slot> all = new ArrayList<>(idle);
+      all.add(outsider(scope, 80, 1));
+      assertThat(arrive(all)).isEqualTo(idle);
+      ConnectionSlots.Slot late = outsider(scope, 80, LATER);
+      all.add(late);
+      IntStream.range(100, 140).forEach(i -> all.add(outsider(scope, i, LATER)));
+      assertThat(arrive(all)).contains(late).containsAll(idle.subList(0, 8));
     }
   }
 
   @Test
-  void evictsIdleJoinersAfterTheGracePeriod() {
-    List<ConnectionSlots.Slot> all = new ArrayList<>(outsiders(40, Scope.BOOTSTRAP, 0));
-    all.addAll(outsiders(40, Scope.FULL, LATER));
-    List<ConnectionSlots.Slot> present = arrive(all);
-    assertThat(present).filteredOn(s -> s.connection().scope() == Scope.FULL).hasSize(14);
-    assertThat(present).as("the slots of joiners").hasSize(16);
-  }
-
-  @Test
-  void oneMemberEvictsNoMorePeersThanItsReservedSlots() {
-    List<ConnectionSlots.Slot> all = new ArrayList<>(outsiders(40, Scope.FULL, 0));
-    IntStream.range(0, 40).forEach(i -> all.add(member(6, 0)));
-    assertThat(arrive(all))
-        .filteredOn(s -> s.connection().peerClass() == PeerClass.MEMBER)
-        .hasSize(ConnectionSlots.RESERVED_PER_VALIDATOR);
-  }
-
-  @Test
-  void oneMemberWithManyNodesKeepsNoOtherMemberOut() {
+  void aCrowdThatKeepsReconnectingNeitherEvictsAnObserverNorKeepsANewcomerOut() {
     List<ConnectionSlots.Slot> all = new ArrayList<>();
+    IntStream.range(0, 15).forEach(i -> all.add(outsider(Scope.FULL, i % 4, 0)));
+    ConnectionSlots.Slot observer = outsider(Scope.FULL, 80, 0);
+    all.add(observer);
+    IntStream.range(0, 40).forEach(i -> all.add(outsider(Scope.FULL, i % 4, LATER)));
+    ConnectionSlots.Slot newcomer = outsider(Scope.FULL, 81, LATER);
+    all.add(newcomer);
+    assertThat(arrive(all)).contains(observer, newcomer);
+  }
+
+  @Test
+  void theMachinesAndAllSentriesOfAValidatorKeepTheirSlots() {
+    List<ConnectionSlots.Slot> own = new ArrayList<>();
+    IntStream.range(0, Endpoint.MAX_SENTRIES).forEach(i -> own.add(sentry(0, 6)));
+    IntStream.range(0, ConnectionSlots.MACHINES).forEach(i -> own.add(member(6, 0)));
+    List<ConnectionSlots.Slot> all = new ArrayList<>(outsiders(40, Scope.FULL, 0));
+    IntStream.range(0, 40).forEach(i -> all.add(member(100 + i % 5, 0)));
+    all.addAll(own);
+    all.addAll(outsiders(40, Scope.FULL, LATER));
+    assertThat(arrive(all)).containsAll(own);
+  }
+
+  @Test
+  void aValidatorCannotTakeASentryFromAnotherThatSharesIt() {
+    ConnectionSlots.Slot shared = sentry(0, 6, 7);
+    List<ConnectionSlots.Slot> all = new ArrayList<>(List.of(shared));
     IntStream.range(0, 40).forEach(i -> all.add(member(6, 0)));
-    ConnectionSlots.Slot honest = member(7, 0);
-    all.add(honest);
+    assertThat(arrive(all)).contains(shared).hasSize(1 + ConnectionSlots.SHARE);
+  }
+
+  @Test
+  void sentriesDoNotKeepTheirValidatorOut() {
+    List<ConnectionSlots.Slot> all = new ArrayList<>();
+    IntStream.range(0, 40).forEach(i -> all.add(sentry(0, 6)));
     all.add(member(6, 0));
-    assertThat(arrive(all)).contains(honest).hasSizeLessThanOrEqualTo(SLOTS.limit());
+    assertThat(arrive(all)).contains(all.getLast()).hasSize(ConnectionSlots.SHARE);
   }
 
   @Test
-  void theMachinesOfOneValidatorKeepTheirReservedSlots() {
-    List<ConnectionSlots.Slot> machines =
-        IntStream.range(0, ConnectionSlots.RESERVED_PER_VALIDATOR)
-            .mapToObj(i -> member(6, 0))
-            .toList();
-    List<ConnectionSlots.Slot> all = new ArrayList<>(machines);
-    IntStream.range(0, 40).forEach(i -> all.add(member(100 + i, 0)));
-    assertThat(arrive(all)).containsAll(machines);
+  void aNamedNodeThatDoesNotAgreeInTimeIsAnUntrustedPeer() {
+    List<ConnectionSlots.Slot> all = new ArrayList<>(outsiders(17, Scope.FULL, 0));
+    PeerRoles.name(all.getLast().connection(), List.of(key(6)), List.of());
+    assertThat(staying(all, ConnectionSlots.AGREEMENT_MILLIS - 1)).isEqualTo(all);
+    assertThat(SLOTS.allocate(all, host -> false, ConnectionSlots.AGREEMENT_MILLIS).evictions())
+        .containsExactly(
+            new ConnectionSlots.Eviction(
+                all.getLast().connection(), ConnectionSlots.Cause.NODE_FULL));
   }
 
+  /**
+   * Validators 6 and 7 lie. Their connections come and go, prove and lose keys, are named and
+   * dropped, and agree and withdraw. They also name the honest observer and the honest sentry.
+   */
   @Test
-  void refusedPeerGetsTheReason() {
-    List<ConnectionSlots.Slot> present = arrive(outsiders(40, Scope.FULL, 0));
-    ConnectionSlots.Slot newcomer = outsider(Scope.FULL, 80, 0);
-    assertThat(SLOTS.allocate(newcomer, present))
-        .isEqualTo(
-            new ConnectionSlots.Allocation(
-                false,
-                List.of(
-                    new ConnectionSlots.Eviction(
-                        newcomer.connection(),
-                        GoodbyeReason.SLOT_NEEDED,
-                        "all connection slots are taken"))));
+  void everyOwnerHasItsShareAndNoMoreUnderRandomChangesOfOwnership() {
+    Set<ConnectionSlots.Cause> causes = EnumSet.noneOf(ConnectionSlots.Cause.class);
+    for (int seed = 0; seed < 20; seed++) {
+      Random random = new Random(seed);
+      ConnectionSlots.Slot observer = outsider(Scope.FULL, 80, 0);
+      ConnectionSlots.Slot sentry = sentry(0, 8);
+      List<ConnectionSlots.Slot> honest = List.of(observer, sentry, member(8, 0));
+      List<ConnectionSlots.Slot> open = new ArrayList<>(honest);
+      long now = 0;
+      for (int step = 0; step < 150; step++) {
+        now += random.nextInt(2_000);
+        PeerRoles.name(observer.connection(), someLiars(random), List.of());
+        PeerRoles.name(
+            sentry.connection(),
+            Stream.concat(someLiars(random).stream(), Stream.of(key(8))).toList(),
+            List.of(key(8)));
+        for (ConnectionSlots.Slot slot : open.subList(honest.size(), open.size())) {
+          if (random.nextInt(4) == 0) {
+            changeOwner(slot.connection(), random);
+          }
+        }
+        for (int i = random.nextInt(5); i > 0; i--) {
+          open.add(
+              outsider(
+                  random.nextBoolean() ? Scope.FULL : Scope.BOOTSTRAP,
+                  random.nextInt(1 + seed),
+                  now));
+        }
+        SLOTS
+            .allocate(open, host -> false, now)
+            .evictions()
+            .forEach(one -> causes.add(one.cause()));
+        open = staying(open, now);
+
+        String where = "seed " + seed + ", step " + step;
+        assertThat(open).as(where).containsAll(honest);
+        assertThat(staying(open, now)).as(where).isEqualTo(open);
+        assertWithinShares(open, now, where);
+      }
+    }
+    assertThat(causes)
+        .contains(
+            ConnectionSlots.Cause.SHARE_USED,
+            ConnectionSlots.Cause.RANGE_FULL,
+            ConnectionSlots.Cause.NODE_FULL);
+  }
+
+  private static List<PublicKey> someLiars(Random random) {
+    return List.of(List.<PublicKey>of(), List.of(key(6)), List.of(key(6)), List.of(key(7)))
+        .get(random.nextInt(4));
+  }
+
+  private static void changeOwner(PeerConnection peer, Random random) {
+    List<PublicKey> proven = random.nextBoolean() ? someLiars(random) : List.of();
+    peer.standing()
+        .become(
+            new PeerClassification.Rank(
+                proven.isEmpty() ? PeerClass.UNTRUSTED : PeerClass.MEMBER, proven, proven));
+    PeerRoles.name(peer, someLiars(random), someLiars(random));
+  }
+
+  private static void assertWithinShares(List<ConnectionSlots.Slot> open, long now, String where) {
+    Multiset<Object> shares = HashMultiset.create();
+    int untrusted = 0;
+    for (ConnectionSlots.Slot slot : open) {
+      PeerConnection peer = slot.connection();
+      if (peer.account().isPresent()) {
+        shares.add(List.of(peer.account(), peer.pair()));
+      } else if (peer.standing().role().namedBy().isEmpty()
+          || now - slot.sinceMillis() >= ConnectionSlots.AGREEMENT_MILLIS) {
+        untrusted++;
+      }
+    }
+    assertThat(shares.entrySet())
+        .as(where)
+        .allMatch(share -> share.getCount() <= ConnectionSlots.SHARE);
+    assertThat(untrusted).as(where).isLessThanOrEqualTo(Math.max(16 - shares.size(), 4));
   }
 }

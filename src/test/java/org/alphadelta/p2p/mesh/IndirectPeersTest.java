@@ -185,20 +185,19 @@ class IndirectPeersTest {
 
     assertThat(sender.memberKeys()).containsExactly(v(1));
     assertThat(sender.isDetour()).isTrue();
-    ConnectionSlots.Slot tunnel = new ConnectionSlots.Slot(sender, Optional.empty(), 0);
-    ConnectionSlots.Slot direct =
-        new ConnectionSlots.Slot(
-            with(
-                sender,
-                "standing",
-                new PeerClassification(PeerClass.MEMBER, sender.keys(), Optional.empty())),
-            Optional.empty(),
-            0);
+    PeerConnection direct =
+        with(
+            sender,
+            "standing",
+            new PeerClassification(PeerClass.MEMBER, sender.keys(), Optional.empty()));
+    PeerConnection reopened = with(sender, "address", "another tunnel");
     ConnectionSlots slots = new ConnectionSlots(last.nodeKey.publicKey(), 64);
-    assertThat(slots.allocate(direct, List.of(tunnel)).stays()).isTrue();
-    assertThat(slots.allocate(tunnel, List.of(direct)).stays()).isFalse();
-    ConnectionSlots.Slot reopened = new ConnectionSlots.Slot(sender, Optional.empty(), 1);
-    assertThat(slots.allocate(reopened, List.of(tunnel)).stays()).isTrue();
+    assertThat(
+            List.of(
+                slots.duplicate(direct, List.of(sender)),
+                slots.duplicate(sender, List.of(direct)),
+                slots.duplicate(reopened, List.of(sender))))
+        .allMatch(closed -> closed.orElseThrow().connection().equals(sender));
   }
 
   @Test

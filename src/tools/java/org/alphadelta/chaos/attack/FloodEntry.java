@@ -91,6 +91,10 @@ record FloodEntry(String name, String description, String mustHold, List<Need> n
               "Submits and withdraws upgrade proposals without pause, and signs some with an invalid key in them.");
       case VOTE_CHANGES ->
           member(kind, "Submits an upgrade proposal, and changes its vote on it without pause.");
+      case SLOT_GRAB ->
+          member(
+              kind,
+              "Opens 64 idle connections to each node as an untrusted peer, and then names that peer as its sentry.");
       case FUTURE_HEIGHT ->
           member(kind, "Sends correctly signed votes for future heights as fast as they are read.");
       case FUTURE_ROUND ->

@@ -141,6 +141,7 @@ final class ConditionCauses {
           hasLiars || run.chains().stream().anyMatch(one -> one.name().pair() != PairName.SOURCE);
       case GENESIS_MISSING, JOIN_INCOMPLETE ->
           shows(node, from, Sign.MOVING, Sign.IDLE, Sign.BEHIND, Sign.STARTED);
+      case SLOTS_FULL -> hasLiars || !scenario.deployment().settings().isEmpty();
       case HISTORIES_DIFFER, HISTORY_CONTESTED, GENESIS_DIFFERS, RULES_UNKNOWN -> hasLiars;
       case LINK_SLOW ->
           hasLiars || scenario.deployment().relays() || anyStruck(from, Part.values());

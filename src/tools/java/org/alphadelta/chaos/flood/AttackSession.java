@@ -98,8 +98,9 @@ final class AttackSession {
     }
   }
 
-  /** Creates a socket that is bound to the attacker's address. {@link #disconnect} closes it. */
-  private Socket socket() throws IOException {
+  /** Creates a socket that is bound to an attacker's address. {@link #disconnect} closes it. */
+  private Socket socket(InetAddress from) throws IOException {
+    sockets.removeIf(Socket::isClosed);
     Socket socket = new Socket();
     sockets.add(socket);
     if (!isActive()) {
@@ -107,14 +108,14 @@ final class AttackSession {
       throw new IOException("the burst has ended");
     }
     if (victim.isLocal()) {
-      socket.bind(new InetSocketAddress(attacker.from(), 0));
+      socket.bind(new InetSocketAddress(from, 0));
     }
     return socket;
   }
 
   /** Opens a plain TCP connection to a port of the attacked node. */
   Socket connect(InetSocketAddress port) throws IOException {
-    Socket socket = socket();
+    Socket socket = socket(attacker.from());
     socket.setTcpNoDelay(true);
     socket.connect(port, CONNECT_MILLIS);
     return socket;
@@ -123,13 +124,23 @@ final class AttackSession {
   /** Connects to the attacked node's peer port and completes the handshake. */
   WireClient handshake() throws IOException {
     return WireClient.dial(
-        socket(), victim.p2p(), wanted, attacker.nodeKey(), attacker.validator());
+        socket(attacker.from()), victim.p2p(), wanted, attacker.nodeKey(), attacker.validator());
   }
 
   /** Like {@link #handshake}, but as a node that the victim has never met. */
   WireClient handshakeWithNewKey() throws IOException {
     return WireClient.dial(
-        socket(), victim.p2p(), wanted, KeyPair.generate(new SecureRandom()), attacker.validator());
+        socket(attacker.from()),
+        victim.p2p(),
+        wanted,
+        KeyPair.generate(new SecureRandom()),
+        attacker.validator());
+  }
+
+  /** Like {@link #handshake}, but from another address and without a validator key. */
+  WireClient handshakeAsUntrusted(InetAddress from, KeyPair nodeKey, Wanted asked)
+      throws IOException {
+    return WireClient.dial(socket(from), victim.p2p(), asked, nodeKey, Optional.empty());
   }
 
   /**

@@ -121,6 +121,7 @@ final class FloodAttacks {
       case SLOW_LORIS -> FloodDeadlines.endlessFrames();
       case HALF_OPEN -> FloodDeadlines.unfinishedHandshakes(accounts.getFirst());
       case IDLE_PLACES -> FloodConnections.idleConnections();
+      case SLOT_GRAB -> new FloodSlots(target);
       case HANDSHAKE_STORM -> FloodConnections.handshakes(accounts.getFirst());
       case BYTE_AT_A_TIME -> FloodConnections.singleBytes(1);
       case TINY_RECORDS -> FloodConnections.singleBytes(TINY_RECORDS_PER_PAUSE);

@@ -22,8 +22,8 @@ import org.alphadelta.wire.Wanted;
  * {@link #close}.
  *
  * <p>Attackers outside the committee connect from 127.0.1.0/24, and the Byzantine validator
- * connects from 127.0.2.4. Honest nodes use other addresses. A victim on another machine sees this
- * machine's address.
+ * connects from 127.0.2.4, or from 127.0.4.1 to 127.0.7.1 to grab slots. Honest nodes use other
+ * addresses. A victim on another machine sees this machine's address.
  */
 public final class FloodBurst implements AutoCloseable {
   private static final long RECONNECT_MILLIS = 20;

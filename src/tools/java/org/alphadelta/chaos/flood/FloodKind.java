@@ -161,6 +161,12 @@ public enum FloodKind {
    * Untrusted peers relay the votes too. The test counts the transactions that the nodes have read.
    */
   VOTE_CHANGES(Network.WITHOUT_FOURTH, 1, 1, 100),
+  /**
+   * A member fills the connection slots as an untrusted peer, and then names that peer as its
+   * sentry. The test counts the connections that the nodes accepted, and their pongs.
+   */
+  SLOT_GRAB(Network.WITHOUT_FOURTH, 0, 1, 1),
+
   /** A flood of correctly signed votes for future heights, up to 2^63 - 1. */
   FUTURE_HEIGHT(Network.WITHOUT_FOURTH, 0, 1, 100),
   /**

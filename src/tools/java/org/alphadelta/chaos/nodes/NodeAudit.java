@@ -89,7 +89,7 @@ final class NodeAudit {
 
   /** The conditions that may outlast their cause, or that {@code true-conditions} judges. */
   private static final String LASTING =
-      "evidence-found|block-from-future|share-exhausted|approval-needed|validator-removed|limit-near|.*-low|change-.*|vote-needed|proposal-open|upgrade-scheduled";
+      "evidence-found|block-from-future|share-exhausted|slots-full|approval-needed|validator-removed|limit-near|.*-low|change-.*|vote-needed|proposal-open|upgrade-scheduled";
 
   /** The conditions that another node causes by being away or by lying. */
   private static final String OF_ABSENT_NODES =
