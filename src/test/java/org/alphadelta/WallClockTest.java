@@ -39,7 +39,7 @@ class WallClockTest {
               "org.alphadelta.signer.serve.Approvals",
               "a date of expiry, which outlasts the process"),
           Map.entry("org.alphadelta.api.routes.AdminTokens", "a token's date of expiry"),
-          Map.entry("org.alphadelta.cli.node.TokenCommand", "sets and shows that date"),
+          Map.entry("org.alphadelta.cli.node.TokenCommand$Create", "sets that date"),
           Map.entry(
               "org.alphadelta.runtime.AuditWriter", "when a request was recorded, for people"),
           Map.entry("org.alphadelta.signer.serve.SignerHome", "supplies the signer's clock"),
