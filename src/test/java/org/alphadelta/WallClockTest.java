@@ -49,6 +49,7 @@ class WallClockTest {
           Map.entry(
               "org.alphadelta.p2p.mesh.AddressBook", "whether an address is dated in the future"),
           Map.entry("org.alphadelta.signer.serve.SigningPolicy", "the same at the signer"),
+          Map.entry("org.alphadelta.chaos.flood.FloodSlots", "dates its address record"),
           Map.entry("org.alphadelta.chaos.nodes.Logbook", "the time of a line, as nodes log it"),
           Map.entry("org.alphadelta.chaos.nodes.Pace", "judges the times of simulated blocks"),
           Map.entry("org.alphadelta.chaos.nodes.StatusAudit", "and those of simulated conditions"),
