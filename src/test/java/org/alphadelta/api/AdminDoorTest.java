@@ -180,6 +180,25 @@ class AdminDoorTest {
     assertThat(node.commands).isEmpty();
   }
 
+  /** The second payment waits in the socket, as all requests do while the process is frozen. */
+  @Test
+  void aPaymentWhoseCallerHasHungUpBeforeItIsReadIsNeverBegun() throws IOException {
+    CompletableFuture<Boolean> disk = new CompletableFuture<>();
+    node.auditing = events -> disk;
+    Socket socket = connect();
+    send(socket, OWNER, "POST", "/transfers", PAYMENT);
+    await().until(() -> node.audited.size() == 1);
+    send(socket, OWNER, "POST", "/transfers", PAYMENT);
+    socket.shutdownOutput();
+
+    disk.complete(true);
+
+    assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+        .containsSubsequence("HTTP/1.1 202", "HTTP/1.1 503");
+    assertThat(lastOutcome().outcome()).isEqualTo("deadline-passed");
+    assertThat(node.commands).hasSize(1);
+  }
+
   @Test
   void aTokensConnectionsDisplaceOnlyItsOwn() throws IOException {
     String token = create("monitor", ",\"read_only\":true");

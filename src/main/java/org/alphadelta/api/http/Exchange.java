@@ -103,6 +103,20 @@ final class Exchange {
     return plaintext.fill(BufferUtil.allocate(1)) != 0;
   }
 
+  /**
+   * Returns whether the client has stopped waiting for the response: it has closed its side of the
+   * connection, or has gone on to another request. If so, the connection ends after the response.
+   * The request body cannot be read after this call.
+   */
+  boolean isAbandoned() throws IOException {
+    discardBody();
+    boolean isAbandoned = hasInput();
+    if (isAbandoned) {
+      body = BodyState.FAILED;
+    }
+    return isAbandoned;
+  }
+
   ClientConnection connection() {
     return connection;
   }

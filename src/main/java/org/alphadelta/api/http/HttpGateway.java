@@ -288,6 +288,11 @@ public final class HttpGateway {
     } catch (ProblemException malformed) {
       return operation.handler().refuse(call, malformed.problem());
     }
+    // The process cannot see how long a request has waited in the socket, as it does during a
+    // freeze. If its caller has given up meanwhile, it may have ordered the same thing elsewhere.
+    if (operation.method() == HttpOperation.Method.POST && exchange.isAbandoned()) {
+      call = call.by(caller, exchange.deadline(Duration.ZERO));
+    }
     exchange.connection().now(Activity.SERVED);
     Answer answer = routes.answer(operation, call);
     return caller.isOwner() ? answer : limitLarge(answer, exchange);

@@ -108,17 +108,23 @@ final class AdminDoor {
   }
 
   private Answer refuseMalformed(AdminRoute route, Call call, Problem problem) {
+    return route instanceof AdminRoute.Change
+        ? refuse(request(route, call, "", Optional.empty()), problem)
+        : problem.answer();
+  }
+
+  private Answer refuse(AdminRequested request, Problem problem) {
     Answer answer = problem.answer();
-    if (route instanceof AdminRoute.Change) {
-      AdminRequested request = request(route, call, "", Optional.empty());
-      write(List.of(request, outcome(request, answer)), OUTCOME_TIMEOUT);
-    }
+    write(List.of(request, outcome(request, answer)), OUTCOME_TIMEOUT);
     return answer;
   }
 
   private Answer journalAndCarryOut(AdminRoute route, Call call, AdminRoute.Parsed parsed) {
     AdminCommand command = parsed.command();
     AdminRequested request = request(route, call, command.detail(), command.proposal());
+    if (call.deadline().hasPassed()) {
+      return refuse(request, tooLate());
+    }
     boolean actsFirst =
         command instanceof AdminCommand.RevokeToken || command instanceof AdminCommand.SetLogLevel;
     boolean isDurable =
@@ -162,9 +168,13 @@ final class AdminDoor {
   /** Refuses a request whose deadline has passed. Call it again after a wait, before signing. */
   static void requireTimeLeft(RequestDeadline deadline) {
     if (deadline.hasPassed()) {
-      CommandResult.Refused late = new CommandResult.Refused(RequestDeadline.PASSED);
-      throw Problem.of(Refusals.status(late.code()), late).exception();
+      throw tooLate().exception();
     }
+  }
+
+  private static Problem tooLate() {
+    CommandResult.Refused late = new CommandResult.Refused(RequestDeadline.PASSED);
+    return Problem.of(Refusals.status(late.code()), late);
   }
 
   private static AdminRequested request(
