@@ -18,15 +18,19 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.app.Adn.Outcome;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.cluster.DatabaseRecords;
 import org.alphadelta.cluster.Schema;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Sha256;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.PgBouncer;
@@ -113,6 +117,59 @@ class ClusterCommandsIT extends OnClusterHome {
           .isEqualTo(new Outcome(ExitCode.SAFETY_STOP, "", "adn: the seat is halted: gone\n"));
     }
     assertThat(query("SELECT epoch FROM adn.seat")).isEqualTo("99");
+  }
+
+  /** These commands act without the node, so its admin port cannot check their token. */
+  @Test
+  void aCommandThatBypassesTheNodeStaysWithinItsTokensScopes() throws IOException {
+    init(home, "m1");
+    Map<String, String> terms =
+        Map.of(
+            "payroll", "\"scopes\":[\"read\",\"pay\",\"govern\"]",
+            "monitor", "\"read_only\":true",
+            "expired", "\"scopes\":[\"operate\"],\"expires\":\"2001-01-01T00:00:00Z\"",
+            "operator", "\"scopes\":[\"read\",\"operate\"]");
+    Files.writeString(
+        new HomeLayout(home).adminTokens(),
+        terms.keySet().stream()
+            .map(
+                name ->
+                    "{\"name\":\"%s\",%s,\"sha256\":\"%s\"}"
+                        .formatted(name, terms.get(name), Sha256.plain(Bytes.utf8(token(name)))))
+            .collect(Collectors.joining(",", "{\"tokens\":[", "]}")));
+    Path out = home.resolveSibling("out");
+    String epoch = query("SELECT epoch FROM adn.seat");
+
+    for (String command :
+        List.of(
+            "backup create %s",
+            "debug dump --out %s", "cluster seat move m1", "cluster seat release")) {
+      assertRefused("payroll", command, out, "lacks the scope operate");
+      assertRefused("monitor", command, out, "lacks the scope operate");
+      assertRefused("expired", command, out, "has expired");
+      assertRefused("revoked", command, out, "is revoked");
+    }
+    assertRefused("operator", "backup create %s --move-to x", out, "lacks the scope govern");
+    assertRefused("operator", "token list", out, "cannot manage tokens");
+    assertRefused("operator", "token revoke payroll", out, "cannot manage tokens");
+
+    assertThat(out).doesNotExist();
+    assertThat(query("SELECT epoch FROM adn.seat")).isEqualTo(epoch);
+  }
+
+  private static String token(String name) {
+    return name.repeat(5);
+  }
+
+  private void assertRefused(String caller, String command, Path out, String reason) {
+    Typed typed = new Typed();
+    int exitCode =
+        Main.run(
+            typed.shell(Map.of("ADN_TOKEN", token(caller))),
+            Typed.words(command.replace("%s", out.toString()) + " --home %s", home));
+
+    assertThat(typed.err()).as("%s: %s", caller, command).contains(reason);
+    assertThat(exitCode).isEqualTo(ExitCode.NO);
   }
 
   @Test

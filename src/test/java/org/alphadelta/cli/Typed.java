@@ -15,10 +15,14 @@ public final class Typed {
   private final StringWriter err = new StringWriter();
 
   public Shell shell() {
+    return shell(Map.of());
+  }
+
+  public Shell shell(Map<String, String> environment) {
     return new Shell(
         new PrintWriter(out, true),
         new PrintWriter(err, true),
-        Map.of(),
+        environment,
         Optional.empty(),
         new SecureRandom());
   }
