@@ -124,7 +124,9 @@ final class HolderInbox {
     return now == null ? Unanswered.NO_HOLDER : run(now, request, deadline);
   }
 
-  /** Asks the database first, because its triggers do not fence a transfer. */
+  /**
+   * Asks the database first, so that a former holder declines, and the request goes to the next.
+   */
   private Outcome run(Binding now, AdminRequest request, RequestDeadline deadline) {
     if (!now.isHeld().getAsBoolean() || !now.equals(binding.get()) || deadline.hasPassed()) {
       return Unanswered.NO_HOLDER;
