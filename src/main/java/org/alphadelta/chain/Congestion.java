@@ -9,9 +9,12 @@ import org.alphadelta.ledger.LedgerRejections;
 import org.alphadelta.ledger.pool.TransactionPool.Check;
 
 /**
- * Decides when a chain is so far behind that the {@link Mempool} refuses clients' transfers. A peer
- * can deliver transfers that no proposer has. So a block is overdue only if a client's transfer
- * waits for it too, and the largest shares of validators do not count as pending.
+ * Decides when a chain is so far behind that a validator's {@link Mempool} refuses clients'
+ * transfers. A peer can deliver transfers that no proposer has. So a block is overdue only if a
+ * client's transfer waits for it too, and the largest shares of validators do not count as pending.
+ *
+ * <p>Other nodes cannot tell that a block is overdue, because none of their transfers may have
+ * reached a proposer. They refuse clients only when their quota is full.
  */
 final class Congestion {
   /**

@@ -27,8 +27,9 @@ import org.alphadelta.wire.PeerMessage.Recognition.Verdict;
  *   <li>An observer sends a transfer to one member, the sender's <em>entry</em>. Each time the
  *       sender is overdue, the next member becomes its entry.
  *   <li>An observer that reaches no member sends to all its configured peers.
- *   <li>A transaction that came from a member never travels back towards the committee, unless it
- *       is overdue at an observer and that member is no proposer.
+ *   <li>An observer passes on a member's transaction only once it is overdue. An honest member has
+ *       sent it to the others, but a dishonest one may have given it to this node alone, to block
+ *       another transaction with the same sequence number.
  * </ul>
  *
  * <p>Not thread-safe.
@@ -88,9 +89,7 @@ final class GossipRoutes {
     if (isMember()) {
       return ofMember(source);
     }
-    if (isOtherMember(source) && isProposer(source)) {
-      return List.of();
-    }
+
     List<PeerConnection> all = except(source, GossipRoutes::receivesGossip);
     Map<PublicKey, List<PeerConnection>> ways = ways(all);
     if (ways.isEmpty() || !transactions.stream().allMatch(SignedTransaction::isTransfer)) {
@@ -125,13 +124,9 @@ final class GossipRoutes {
     return source.member() && !source.equals(Mempool.OWN);
   }
 
-  /**
-   * Returns whether a source was a member when it delivered, and can still propose. One that has
-   * left may have no other way to the committee than this node, which ignores its repeated offers
-   * as known.
-   */
-  boolean isProposer(Source source) {
-    return source.member() && source.share().validator().stream().allMatch(proposes);
+  /** Returns whether this node proposes a source's transactions, and need not pass them on. */
+  boolean endsHere(Source source) {
+    return isMember() && isOtherMember(source);
   }
 
   /** Configured peers get a copy, so that a standby has the mempool when it takes over. */

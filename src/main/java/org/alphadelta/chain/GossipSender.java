@@ -114,7 +114,7 @@ final class GossipSender {
     for (TransactionTracker.Offer offer : offers) {
       Source source = offer.from().orElse(Mempool.PORT);
       List<PeerConnection> peers = routes.overdue(source, offer.transactions());
-      if (peers.isEmpty() && !routes.isProposer(source)) {
+      if (peers.isEmpty() && !routes.endsHere(source)) {
         peers = lastResort.filter(peer -> !peer.name().equals(source.name())).stream().toList();
       }
       for (PeerConnection peer : peers) {

@@ -192,8 +192,11 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   /** The most transactions that a new peer gets at once. The others follow as {@link Overdue}. */
   static final int MAX_BACKLOG = 1_000;
 
+  /** The chain counts as stalled once even an empty block is late by this much. */
+  static final Duration STALLED_AFTER = Duration.ofSeconds(15);
+
   static final Source OWN = Source.ofClients("own", true);
-  static final Source PORT = Source.ofClients("port", false);
+  static final Source PORT = Source.PORT;
 
   private final ChainEnvironment environment;
   private final MonotonicClock clock;
@@ -220,6 +223,9 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   private int included;
 
   private long includedBytes;
+
+  /** The height of the last block that was nearly full. */
+  private long fullHeight = Long.MIN_VALUE;
 
   /**
    * Creates the actor. {@code emptyBlockInterval} is the time between a block and the next empty
@@ -311,10 +317,16 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     return term.flatMap(Term::keys);
   }
 
+  /** Returns whether this node signs for a member of the committee. A standby does not. */
+  private boolean proposes() {
+    return keys().flatMap(held -> held.in(next.orElseThrow().committee())).isPresent();
+  }
+
   private void signFor(Optional<Term> now) {
     boolean signed = keys().isPresent();
     term = now;
     pool.ifPresent(PendingTransactions::endTerm);
+    pool.ifPresent(held -> held.setProposes(proposes()));
     if (keys().isPresent()) {
       pool.orElseThrow().beginTerm(now.orElseThrow(), state.orElseThrow());
       gathering.ifPresent(this::gather);
@@ -348,6 +360,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       held.dropAll(DropReasons.CHAIN_LEFT);
     }
     held.expire();
+    held.findStuck(hasChainRoom());
     congestion.swept(held.credibleSize());
     backlogged.clear();
     reports.tell(
@@ -368,8 +381,22 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
         && 10 * includedBytes < next.orElseThrow().parameters().maxBlockBytes();
   }
 
+  /**
+   * Returns whether blocks come, and so many in a row had room that one was an honest proposer's.
+   * Otherwise every transfer waits, and replacing old ones with new ones would help nobody.
+   */
+  private boolean hasChainRoom() {
+    BlockContext block = next.orElseThrow();
+    return fullHeight < block.height() - 1 - block.committee().tolerates()
+        && timing.lateness().compareTo(STALLED_AFTER) < 0;
+  }
+
   private List<Check> screen(Batch batch) {
-    return pool.map(held -> congestion.screen(batch, held.screen(batch), held)).orElse(List.of());
+    if (pool.isEmpty()) {
+      return List.of();
+    }
+    List<Check> checks = pool.get().screen(batch);
+    return proposes() ? congestion.screen(batch, checks, pool.get()) : checks;
   }
 
   static boolean isPort(Source source) {
@@ -561,6 +588,11 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     over |= advanced.next().committee().isEmpty();
     included = advanced.included().size();
     includedBytes = advanced.included().stream().mapToLong(SignedTransaction::size).sum();
+    if (10 * includedBytes > 9L * parameters.maxBlockBytes()
+        || 10 * included > 9 * BlockLimits.MAX_TRANSACTIONS) {
+      fullHeight = advanced.next().height() - 1;
+    }
+    pool.orElseThrow().setProposes(proposes());
     int left = pool.orElseThrow().size();
     congestion.advanced(included, pool.orElseThrow().credibleSize(), minBlockInterval());
     timing.observeLoad(included, left);

@@ -55,6 +55,9 @@ final class PendingTransactions implements AutoCloseable {
   /** Who pays for the last dropped transaction, and for the later ones that fall with it. */
   private Optional<Share> debtor = Optional.empty();
 
+  /** Whether blocks had room at the last {@link #findStuck}. */
+  private boolean chainHasRoom;
+
   private final MempoolFile file;
   private final ChainId chain;
   private final ChainKind kind;
@@ -116,16 +119,14 @@ final class PendingTransactions implements AutoCloseable {
   }
 
   private void dropped(SignedTransaction signed, Rejection reason) {
+    PublicKey sender = signed.transaction().sender();
     if (!reason.equals(DropReasons.EARLIER_DROPPED)) {
-      // An evicted transfer stays valid, so a node that has received it can still make it pay.
-      debtor =
-          tracker
-              .asOffer(signed)
-              .from()
-              .map(Source::share)
-              .filter(share -> !reason.equals(DropReasons.EVICTED));
+      // A transfer that is evicted in good time can still pay, at a node that has received it.
+      boolean mayPay =
+          reason.equals(DropReasons.EVICTED) && !tracker.isStuck(sender, clock.millis());
+      debtor = tracker.share(signed).filter(share -> !mayPay);
     }
-    debtor.ifPresent(share -> unpaid.dropped(share, clock.nanos()));
+    debtor.ifPresent(share -> unpaid.dropped(share, sender, clock.nanos()));
     tracker.dropped(signed, reason, clock.millis());
     metrics.dropped(kind, reason);
   }
@@ -182,10 +183,39 @@ final class PendingTransactions implements AutoCloseable {
 
   /** Returns those of a source's new transactions that may be gossiped at once. */
   List<SignedTransaction> paced(List<SignedTransaction> fresh, Source source) {
-    return unpaid.isInDebt(source.share(), clock.nanos())
-            || tracker.holdsBack(source, clock.millis())
-        ? fresh.stream().filter(signed -> !signed.isTransfer()).toList()
-        : fresh;
+    return source.isClient() || !unpaid.isInDebt(source.share(), clock.nanos())
+        ? fresh
+        : fresh.stream().filter(signed -> !isUnlikelyToPay(signed)).toList();
+  }
+
+  /** Returns whether a pending transfer is in a share that is in debt, and has no credit. */
+  private boolean isUnlikelyToPay(SignedTransaction signed) {
+    long now = clock.nanos();
+    return unpaid.hasDebts(now)
+        && signed.isTransfer()
+        && tracker.share(signed).filter(share -> unpaid.isInDebt(share, now)).isPresent()
+        && !unpaid.hasCredit(signed.transaction().sender(), tracker.countPredecessors(signed), now);
+  }
+
+  /** See {@link TransactionPool#setProposes}. */
+  void setProposes(boolean now) {
+    pool.setProposes(now);
+  }
+
+  /**
+   * Decides which transfers are stuck: the late ones, and after them those that are unlikely to
+   * pay, which could otherwise be renewed before they are late. None is, unless the chain has room.
+   */
+  void findStuck(boolean hasRoom) {
+    chainHasRoom = hasRoom;
+    pool.setStuck(hasRoom ? tracker.stuck(clock.millis()) : List.of());
+    tracker.all().forEach(this::addStuckIfUnlikelyToPay);
+  }
+
+  private void addStuckIfUnlikelyToPay(SignedTransaction signed) {
+    if (chainHasRoom && isUnlikelyToPay(signed)) {
+      pool.addStuck(signed);
+    }
   }
 
   Account available(PublicKey sender) {
@@ -248,6 +278,7 @@ final class PendingTransactions implements AutoCloseable {
     long now = clock.millis();
     if (check instanceof Check.Applies) {
       tracker.added(signed, source, now);
+      addStuckIfUnlikelyToPay(signed);
     }
     if (source.isClient() && !(check instanceof Check.Refused)) {
       tracker.submitted(signed, check instanceof Check.Known, now);

@@ -98,4 +98,9 @@ final class ProposalTiming {
     return next.parameters().blockIntervalMillis() == interval
         && clock.millis() - advancedAtMillis >= interval / IN_STEP_DIVISOR;
   }
+
+  /** Returns the time since an empty block was due. It is negative before that. */
+  Duration lateness() {
+    return Duration.ofMillis(clock.millis() - advancedAtMillis).minus(emptyBlockInterval);
+  }
 }

@@ -81,7 +81,7 @@ class GossipRoutesTest {
   }
 
   @Test
-  void anObserverDoesNotEchoAMember() {
+  void anObserverPassesOnAMembersTransferOnlyWhenItIsOverdue() {
     connect("standby", PeerClass.PINNED);
     Source member =
         new Source(
@@ -89,14 +89,13 @@ class GossipRoutesTest {
             true,
             new Share(Share.Kind.VALIDATOR, members.getFirst().name()));
     assertThat(observer.fresh(member).apply(transfer)).isEmpty();
-    assertThat(observer.overdue(member, List.of(transfer))).isEmpty();
+    assertThat(observer.overdue(member, List.of(transfer))).hasSize(2).containsAnyElementsOf(members).doesNotContain(members.getFirst());
   }
 
   @Test
   void anObserverTakesOverWhatAMemberDeliveredBeforeItLeftTheCommittee() {
     Source leaver = TransactionBatch.sourceOf(members.getLast());
-    observer.proposers(Actors.committee(3, 0));
-    assertThat(observer.overdue(leaver, List.of(transfer))).isEmpty();
+    
     observer.proposers(Actors.committee(2, 0));
     assertThat(observer.overdue(leaver, List.of(transfer)))
         .hasSize(1)

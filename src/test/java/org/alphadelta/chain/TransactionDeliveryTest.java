@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.BlockContext;
-import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.pool.FullPool;
@@ -43,6 +43,8 @@ import org.junit.jupiter.api.Test;
 class TransactionDeliveryTest extends ActorSystemTest {
   private static final GenesisPair SOURCE = Pairs.testnet(4);
   private static final Duration PAUSE = Duration.ofMillis(TransactionTracker.MAX_PAUSE_MILLIS);
+  private static final Duration FIRST_PAUSE =
+      Duration.ofMillis(TransactionTracker.FIRST_PAUSE_MILLIS);
   private static final Duration HALF_LIFE = Pairs.MEMPOOL_LIFETIME.dividedBy(2);
 
   private final TestChains chains = Pairs.chains(SOURCE);
@@ -70,6 +72,14 @@ class TransactionDeliveryTest extends ActorSystemTest {
     relay =
         life.kit.spawn(TransactionRelay.create(chains.alpha.chain(), mempool, node, life::after));
     advance();
+    settle();
+  }
+
+  /** Lets the node sign for validator 1. */
+  private void becomeValidator() {
+    mempool.tell(
+        new Mempool.SignFor(
+            Terms.of(Pairs.machine(home, Pairs.pins(SOURCE), Optional.of(Actors.pair(1))))));
     settle();
   }
 
@@ -392,9 +402,10 @@ class TransactionDeliveryTest extends ActorSystemTest {
   }
 
   @Test
-  void aTransferThatAPeerDeliveredFirstIsNotEvictedOnceAClientHasSentIt() {
+  void aValidatorDoesNotEvictWhatAPeerDeliveredFirstOnceAClientHasSentIt() {
     capacity = 8;
     restartAfter(Duration.ZERO);
+    becomeValidator();
     floods(validator(1, "first"), 1, 8);
     assertThat(post(pay(1, 2))).isEqualTo("accepted");
     assertThat(post(pay(2, 0))).isEqualTo("accepted");
@@ -403,81 +414,193 @@ class TransactionDeliveryTest extends ActorSystemTest {
     assertThat(List.of(fate(pay(1, 2)), fate(pay(1, 5)))).containsExactly("pending", "evicted");
   }
 
-  /** The validator's mempool is full. New transfers would take each place that becomes free. */
+  /** The sentry may hold a rival of each of them, and never say so. */
   @Test
-  void laterTransfersAreNotPassedOnWhileAnOldOneWaits() {
-    FakePeer validator = peer("validator", PeerClass.MEMBER);
+  void aSeriesOfStuckTransfersDelaysNoClient() {
+    FakePeer sentry = peer("sentry", PeerClass.PINNED);
     post(pay(2, 0));
-    assertThat(reads(validator)).containsExactly(pay(2, 0));
+    assertThat(reads(sentry)).containsExactly(pay(2, 0));
     pass(Duration.ofSeconds(61));
-    assertThat(reads(validator)).containsExactly(pay(2, 0));
+    assertThat(reads(sentry)).containsExactly(pay(2, 0));
 
     assertThat(post(pay(3, 0))).isEqualTo("accepted");
-    pass(PAUSE);
-    assertThat(reads(validator)).containsExactly(pay(2, 0));
 
-    block(pay(2, 0));
-    pass(Duration.ZERO);
-    assertThat(reads(validator)).containsExactly(pay(3, 0));
-  }
-
-  /**
-   * This node has nobody to whom it could pass the peer's transfer, so it waits until it expires.
-   */
-  @Test
-  void aPeersTransferThatIsStuckHoldsBackNoClient() {
-    FakePeer sentry = peer("sentry", PeerClass.PINNED);
-    gossips(sentry, pay(2, 0));
-    pass(Duration.ofSeconds(61));
-    assertThat(fate(pay(2, 0))).isEqualTo("pending");
-
-    post(pay(3, 0));
     assertThat(reads(sentry)).containsExactly(pay(3, 0));
   }
 
-  /** The next observer may hold a rival from a dishonest member, which nobody ever proposes. */
   @Test
-  void aClientsTransferThatIsStuckHoldsBackOthersOnlyForAMinute() {
-    post(pay(2, 0));
-    assertPassesOnAfter(Duration.ofSeconds(120), pay(2, 0));
+  void aRelayPassesOnAMembersTransferOnceItIsOverdue() {
+    FakePeer honest = validator(2, "honest");
+    FakePeer liar = validator(1, "liar");
+    gossips(liar, pay(1, 0));
+    honest.hearsNothing();
+
+    pass(PAUSE);
+
+    assertThat(reads(honest)).containsExactly(pay(1, 0));
+    liar.hearsNothing();
   }
 
   @Test
-  void aLongQueueThatAdvancesHoldsBackNoClient() {
-    post(pay(2, 0));
-    post(pay(2, 1));
-    pass(Duration.ofSeconds(50));
-    block(pay(2, 0));
-    assertPassesOnAfter(Duration.ofSeconds(50), pay(2, 1));
+  void aRelayDoesNotAnswerAnOfferOfWhatItHoldsWithAnother() {
+    FakePeer first = peer("first", PeerClass.PINNED);
+    FakePeer second = peer("second", PeerClass.PINNED);
+    gossips(first, pay(1, 0));
+    assertThat(reads(second)).containsExactly(pay(1, 0));
+
+    gossips(second, pay(1, 0));
+    pass(Duration.ZERO);
+
+    first.hearsNothing();
+    second.hearsNothing();
   }
 
-  /** Validators refuse it, and an idle chain may take minutes to reach its last valid height. */
   @Test
-  void aTransferThatExpiresTooSoonHoldsBackNoClient() {
-    Payload soon =
-        Records.with(
-            new Payload.TransferPublic(Actors.v(4), 1),
-            "lastValidHeight",
-            chains.alpha.height() + 3);
-    SignedTransaction stuck = TestChains.sign(chains.alpha.chain(), Actors.pair(2), 0, soon);
-    assertThat(post(stuck)).isEqualTo("accepted");
+  void gossipedQueuesDoNotMoveIntoTheClientsShareOfAnObserver() {
+    capacity = 8;
+    restartAfter(Duration.ZERO);
+    floods(validator(1, "liar"), 1, 4);
+    assertThat(post(pay(1, 3))).isEqualTo("accepted");
+
+    assertThat(LongStream.range(0, 4).mapToObj(i -> post(pay(2, i)))).containsOnly("accepted");
+  }
+
+  @Test
+  void anObserverReportsAnAcceptedTransferThatFellWithAPeersAlsoAfterARestart() {
+    capacity = 4;
+    restartAfter(Duration.ZERO);
+    floods(validator(1, "liar"), 1, 3);
+    assertThat(List.of(post(pay(1, 2)), post(pay(1, 3)))).containsOnly("accepted");
+
+    assertThat(post(pay(2, 0))).isEqualTo("accepted");
+    restartAfter(Duration.ZERO);
+
+    assertThat(List.of(fate(pay(1, 2)), fate(pay(1, 3))))
+        .containsExactly("evicted", "earlier-dropped");
+  }
+
+  @Test
+  void aStandbyThatTakesOverProtectsThePredecessorsOfTheNextTransfer() {
+    capacity = 8;
+    restartAfter(Duration.ZERO);
+    floods(validator(2, "peer"), 2, 2);
+    post(pay(2, 2));
+    becomeValidator();
+    assertThat(post(pay(2, 3))).isEqualTo("accepted");
+
+    assertThat(post(pay(3, 0))).as("all four are in the clients' half").isEqualTo("mempool-full");
+  }
+
+  /** Fills the clients' half of a small mempool with the transfers of sender 1. */
+  private void fillClientsShare() {
+    capacity = 8;
+    restartAfter(Duration.ZERO);
+    assertThat(LongStream.range(0, 4).mapToObj(i -> post(pay(1, i)))).containsOnly("accepted");
+  }
+
+  @Test
+  void aStuckTransferGivesWayToAnotherClientOfAnObserver() {
+    fillClientsShare();
+    pass(Duration.ofSeconds(1));
+    assertThat(post(pay(2, 0))).as("none is late yet").isEqualTo("mempool-full");
+
+    post(pay(1, 0));
+    pass(FIRST_PAUSE);
+
+    assertThat(trouble.now().passedOver().orElseThrow().clientRoom()).isEqualTo(4);
+    assertThat(post(pay(1, 4))).as("it depends on them").isEqualTo("mempool-full");
+    assertThat(post(pay(2, 0))).isEqualTo("accepted");
+    assertThat(List.of(fate(pay(1, 2)), fate(pay(1, 3)))).containsExactly("pending", "evicted");
+  }
+
+  @Test
+  void aStuckTransferGivesWayToAnotherOneOfTheSamePeer() {
+    capacity = 4;
+    restartAfter(Duration.ZERO);
+    FakePeer observer = peer("observer", PeerClass.UNTRUSTED);
+    floods(observer, 1, 4);
+    pass(FIRST_PAUSE);
+
+    floods(peer("fresh node key", PeerClass.UNTRUSTED), 2, 1);
+
+    assertThat(fate(pay(1, 3))).isEqualTo("evicted");
+  }
+
+  @Test
+  void nothingIsStuckAtAValidator() {
+    fillClientsShare();
+    pass(FIRST_PAUSE);
+    becomeValidator();
+    assertThat(post(pay(2, 0))).isEqualTo("mempool-full");
+    pass(FIRST_PAUSE);
+    assertThat(post(pay(2, 0))).isEqualTo("mempool-full");
+  }
+
+  @Test
+  void nothingIsStuckWhileTheChainIsStalled() {
+    fillClientsShare();
+    pass(Mempool.STALLED_AFTER.plusSeconds(1));
+    assertThat(post(pay(2, 0))).isEqualTo("mempool-full");
+  }
+
+  @Test
+  void nothingIsStuckUntilAnHonestProposerHasHadRoom() {
+    fillClientsShare();
+    SignedTransaction[] included =
+        LongStream.range(0, 500).mapToObj(i -> pay(3, i)).toArray(SignedTransaction[]::new);
+    chains.alphaBlock(included);
+    BlockContext next = chains.alpha.next(Optional.empty());
+    ChainParameters small =
+        Records.with(next.parameters(), "maxBlockBytes", ChainParameters.MIN_BLOCK_BYTES);
+    mempool.tell(
+        new Mempool.Advanced(
+            chains.alpha.state(), Records.with(next, "parameters", small), List.of(included)));
+
     block();
-    assertPassesOnAfter(Duration.ofSeconds(61), stuck);
+    pass(FIRST_PAUSE);
+    assertThat(post(pay(2, 0))).isEqualTo("mempool-full");
+
+    block();
+    pass(Duration.ZERO);
+    assertThat(post(pay(2, 0))).isEqualTo("accepted");
   }
 
-  private void assertPassesOnAfter(Duration time, SignedTransaction waiting) {
-    pass(time);
-    FakePeer validator = peer("validator", PeerClass.MEMBER);
-    assertThat(reads(validator)).containsExactly(waiting);
-    post(pay(3, 0));
-    assertThat(reads(validator)).containsExactly(pay(3, 0));
+  /** The attacker replaces its transfers before they are late. */
+  @Test
+  void transfersThatAreRenewedWithoutPayingGiveWayAtOnce() {
+    int each = UnpaidGossip.BURST / 2 + 5;
+    capacity = 4 * each;
+    restartAfter(Duration.ZERO);
+    long last = chains.alpha.height() + 3;
+    List<SignedTransaction> rest =
+        LongStream.range(1, each).boxed().flatMap(i -> Stream.of(pay(1, i), pay(2, i))).toList();
+    List.of(payUntil(1, last), payUntil(2, last)).forEach(this::post);
+    rest.forEach(this::post);
+    pass(Duration.ZERO);
+    block();
+    block();
+    block();
+    assertThat(fate(rest.getLast())).isEqualTo("earlier-dropped");
+
+    List.of(pay(1, 0), pay(2, 0)).forEach(this::post);
+    assertThat(rest.stream().map(this::post)).containsOnly("accepted");
+
+    assertThat(post(pay(3, 0))).isEqualTo("accepted");
   }
 
-  /** An observer never passes on a member's transfers, so these would never pay or leave. */
+  @Test
+  void anObserverDoesNotTakeStuckTransfersForCongestion() {
+    LongStream.range(0, Congestion.CONGESTED).forEach(i -> post(pay(1, i)));
+    pass(Duration.ofSeconds(1));
+
+    assertThat(post(pay(2, 0))).isEqualTo("accepted");
+  }
+
   @Test
   void aRefusedRequestTakesNothingFromTheClientsQuota() {
     capacity = 8;
     restartAfter(Duration.ZERO);
+    becomeValidator();
     floods(validator(1, "first"), 1, 5);
     assertThat(post(pay(1, 4))).isEqualTo("mempool-full");
     assertThat(post(pay(1, 5))).isEqualTo("mempool-full");
@@ -487,6 +610,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
 
   @Test
   void aValidatorsTransfersAreNoCongestion() {
+    becomeValidator();
     floods(validator(1, "flooding"), 1, Congestion.CONGESTED);
     post(pay(2, 0));
     pass(PAUSE);
@@ -495,6 +619,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
 
   @Test
   void noBlockIsOverdueUnlessAClientWaitsForIt() {
+    becomeValidator();
     floods(peer("flooding", PeerClass.UNTRUSTED), 1, Congestion.CONGESTED);
     pass(PAUSE);
     assertThat(List.of(post(pay(2, 0)), post(pay(2, 1)))).containsOnly("accepted");
@@ -511,20 +636,21 @@ class TransactionDeliveryTest extends ActorSystemTest {
   }
 
   @Test
-  void aShareWhoseTransfersWentUnpaidIsPassedOnOnlyWithTheOffers() {
+  void aShareInDebtDelaysOnlyTheSendersThatLeftTransfersUnpaid() {
     FakePeer edge = peer("edge", PeerClass.UNTRUSTED);
     List.of(1, 2).forEach(sender -> floods(edge, sender, UnpaidGossip.BURST / 2 + 1));
     block(pay(1, 0, 999), pay(2, 0, 999));
+    block(TestChains.sign(chains.alpha, Actors.pair(4), TestChains.pay(Actors.v(1), 10)));
     FakePeer next = peer("next", PeerClass.PINNED);
 
-    floods(peer("fresh node key", PeerClass.UNTRUSTED), 3, 1);
-    post(pay(4, 0));
-    assertThat(reads(next)).containsExactly(pay(4, 0));
+    gossips(peer("fresh node key", PeerClass.UNTRUSTED), pay(1, 1), pay(3, 0));
+    assertThat(reads(next)).containsExactly(pay(3, 0));
+
     pass(UnpaidGossip.MAX_DEBT);
-    assertThat(reads(next)).contains(pay(3, 0));
-    block(pay(3, 0), pay(4, 0));
-    gossips(edge, pay(3, 1));
-    assertThat(reads(next)).containsExactly(pay(3, 1));
+    assertThat(reads(next)).contains(pay(1, 1));
+    block(pay(1, 1), pay(3, 0));
+    gossips(edge, pay(1, 2));
+    assertThat(reads(next)).containsExactly(pay(1, 2));
   }
 
   @Test

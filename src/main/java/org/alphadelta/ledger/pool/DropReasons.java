@@ -15,7 +15,7 @@ public final class DropReasons {
   public static final Rejection EVICTED =
       Rejection.of(
           "evicted",
-          "The mempool was full, and the peer that delivered the transaction had the largest share. Send it again.");
+          "The mempool was full, and the transaction gave way to a newer one. Send it again, or to a validator.");
 
   public static final Rejection EARLIER_DROPPED =
       Rejection.of(

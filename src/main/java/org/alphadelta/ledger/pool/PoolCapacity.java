@@ -21,8 +21,13 @@ import org.alphadelta.ledger.pool.TransactionPool.Source;
  *
  * <p>Each transfer is charged to the {@link Share} of its source. In a full mempool, a newcomer
  * evicts from the largest share of a peer, unless its own would then be the larger one. This node's
- * clients always evict, and nobody evicts from them. Remote clients may therefore fill only half. A
- * peer's transfer moves to the clients' share when a client submits it or a later one.
+ * clients always evict, and no other share evicts from them. Remote clients may therefore fill only
+ * half. On a validator, a peer's transfer moves to the clients' share when a client submits it or a
+ * later one.
+ *
+ * <p>Many senders have one share, such as all remote clients, or all clients of a peer. So that
+ * they cannot shut each other out, a newcomer without room first evicts a <em>stuck</em> transfer
+ * of its own share. A validator has none, because it proposes what it holds.
  *
  * <p>Governance transactions have their own quota, so transfers cannot crowd them out. Every
  * sending account also has its own limit.
@@ -46,6 +51,9 @@ final class PoolCapacity {
 
   /** The transfers of each share of peers that has any, oldest first. */
   private final Map<Share, SequencedSet<PooledTransaction>> shares = new LinkedHashMap<>();
+
+  /** The stuck transfers of each share, in the order in which they give way. */
+  private final Map<Share, SequencedSet<PooledTransaction>> stuck = new LinkedHashMap<>();
 
   private final Multiset<Share.Kind> holders = EnumMultiset.create(Share.Kind.class);
 
@@ -87,6 +95,9 @@ final class PoolCapacity {
   }
 
   private Optional<Rejection> checkTransfer(Source source) {
+    if (!stuck(source.share()).isEmpty()) {
+      return Optional.empty();
+    }
     return checkQuota(source, List.of())
         .or(
             () ->
@@ -149,6 +160,20 @@ final class PoolCapacity {
         .orElse(List.of());
   }
 
+  void clearStuck() {
+    stuck.clear();
+  }
+
+  /** Lets a transfer give way, after those that are stuck already. */
+  void addStuck(PooledTransaction one) {
+    stuck.computeIfAbsent(one.source().share(), first -> new LinkedHashSet<>()).add(one);
+  }
+
+  /** Returns a view of a share's stuck transfers, in the order in which they give way. */
+  Collection<PooledTransaction> stuck(Share share) {
+    return stuck.getOrDefault(share, Collections.emptyNavigableSet());
+  }
+
   private Optional<Share> largest() {
     if (largest.isEmpty()) {
       largest =
@@ -196,11 +221,15 @@ final class PoolCapacity {
   }
 
   Optional<FullPool> fullness() {
-    int clientRoom =
-        Math.min(Math.min(remoteLimit(), most - own) - remote, localLimit(localBytes) - local);
-    if (clientRoom > 0 && transfers() < most - most / 4) {
+    int remoteRoom = Math.min(remoteLimit(), most - own) - remote;
+    int localRoom = localLimit(localBytes) - local;
+    if (Math.min(remoteRoom, localRoom) > 0 && transfers() < most - most / 4) {
       return Optional.empty();
     }
+    int clientRoom =
+        Math.min(
+            remoteRoom + stuck(Source.PORT.share()).size(),
+            localRoom + stuck(Source.LOCAL.share()).size());
     return Optional.of(
         shares.keySet().stream()
             .map(share -> new FullPool(taken(), share, of(share).size(), clientRoom))
@@ -215,6 +244,10 @@ final class PoolCapacity {
 
   void removed(PooledTransaction one) {
     count(one, -1);
+    SequencedSet<PooledTransaction> ofShare = stuck.get(one.source().share());
+    if (ofShare != null) {
+      ofShare.remove(one);
+    }
   }
 
   private void count(PooledTransaction one, int by) {

@@ -33,6 +33,10 @@ record PooledTransaction(
     return signed.transaction().sequence();
   }
 
+  boolean isTransferOfPeer() {
+    return !governs() && !source.isClient();
+  }
+
   boolean governs() {
     return !signed.isTransfer();
   }

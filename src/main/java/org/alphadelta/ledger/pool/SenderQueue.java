@@ -1,7 +1,6 @@
 package org.alphadelta.ledger.pool;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +16,9 @@ final class SenderQueue {
   private long reserved;
   private int governing;
 
+  /** The number of transfers that are charged to peers. */
+  private int ofPeers;
+
   int size() {
     return waiting.size();
   }
@@ -26,8 +28,8 @@ final class SenderQueue {
     return governing;
   }
 
-  Collection<PooledTransaction> waiting() {
-    return Collections.unmodifiableCollection(waiting);
+  List<PooledTransaction> waiting() {
+    return Collections.unmodifiableList(waiting);
   }
 
   Optional<PooledTransaction> at(long sequence) {
@@ -45,23 +47,13 @@ final class SenderQueue {
     return waiting.isEmpty() ? Optional.empty() : Optional.of(waiting.getLast());
   }
 
-  /**
-   * Returns the transfers up to a sequence number that are charged to peers, in order. None of them
-   * precedes a client's transfer.
-   */
+  /** Returns the transfers up to a sequence number that are charged to peers, in order. */
   List<PooledTransaction> ofPeersUpTo(long sequence) {
-    List<PooledTransaction> found = new ArrayList<>();
-    for (int i = countBelow(sequence + 1) - 1; i >= 0; i--) {
-      PooledTransaction one = waiting.get(i);
-      if (!one.governs()) {
-        if (one.source().isClient()) {
-          break;
-        }
-        found.add(one);
-      }
-    }
-    Collections.reverse(found);
-    return found;
+    return ofPeers == 0
+        ? List.of()
+        : waiting.subList(0, countBelow(sequence + 1)).stream()
+            .filter(PooledTransaction::isTransferOfPeer)
+            .toList();
   }
 
   /** Returns the account as it will be after all pending transactions. */
@@ -76,12 +68,14 @@ final class SenderQueue {
     peak = Math.max(peak, size());
     reserved += last.cost();
     governing += last.governs() ? 1 : 0;
+    ofPeers += last.isTransferOfPeer() ? 1 : 0;
   }
 
   /** Replaces a transfer with the same transfer at another cost or from another source. */
   void replace(PooledTransaction old, PooledTransaction priced) {
     waiting.set(countBelow(old.sequence()), priced);
     reserved += priced.cost() - old.cost();
+    ofPeers += (priced.isTransferOfPeer() ? 1 : 0) - (old.isTransferOfPeer() ? 1 : 0);
   }
 
   /**
@@ -113,6 +107,7 @@ final class SenderQueue {
     for (PooledTransaction gone : removed) {
       reserved -= gone.cost();
       governing -= gone.governs() ? 1 : 0;
+      ofPeers -= gone.isTransferOfPeer() ? 1 : 0;
     }
     return removed;
   }

@@ -1,6 +1,7 @@
 package org.alphadelta.ledger.pool;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -48,6 +49,9 @@ public final class TransactionPool {
   public record Source(String name, boolean member, Share share) {
     /** The clients on the node's own machine, which have a quota of their own. */
     public static final Source LOCAL = ofClients("local", false);
+
+    /** All other clients of the public port. */
+    public static final Source PORT = ofClients("port", false);
 
     public static Source ofClients(String name, boolean member) {
       return new Source(name, member, new Share(Share.Kind.CLIENTS, name));
@@ -105,6 +109,7 @@ public final class TransactionPool {
   private ChainState state;
   private BlockContext next;
   private long arrivals;
+  private boolean proposes;
 
   /** The governance state as it will be once all transactions in the mempool have been executed. */
   private GovernanceState governance;
@@ -127,6 +132,43 @@ public final class TransactionPool {
     this.state = state;
     this.next = next;
     this.governance = opening();
+  }
+
+  /**
+   * Sets whether this node proposes blocks, which at first it does not. Only then does it bound the
+   * wait of an accepted transfer, and protect from eviction the peers' transfers on which it
+   * depends.
+   */
+  public void setProposes(boolean now) {
+    proposes = now;
+    if (proposes) {
+      capacity.clearStuck();
+    }
+  }
+
+  /**
+   * Lets the present transfers of these senders give way to newcomers of the same share, in this
+   * order, and each sender's last one first. It replaces the earlier list. A node that proposes
+   * ignores it.
+   */
+  public void setStuck(List<PublicKey> senders) {
+    capacity.clearStuck();
+    for (PublicKey sender : senders) {
+      queue(sender).waiting().reversed().forEach(this::addStuck);
+    }
+  }
+
+  /** Lets one more pending transfer give way, until the next {@link #setStuck}. */
+  public void addStuck(SignedTransaction signed) {
+    queue(signed.transaction().sender())
+        .at(signed.transaction().sequence())
+        .ifPresent(this::addStuck);
+  }
+
+  private void addStuck(PooledTransaction one) {
+    if (!proposes && !one.governs() && !isSpared(queue(one.signed().transaction().sender()))) {
+      capacity.addStuck(one);
+    }
   }
 
   public int size() {
@@ -329,19 +371,17 @@ public final class TransactionPool {
 
   /**
    * Returns the peers' transfers that a client must take over: its own and those of its sender
-   * before it. Otherwise other senders could evict an accepted transfer.
+   * before it. Otherwise other senders could evict an accepted transfer. A node that proposes
+   * nothing takes over none, because they might never leave the clients' quota.
    */
   private List<PooledTransaction> claimedBy(SignedTransaction signed, Source source) {
     Transaction transaction = signed.transaction();
-    return source.isClient() && signed.isTransfer()
+    return proposes && source.isClient() && signed.isTransfer()
         ? queue(transaction.sender()).ofPeersUpTo(transaction.sequence())
         : List.of();
   }
 
-  /**
-   * Charges transfers to a client. Only an accepted request may do so, because only then does the
-   * node pass them on. They would otherwise fill the quota and never pay.
-   */
+  /** Charges transfers to a client. Only an accepted request may do so. */
   private void claim(List<PooledTransaction> claimed, Source source) {
     for (PooledTransaction one : claimed) {
       replace(one, one.with(one.cost(), source));
@@ -360,6 +400,9 @@ public final class TransactionPool {
    * repeated: scheduling a validator change drops every pending proposal.
    */
   private Check admit(SignedTransaction signed, Source source, Check applies) {
+    if (signed.isTransfer()) {
+      evictStuckFor(signed, source);
+    }
     List<PooledTransaction> claimed = claimedBy(signed, source);
     Optional<Rejection> refused =
         signed.transaction().payload() instanceof Payload.SubmitProposal(ProposalTerms terms)
@@ -369,7 +412,9 @@ public final class TransactionPool {
     if (refused.isPresent()) {
       return new Check.Refused(refused.get());
     }
-    if (signed.isTransfer() && capacity.mustEvict(source) && !evictFor(signed, source)) {
+    if (signed.isTransfer()
+        && capacity.mustEvict(source)
+        && !evictFor(signed, capacity.evictable(source.share()))) {
       return new Check.Refused(capacity.noRoom());
     }
     claim(claimed, source);
@@ -377,9 +422,17 @@ public final class TransactionPool {
     return applies;
   }
 
-  /** Makes room for a verified transfer. Returns false if no other transfer can give way. */
-  private boolean evictFor(SignedTransaction newcomer, Source source) {
-    for (PooledTransaction one : capacity.evictable(source.share())) {
+  /** Evicts stuck transfers of a verified transfer's share until it has room, or none is left. */
+  private void evictStuckFor(SignedTransaction newcomer, Source source) {
+    boolean evicted = true;
+    while (evicted && !capacity.hasRoomFor(source, 1, 0)) {
+      evicted = evictFor(newcomer, capacity.stuck(source.share()));
+    }
+  }
+
+  /** Evicts the first transfer that can give way to a verified one. Returns false if none can. */
+  private boolean evictFor(SignedTransaction newcomer, Collection<PooledTransaction> transfers) {
+    for (PooledTransaction one : transfers) {
       PublicKey sender = one.signed().transaction().sender();
       if (!sender.equals(newcomer.transaction().sender()) && !isSpared(queue(sender))) {
         drop(one.signed(), DropReasons.EVICTED);

@@ -17,14 +17,13 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.ledger.LedgerRejections;
-import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionPool.Source;
 
 /**
  * Follows the transactions of a {@link TransactionPool} over time: when each is offered to peers
- * again, when it expires, and why it was dropped. Times are milliseconds on the caller's monotonic
- * clock. Not thread-safe.
+ * again, when it is stuck or expires, and why it was dropped. Times are milliseconds on the
+ * caller's monotonic clock. Not thread-safe.
  *
  * <p>Gossip has no acknowledgement, so a transaction counts as lost while no block includes it. An
  * offer always starts at its sender's first pending transaction, because a peer refuses
@@ -45,17 +44,10 @@ public final class TransactionTracker {
   static final int MAX_OFFERED_PER_SENDER = 100;
 
   /**
-   * New transfers are held back once a local transfer has been the first of its sender for this
-   * long. All of them have one share in a peer's mempool, so an endless stream of later transfers
-   * could otherwise take every place that becomes free there.
+   * The time that a transaction may take for each earlier one of its sender, before it counts as
+   * {@link #stuck}. A long queue therefore stays in good standing while blocks take 50 a second.
    */
-  static final long MAX_OVERTAKING_MILLIS = 60_000;
-
-  /**
-   * No transfer is held back for longer. A dishonest member can keep a transfer stuck until it
-   * expires, by giving a rival to the observers on its way.
-   */
-  static final long MAX_HELD_MILLIS = 60_000;
+  static final long MILLIS_PER_PREDECESSOR = 20;
 
   /**
    * The number of dropped transactions that are remembered. Those of peers have their own limit, so
@@ -81,8 +73,8 @@ public final class TransactionTracker {
     long pause = FIRST_PAUSE_MILLIS;
     boolean local;
 
-    /** The time since which it has been both local and the first of its sender. */
-    long waitingSince;
+    /** The time by which a block should hold it. */
+    long stuckAt;
 
     Entry(SignedTransaction signed, Source source, long expiresAt, long offerAt) {
       this.id = signed.id();
@@ -130,10 +122,6 @@ public final class TransactionTracker {
   private final SequencedMap<Hash, Drop> droppedLocal = new LinkedHashMap<>();
   private final SequencedMap<Hash, Drop> droppedOfPeers = new LinkedHashMap<>();
   private long height;
-  private long lastOffersAt;
-
-  /** Transfers that expire after this time are held back. {@link #offers} updates it. */
-  private long lastPassedExpiry = Long.MAX_VALUE;
 
   /**
    * Creates a tracker without transactions.
@@ -148,7 +136,7 @@ public final class TransactionTracker {
 
   /** Starts to follow a transaction that has just entered the mempool. */
   public void added(SignedTransaction signed, Source source, long now) {
-    follow(new Entry(signed, source, now + lifetimeMillis, now + FIRST_PAUSE_MILLIS));
+    follow(new Entry(signed, source, now + lifetimeMillis, now + FIRST_PAUSE_MILLIS), now);
   }
 
   /** Follows a local transaction that waited before a restart. It is due to be offered. */
@@ -156,8 +144,7 @@ public final class TransactionTracker {
     long remaining = Math.min(before.remainingMillis(), lifetimeMillis);
     Entry entry = new Entry(before.transaction(), source, now + remaining, now);
     entry.local = true;
-    entry.waitingSince = now;
-    follow(entry);
+    follow(entry, now);
   }
 
   /**
@@ -170,10 +157,12 @@ public final class TransactionTracker {
     }
   }
 
-  private void follow(Entry entry) {
+  private void follow(Entry entry, long now) {
     forgetDrop(entry.id);
     pending.put(entry.id, entry);
-    senders.computeIfAbsent(entry.sender(), key -> new TreeMap<>()).put(entry.sequence(), entry);
+    TreeMap<Long, Entry> queue = senders.computeIfAbsent(entry.sender(), key -> new TreeMap<>());
+    entry.stuckAt = now + FIRST_PAUSE_MILLIS + queue.size() * MILLIS_PER_PREDECESSOR;
+    queue.put(entry.sequence(), entry);
   }
 
   /**
@@ -195,7 +184,7 @@ public final class TransactionTracker {
     }
     for (Entry entry : adopted) {
       entry.local = true;
-      entry.waitingSince = now;
+
       localChanges.accept(entry.fate(now));
     }
     if (again) {
@@ -238,8 +227,6 @@ public final class TransactionTracker {
     TreeMap<Long, Entry> queue = senders.get(entry.sender());
     if (queue != null && queue.remove(entry.sequence(), entry) && queue.isEmpty()) {
       senders.remove(entry.sender());
-    } else if (queue != null && first(queue).sequence() > entry.sequence()) {
-      first(queue).waitingSince = Math.max(first(queue).waitingSince, lastOffersAt);
     }
     return entry.local;
   }
@@ -279,59 +266,76 @@ public final class TransactionTracker {
   }
 
   /**
-   * Returns the transactions to offer now, and schedules their next offer. The sender that has been
-   * due for the longest goes first, so every sender gets its turn. Senders that a member has
-   * delivered go last, because that member offers them to the proposers.
+   * Returns the senders whose first transaction should be in a block by now, the latest one last.
+   * Sending a transaction again does not change that time.
    */
-  public List<Offer> offers(long now) {
-    lastOffersAt = now;
-    lastPassedExpiry =
-        senders.values().stream()
-            .map(TransactionTracker::first)
-            .filter(entry -> mayHoldBackOthers(entry, now))
-            .mapToLong(entry -> entry.waitingSince + MAX_OVERTAKING_MILLIS + lifetimeMillis)
-            .min()
-            .orElse(Long.MAX_VALUE);
-    List<TreeMap<Long, Entry>> due =
-        senders.values().stream()
-            .filter(queue -> first(queue).offerAt <= now && !isHeldBack(queue))
-            .sorted(
-                Comparator.comparing(TransactionTracker::isOfMember)
-                    .thenComparingLong(queue -> first(queue).offerAt))
-            .toList();
-    List<Offer> offers = new ArrayList<>();
-    int room = MAX_OFFERED;
-    for (TreeMap<Long, Entry> queue : due) {
-      List<Entry> entries = queue.values().stream().limit(MAX_OFFERED_PER_SENDER).toList();
-      room -= entries.size();
-      if (room < 0) {
-        break;
-      }
-      offers.add(offer(entries, now));
-    }
-    return List.copyOf(offers);
-  }
-
-  /** Returns whether a transfer that arrives now must wait for older ones before it is gossiped. */
-  public boolean holdsBack(Source source, long now) {
-    return (source.isClient() || !source.member()) && now + lifetimeMillis > lastPassedExpiry;
+  public List<PublicKey> stuck(long now) {
+    return senders.values().stream()
+        .map(TransactionTracker::first)
+        .filter(entry -> entry.stuckAt <= now)
+        .sorted(Comparator.comparingLong(entry -> entry.stuckAt))
+        .map(Entry::sender)
+        .toList();
   }
 
   /**
-   * Waiting must be able to help. A peer's transfer may have no route but back to that peer, and
-   * validators refuse one that expires too soon. Either would delay all clients at no cost.
+   * Returns the transactions to offer now, and schedules their next offer.
+   *
+   * <p>Half of the room goes to the senders that an offer is most likely to help, so that stuck
+   * transactions do not delay a lost one: those with the fewest offers so far, then those with the
+   * shortest queue. A member's transactions come last there, because an honest member offers them
+   * itself. The rest goes to the senders that have been due for the longest, so each gets its turn.
    */
-  private boolean mayHoldBackOthers(Entry entry, long now) {
-    return entry.local
-        && now - entry.waitingSince < MAX_OVERTAKING_MILLIS + MAX_HELD_MILLIS
-        && entry.signed.transaction().payload() instanceof Payload.TransferPublic transfer
-        && !transfer.isExpiredAt(height + TransactionPool.MIN_VALID_BLOCKS);
+  public List<Offer> offers(long now) {
+    List<Offer> offers = new ArrayList<>();
+    int taken =
+        addOffers(
+            offers,
+            MAX_OFFERED / 2,
+            Comparator.comparing(TransactionTracker::isOfMember)
+                .thenComparingLong(queue -> first(queue).pause)
+                .thenComparingInt(TreeMap::size),
+            now);
+    addOffers(
+        offers, MAX_OFFERED - taken, Comparator.comparingLong(queue -> first(queue).offerAt), now);
+    return List.copyOf(offers);
   }
 
-  private boolean isHeldBack(TreeMap<Long, Entry> queue) {
-    return first(queue).expiresAt > lastPassedExpiry
-        && !isOfMember(queue)
-        && queue.values().stream().allMatch(entry -> entry.signed.isTransfer());
+  /** Adds offers of the due senders in an order, and returns the number of their transactions. */
+  private int addOffers(
+      List<Offer> offers, int room, Comparator<TreeMap<Long, Entry>> order, long now) {
+    List<TreeMap<Long, Entry>> due =
+        senders.values().stream()
+            .filter(queue -> first(queue).offerAt <= now)
+            .sorted(order)
+            .toList();
+    int taken = 0;
+    for (TreeMap<Long, Entry> queue : due) {
+      List<Entry> entries = queue.values().stream().limit(MAX_OFFERED_PER_SENDER).toList();
+      if (taken + entries.size() > room) {
+        break;
+      }
+      taken += entries.size();
+      offers.add(offer(entries, now));
+    }
+    return taken;
+  }
+
+  /** Returns whether a sender is among the {@link #stuck} ones. */
+  public boolean isStuck(PublicKey sender, long now) {
+    TreeMap<Long, Entry> queue = senders.get(sender);
+    return queue != null && first(queue).stuckAt <= now;
+  }
+
+  /** Returns the share through which a transaction arrived, or empty if it is not pending. */
+  public Optional<Share> share(SignedTransaction signed) {
+    return Optional.ofNullable(pending.get(signed.id())).map(entry -> entry.source.share());
+  }
+
+  /** Returns how many pending transactions of its sender come before a pending transaction. */
+  public long countPredecessors(SignedTransaction signed) {
+    TreeMap<Long, Entry> queue = senders.get(signed.transaction().sender());
+    return queue == null ? 0 : signed.transaction().sequence() - queue.firstKey();
   }
 
   private static boolean isOfMember(TreeMap<Long, Entry> queue) {

@@ -79,7 +79,9 @@ class BoundedWaitTest {
   private TransactionPool pool = pool(600);
 
   private TransactionPool pool(int most) {
-    return new TransactionPool(most, state, next, (signed, reason) -> pending.remove(signed));
+    var created = new TransactionPool(most, state, next, (signed, reason) -> pending.remove(signed));
+created.setProposes(true);
+return created;
   }
 
   private static PublicKey account(int number) {
