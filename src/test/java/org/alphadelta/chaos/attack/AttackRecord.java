@@ -99,4 +99,13 @@ record AttackRecord(RunDirectory directory, List<Event> events, String rule) {
         .anyMatch(
             one -> one.held() && victims.contains(one.node()) && one.detail().contains(detail));
   }
+
+  /**
+   * Asserts that an attack through other connections has fired, and that its victim withstood it.
+   */
+  void assertServed(String detail) {
+    assertFired();
+    assertThat(all(Event.DefenceTested.class).filter(one -> one.rule().equals(rule)))
+        .anyMatch(one -> one.held() && one.detail().contains(detail));
+  }
 }

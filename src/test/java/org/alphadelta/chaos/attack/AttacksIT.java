@@ -133,6 +133,8 @@ class AttacksIT {
       case "withheld-genesis", "slow-genesis", "delay" -> run.assertFired();
       // Nobody learns of a swallowed transfer. The verdict shows that the clients were served.
       case "swallow-transfers" -> run.assertFired();
+      // It fires once the relay holds a rival, and the observer its twin.
+      case "rival-transfers" -> run.assertServed("bystander");
       // A flood fires once its victims have handled it. Its connections are not in the history.
       default ->
           assertThat(Stream.of(FloodKind.values()).flatMap(kind -> FloodEntry.of(kind).stream()))
@@ -166,6 +168,7 @@ class AttacksIT {
         read("stayer"),
         read("bad-relay"),
         read("censor"),
+        read("rivals"),
         Resources.toString(
             Resources.getResource("chaos/scenarios/retired-quorum.conf"), StandardCharsets.UTF_8));
   }

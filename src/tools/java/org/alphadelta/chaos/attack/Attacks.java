@@ -61,6 +61,7 @@ public final class Attacks {
             .and(LateStop::new)
             .and(LyingAlpha::new)
             .and(SwallowTransfers::new)
+            .and(RivalTransfers::new)
             .and(BadRelay::new)
             .and(() -> new RetiredKeys(new HashMap<>()))
             .and(Behaviors.changes())

@@ -41,7 +41,7 @@ record LifeTrouble(
     Catalog catalog, Dice dice, List<String> liars, List<Operation> life, LifeModel model) {
   /** These need a process or a schedule of their own, or would change an operation's outcome. */
   private static final Set<String> UNFIT =
-      Set.of("twin", "costly-proposal", "false-readiness", Rule.ROTATE_AGAIN);
+      Set.of("twin", "costly-proposal", "false-readiness", "rival-transfers", Rule.ROTATE_AGAIN);
 
   /** These operations are over before a rule could fire. */
   private static final Set<Kind> BRIEF = Set.of(Kind.BACKUP, Kind.STOP, Kind.TRANSFER);

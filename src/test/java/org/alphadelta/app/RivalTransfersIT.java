@@ -1,0 +1,131 @@
+package org.alphadelta.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.chaos.attack.RivalSender;
+import org.alphadelta.chaos.attack.RivalSender.How;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.harness.HomeSetup;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.Simulated;
+import org.alphadelta.harness.Waiting;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** One validator of four leaves transfers stuck at an observer whose only peer is a sentry. */
+@NotInMainnetBuild
+class RivalTransfersIT {
+  private static final long BLOCK_MILLIS = 2_000;
+
+  /** A block and its way to the observer. Waiting for an offer would take 3 s more. */
+  private static final Duration USUAL = Duration.ofMillis(2_500);
+
+  /** The time after which a transfer is late, and the sweep that finds it. */
+  private static final Duration UNTIL_STUCK = Duration.ofSeconds(4);
+
+  private static final int QUEUE = 10;
+
+  @TempDir private Path directory;
+
+  @Test
+  @Simulated
+  void twinsWhoseRivalsExpireNeitherShutOutNorDelayAClient() throws IOException {
+    assertServes(How.EXPIRING, QUEUE, 2, USUAL);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @Simulated
+  @Tag("full")
+  void aClientIsServedThroughALongAttack(How how) throws IOException {
+    assertServes(how, how == How.LASTING ? 1 : QUEUE, 20, USUAL);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @Tag("full")
+  void realProcessesServeAClientWithTheDefaultQuota(How how) throws IOException {
+    assertServes(
+        how, how == How.LASTING ? 1 : RivalSender.DEFAULT_QUEUE, 4, Duration.ofSeconds(15));
+  }
+
+  private void assertServes(How how, int queue, int payments, Duration within) throws IOException {
+    try (LiveNetwork network = LiveNetwork.found(directory, 4, BLOCK_MILLIS)) {
+      LiveMember hidden = network.members().getFirst();
+      LiveMember sentry = observer(network, "sentry", network.members().get(1));
+      LiveMember observer = observer(network, "observer", sentry);
+      set(
+          observer,
+          "mempool.max-transactions = " + 2 * RivalSender.ACCOUNTS * Math.max(QUEUE, queue));
+      set(sentry, "p2p.guarded-peers = [\"" + hidden.nodeKeys().publicKey().hex() + "\"]");
+      set(hidden, "p2p.peers = []");
+      set(
+          hidden,
+          "p2p.sentries = [\""
+              + sentry.nodeKeys().publicKey().hex()
+              + "@127.0.0.1:"
+              + sentry.p2pPort()
+              + "\"]");
+      network.members().forEach(network::start);
+      List.of(sentry, observer).forEach(network::start);
+      assertThat(Waiting.until(Duration.ofMinutes(2), () -> observer.height(ChainKind.ALPHA) > 1))
+          .isTrue();
+
+      KeyPair liar = network.members().getLast().validatorKeys();
+      try (var attacker =
+          new RivalSender(network.genesis(), liar, target(sentry), target(observer), how, queue)) {
+        attacker.prepare();
+        for (int i = 0; i < payments; i++) {
+          assertThat(attacker.strike()).as("twins that a rival blocks").isPositive();
+          long height = observer.height(ChainKind.ALPHA);
+          long struck = System.nanoTime();
+          assertThat(
+                  Waiting.until(
+                      Duration.ofMinutes(1),
+                      () ->
+                          System.nanoTime() - struck > UNTIL_STUCK.toNanos()
+                              && observer.height(ChainKind.ALPHA) > height))
+              .isTrue();
+
+          assertThat(attacker.payAsBystander())
+              .as("payment %s", i)
+              .hasValueSatisfying(time -> assertThat(time).isLessThan(within));
+        }
+      }
+    }
+  }
+
+  private LiveMember observer(LiveNetwork network, String name, LiveMember peer)
+      throws IOException {
+    LiveMember node = network.newcomer(name, List.of("--observer"));
+    HomeSetup.QUIET.importGenesis(directory.resolve("genesis"), node.home());
+    set(node, "p2p.peers = [\"127.0.0.1:" + peer.p2pPort() + "\"]");
+    return node;
+  }
+
+  private static RivalSender.Target target(LiveMember node) {
+    return new RivalSender.Target(
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), node.p2pPort()),
+        URI.create("http://127.0.0.1:" + node.restPort()));
+  }
+
+  private static void set(LiveMember node, String setting) throws IOException {
+    Files.writeString(
+        node.home().resolve("config/adn.conf"), "\nadn." + setting, StandardOpenOption.APPEND);
+  }
+}

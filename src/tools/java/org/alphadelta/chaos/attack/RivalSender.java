@@ -1,0 +1,304 @@
+package org.alphadelta.chaos.attack;
+
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.alphadelta.api.routes.BatchBody;
+import org.alphadelta.client.NodeHttpClient;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.harness.ChainProbe;
+import org.alphadelta.harness.Waiting;
+import org.alphadelta.harness.WireClient;
+import org.alphadelta.ledger.Payload.TransferPublic;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.wire.PeerMessage.TransactionGossip;
+import org.alphadelta.wire.Wanted;
+
+/**
+ * A validator that tries to leave transfers stuck at an observer. It gives the observer's relay a
+ * <em>rival</em> of each account's next transfer, which has the same sequence number. The relay
+ * then refuses that transfer, its <em>twin</em>, when the observer passes it on.
+ *
+ * <p>It attacks Alpha from connections of its own. The methods block, and throw {@link IOException}
+ * or {@code OperatorError} if a node does not answer. Only {@link #close} is thread-safe.
+ */
+public final class RivalSender implements AutoCloseable {
+  public enum How implements Labeled {
+    /** The rivals stay valid. */
+    LASTING,
+    /** Each rival expires before a proposer would take it, and the next one replaces it. */
+    EXPIRING,
+    /** Like {@link #EXPIRING}, but the queues are gossiped, and only their ends are submitted. */
+    CLAIMING
+  }
+
+  /** A node's peer port and public port. */
+  public record Target(InetSocketAddress p2p, URI rest) {}
+
+  /** Five queues of the default length fill the default quota of remote clients. */
+  public static final int ACCOUNTS = 5;
+
+  public static final int DEFAULT_QUEUE = 500;
+
+  private static final long FUNDS = 1_000_000_000L;
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration RENEWAL = Duration.ofMillis(50);
+
+  private final GenesisPair genesis;
+  private final Signer validator;
+  private final Target relay;
+  private final Target observer;
+  private final How how;
+  private final int queue;
+  private final List<KeyPair> accounts;
+  private final KeyPair bystander;
+  private final ChainProbe atRelay;
+  private final ChainProbe atObserver;
+  private final HttpClient http =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private final List<WireClient> links = new CopyOnWriteArrayList<>();
+
+  /** The sequence number that each account's rivals block. */
+  private final Map<KeyPair, Long> blocked =
+      new ConcurrentSkipListMap<>(Comparator.comparing(KeyPair::publicKey));
+
+  private volatile boolean isClosed;
+
+  /** Creates an attacker that keeps {@code queue} transfers of each account at the observer. */
+  public RivalSender(
+      GenesisPair genesis, Signer validator, Target relay, Target observer, How how, int queue) {
+    this.genesis = genesis;
+    this.validator = validator;
+    this.relay = relay;
+    this.observer = observer;
+    this.how = how;
+    this.queue = queue;
+    this.accounts = IntStream.range(0, ACCOUNTS).mapToObj(i -> derive("account " + i)).toList();
+    this.bystander = derive("bystander");
+    ChainId alpha = genesis.id().chain(ChainKind.ALPHA);
+    this.atRelay = new ChainProbe(NodeHttpClient.at(relay.rest()), alpha);
+    this.atObserver = new ChainProbe(NodeHttpClient.at(observer.rest()), alpha);
+  }
+
+  private KeyPair derive(String name) {
+    return KeyPair.ofSeed(Sha256.plain(validator.publicKey().bytes(), Bytes.utf8(name)).bytes());
+  }
+
+  /** Funds the accounts from the validator's own, and connects as that validator. Call it first. */
+  public void prepare() throws IOException {
+    long sequence = nextPending(validator);
+    List<SignedTransaction> funding = new ArrayList<>();
+    for (KeyPair account : Iterables.concat(accounts, List.of(bystander))) {
+      funding.add(
+          Forgeries.transaction(
+              genesis, validator, sequence++, new TransferPublic(account.publicKey(), FUNDS)));
+    }
+    submit(funding);
+    if (!Waiting.until(PATIENCE, () -> has(atObserver, funding.getLast(), "included"))) {
+      throw new IOException("no block has funded the attacker's accounts");
+    }
+    connect(relay);
+    if (how == How.CLAIMING) {
+      connect(observer);
+    }
+    if (how != How.LASTING) {
+      inBackground(this::renewRivals);
+    }
+  }
+
+  private void connect(Target node) throws IOException {
+    WireClient link =
+        WireClient.dial(
+            new Socket(),
+            node.p2p(),
+            new Wanted.Pair(genesis.id()),
+            derive("node"),
+            Optional.of(validator));
+    links.add(link);
+    inBackground(link::next); // answers the pings
+  }
+
+  private interface Step {
+    void run() throws IOException, InterruptedException;
+  }
+
+  private void inBackground(Step step) {
+    Thread.ofPlatform()
+        .daemon()
+        .name("rival-sender")
+        .start(
+            () -> {
+              try {
+                while (!isClosed) {
+                  step.run();
+                }
+              } catch (IOException | InterruptedException | OperatorError ended) {
+                // The node has closed the connection, and strike() no longer finds its rivals.
+              }
+            });
+  }
+
+  /** The relay takes the first of each two that is still valid. */
+  private void renewRivals() throws IOException, InterruptedException {
+    long height = atRelay.height();
+    List<SignedTransaction> rivals = new ArrayList<>();
+    blocked.forEach(
+        (account, sequence) -> {
+          rivals.add(rival(account, sequence, height + 1));
+          rivals.add(rival(account, sequence, height + 2));
+        });
+    gossip(links.getFirst(), rivals);
+    Thread.sleep(RENEWAL);
+  }
+
+  /**
+   * Blocks each account's next transfer, and fills its queue at the observer.
+   *
+   * @return the number of accounts whose twin the observer holds, while the relay holds a rival
+   */
+  public int strike() throws IOException {
+    int stuck = 0;
+    for (KeyPair account : accounts) {
+      long first = atObserver.account(account.publicKey()).value().orElseThrow().nextSequence();
+      blocked.put(account, first);
+      if (how == How.LASTING) {
+        gossip(links.getFirst(), List.of(rival(account, first, 0)));
+      }
+      SignedTransaction twin = transfer(account, first);
+      if (Waiting.until(Duration.ofSeconds(1), () -> nextPending(atRelay, account) > first)) {
+        fillQueue(account, first + queue);
+        stuck += has(atObserver, twin, "pending") && !has(atRelay, twin, "pending") ? 1 : 0;
+      }
+    }
+    return stuck;
+  }
+
+  private void fillQueue(KeyPair account, long end) throws IOException {
+    List<SignedTransaction> missing =
+        LongStream.range(nextPending(account), end).mapToObj(i -> transfer(account, i)).toList();
+    if (how == How.CLAIMING && !missing.isEmpty()) {
+      gossip(links.getLast(), missing);
+      Waiting.until(Duration.ofSeconds(1), () -> nextPending(account) >= end);
+      submit(List.of(missing.getLast()));
+    } else {
+      submit(missing);
+    }
+  }
+
+  /**
+   * Pays once from an account that takes no part in the attack, as a remote client of the observer.
+   *
+   * @return the time until the observer has the block, or empty if it has refused the transfer, or
+   *     has no such block after 30 s
+   */
+  public Optional<Duration> payAsBystander() throws IOException {
+    long start = System.nanoTime();
+    SignedTransaction payment = transfer(bystander, nextPending(bystander));
+    return post("broadcast", payment.canonical())
+            && Waiting.until(PATIENCE, () -> has(atObserver, payment, "included"))
+        ? Optional.of(Duration.ofNanos(System.nanoTime() - start))
+        : Optional.empty();
+  }
+
+  private SignedTransaction transfer(KeyPair from, long sequence) {
+    return Forgeries.transaction(
+        genesis, from, sequence, new TransferPublic(validator.publicKey(), 1));
+  }
+
+  private SignedTransaction rival(KeyPair from, long sequence, long lastValidHeight) {
+    return Forgeries.transaction(
+        genesis,
+        from,
+        sequence,
+        new TransferPublic(
+            validator.publicKey(),
+            2,
+            Bytes.EMPTY,
+            Bytes.EMPTY,
+            lastValidHeight,
+            false,
+            Long.MAX_VALUE));
+  }
+
+  private long nextPending(Signer account) {
+    return nextPending(atObserver, account);
+  }
+
+  private static long nextPending(ChainProbe node, Signer account) {
+    return node.node()
+        .get(
+            "/network/alpha/mempool/account/"
+                + new Address(node.chain().network(), account.publicKey()))
+        .path("next_sequence")
+        .asLong();
+  }
+
+  private static boolean has(ChainProbe node, SignedTransaction signed, String status) {
+    return node.node()
+        .find("/network/alpha/transaction/" + signed.id().hex())
+        .filter(answer -> answer.path("status").asText().equals(status))
+        .isPresent();
+  }
+
+  private static void gossip(WireClient link, List<SignedTransaction> transfers)
+      throws IOException {
+    for (TransactionGossip batch : TransactionGossip.batches(transfers)) {
+      link.send(batch);
+    }
+  }
+
+  private void submit(List<SignedTransaction> transfers) throws IOException {
+    for (List<SignedTransaction> batch : Lists.partition(transfers, BatchBody.MAX_TRANSACTIONS)) {
+      post("batch", BatchBody.encode(batch));
+    }
+  }
+
+  /** Returns whether the request succeeded. A forwarded one gets the quota of remote clients. */
+  private boolean post(String route, Bytes body) throws IOException {
+    HttpRequest request =
+        HttpRequest.newBuilder(observer.rest().resolve("/network/transaction/" + route))
+            .timeout(PATIENCE)
+            .header("Content-Type", "application/octet-stream")
+            .header("X-Forwarded-For", "192.0.2.1")
+            .POST(HttpRequest.BodyPublishers.ofByteArray(body.toArray()))
+            .build();
+    try {
+      return http.send(request, HttpResponse.BodyHandlers.ofString()).statusCode() / 100 == 2;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
+    }
+  }
+
+  @Override
+  public void close() {
+    isClosed = true;
+    links.forEach(WireClient::close);
+    http.shutdownNow();
+  }
+}
