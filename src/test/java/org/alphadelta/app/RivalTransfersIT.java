@@ -91,7 +91,7 @@ class RivalTransfersIT {
           new RivalSender(network.genesis(), liar, target(sentry), target(observer), how, queue)) {
         attacker.prepare();
         for (int i = 0; i < payments; i++) {
-          assertThat(attacker.strike()).as("twins that a rival blocks").isPositive();
+          awaitStuckTwins(attacker);
           long height = observer.height(ChainKind.ALPHA);
           long struck = System.nanoTime();
           assertThat(
@@ -107,6 +107,16 @@ class RivalTransfersIT {
               .hasValueSatisfying(time -> assertThat(time).isLessThan(within));
         }
       }
+    }
+  }
+
+  /** A twin can slip through between two rivals. It then pays, and the attacker blocks the next. */
+  private static void awaitStuckTwins(RivalSender attacker) throws IOException {
+    long start = System.nanoTime();
+    while (attacker.strike() == 0) {
+      assertThat(Duration.ofNanos(System.nanoTime() - start))
+          .as("time without a twin that a rival blocks")
+          .isLessThan(Duration.ofMinutes(1));
     }
   }
 
