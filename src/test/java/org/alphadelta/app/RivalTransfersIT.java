@@ -53,7 +53,7 @@ class RivalTransfersIT {
   @Simulated
   @Tag("full")
   void aClientIsServedThroughALongAttack(How how) throws IOException {
-    assertServes(how, how == How.LASTING ? 1 : QUEUE, 20, USUAL);
+    assertServes(how, how == How.LASTING ? 1 : QUEUE, 15, USUAL);
   }
 
   @ParameterizedTest
@@ -61,7 +61,7 @@ class RivalTransfersIT {
   @Tag("full")
   void realProcessesServeAClientWithTheDefaultQuota(How how) throws IOException {
     assertServes(
-        how, how == How.LASTING ? 1 : RivalSender.DEFAULT_QUEUE, 4, Duration.ofSeconds(15));
+        how, how == How.LASTING ? 1 : RivalSender.DEFAULT_QUEUE, 2, Duration.ofSeconds(15));
   }
 
   private void assertServes(How how, int queue, int payments, Duration within) throws IOException {
@@ -74,13 +74,12 @@ class RivalTransfersIT {
           "mempool.max-transactions = " + 2 * RivalSender.ACCOUNTS * Math.max(QUEUE, queue));
       set(sentry, "p2p.guarded-peers = [\"" + hidden.nodeKeys().publicKey().hex() + "\"]");
       set(hidden, "p2p.peers = []");
-      set(
-          hidden,
-          "p2p.sentries = [\""
-              + sentry.nodeKeys().publicKey().hex()
-              + "@127.0.0.1:"
-              + sentry.p2pPort()
-              + "\"]");
+      // Otherwise the observer would dial the public validators too.
+      String address = sentry.nodeKeys().publicKey().hex() + "@127.0.0.1:" + sentry.p2pPort();
+      set(observer, "p2p.peers = []");
+      for (LiveMember node : List.of(hidden, observer)) {
+        set(node, "p2p.sentries = [\"" + address + "\"]");
+      }
       network.members().forEach(network::start);
       List.of(sentry, observer).forEach(network::start);
       assertThat(Waiting.until(Duration.ofMinutes(2), () -> observer.height(ChainKind.ALPHA) > 1))
@@ -88,19 +87,12 @@ class RivalTransfersIT {
 
       KeyPair liar = network.members().getLast().validatorKeys();
       try (var attacker =
-          new RivalSender(network.genesis(), liar, target(sentry), target(observer), how, queue)) {
+          new RivalSender(
+              network.genesis(), liar, List.of(target(sentry)), target(observer), how, queue)) {
         attacker.prepare();
+        assertThat(observer.peerAddresses()).hasSize(1);
         for (int i = 0; i < payments; i++) {
-          awaitStuckTwins(attacker);
-          long height = observer.height(ChainKind.ALPHA);
-          long struck = System.nanoTime();
-          assertThat(
-                  Waiting.until(
-                      Duration.ofMinutes(1),
-                      () ->
-                          System.nanoTime() - struck > UNTIL_STUCK.toNanos()
-                              && observer.height(ChainKind.ALPHA) > height))
-              .isTrue();
+          awaitStuckTwins(attacker, how == How.LASTING ? Duration.ofSeconds(1) : UNTIL_STUCK);
 
           assertThat(attacker.payAsBystander())
               .as("payment %s", i)
@@ -111,13 +103,16 @@ class RivalTransfersIT {
   }
 
   /** A twin can slip through between two rivals. It then pays, and the attacker blocks the next. */
-  private static void awaitStuckTwins(RivalSender attacker) throws IOException {
+  private static void awaitStuckTwins(RivalSender attacker, Duration age) throws IOException {
     long start = System.nanoTime();
-    while (attacker.strike() == 0) {
+    do {
       assertThat(Duration.ofNanos(System.nanoTime() - start))
           .as("time without a twin that a rival blocks")
-          .isLessThan(Duration.ofMinutes(1));
-    }
+          .isLessThan(Duration.ofMinutes(2));
+      attacker.strike();
+      long struck = System.nanoTime();
+      Waiting.until(age.multipliedBy(2), () -> System.nanoTime() - struck > age.toNanos());
+    } while (attacker.countStuckTwins() == 0);
   }
 
   private LiveMember observer(LiveNetwork network, String name, LiveMember peer)

@@ -40,9 +40,9 @@ import org.alphadelta.wire.PeerMessage.TransactionGossip;
 import org.alphadelta.wire.Wanted;
 
 /**
- * A validator that tries to leave transfers stuck at an observer. It gives the observer's relay a
- * <em>rival</em> of each account's next transfer, which has the same sequence number. The relay
- * then refuses that transfer, its <em>twin</em>, when the observer passes it on.
+ * A validator that tries to leave transfers stuck at an observer. It gives each relay of the
+ * observer a <em>rival</em> of each account's next transfer, which has the same sequence number.
+ * The relay then refuses that transfer, its <em>twin</em>, when the observer passes it on.
  *
  * <p>It attacks Alpha from connections of its own. The methods block, and throw {@link IOException}
  * or {@code OperatorError} if a node does not answer. Only {@link #close} is thread-safe.
@@ -71,13 +71,13 @@ public final class RivalSender implements AutoCloseable {
 
   private final GenesisPair genesis;
   private final Signer validator;
-  private final Target relay;
+  private final List<Target> relays;
   private final Target observer;
   private final How how;
   private final int queue;
   private final List<KeyPair> accounts;
   private final KeyPair bystander;
-  private final ChainProbe atRelay;
+  private final List<ChainProbe> atRelays;
   private final ChainProbe atObserver;
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -91,17 +91,25 @@ public final class RivalSender implements AutoCloseable {
 
   /** Creates an attacker that keeps {@code queue} transfers of each account at the observer. */
   public RivalSender(
-      GenesisPair genesis, Signer validator, Target relay, Target observer, How how, int queue) {
+      GenesisPair genesis,
+      Signer validator,
+      List<Target> relays,
+      Target observer,
+      How how,
+      int queue) {
     this.genesis = genesis;
     this.validator = validator;
-    this.relay = relay;
+    this.relays = List.copyOf(relays);
     this.observer = observer;
     this.how = how;
     this.queue = queue;
     this.accounts = IntStream.range(0, ACCOUNTS).mapToObj(i -> derive("account " + i)).toList();
     this.bystander = derive("bystander");
     ChainId alpha = genesis.id().chain(ChainKind.ALPHA);
-    this.atRelay = new ChainProbe(NodeHttpClient.at(relay.rest()), alpha);
+    this.atRelays =
+        relays.stream()
+            .map(relay -> new ChainProbe(NodeHttpClient.at(relay.rest()), alpha))
+            .toList();
     this.atObserver = new ChainProbe(NodeHttpClient.at(observer.rest()), alpha);
   }
 
@@ -122,7 +130,9 @@ public final class RivalSender implements AutoCloseable {
     if (!Waiting.until(PATIENCE, () -> has(atObserver, funding.getLast(), "included"))) {
       throw new IOException("no block has funded the attacker's accounts");
     }
-    connect(relay);
+    for (Target relay : relays) {
+      connect(relay);
+    }
     if (how == How.CLAIMING) {
       connect(observer);
     }
@@ -158,44 +168,48 @@ public final class RivalSender implements AutoCloseable {
                   step.run();
                 }
               } catch (IOException | InterruptedException | OperatorError ended) {
-                // The node has closed the connection, and strike() no longer finds its rivals.
+                // The node has closed the connection, so no twin stays stuck.
               }
             });
   }
 
   /** The relay takes the first of each two that is still valid. */
   private void renewRivals() throws IOException, InterruptedException {
-    long height = atRelay.height();
+    long height = atRelays.getFirst().height();
     List<SignedTransaction> rivals = new ArrayList<>();
     blocked.forEach(
         (account, sequence) -> {
           rivals.add(rival(account, sequence, height + 1));
           rivals.add(rival(account, sequence, height + 2));
         });
-    gossip(links.getFirst(), rivals);
+    gossipToRelays(rivals);
     Thread.sleep(RENEWAL);
   }
 
-  /**
-   * Blocks each account's next transfer, and fills its queue at the observer.
-   *
-   * @return the number of accounts whose twin the observer holds, while the relay holds a rival
-   */
-  public int strike() throws IOException {
-    int stuck = 0;
+  /** Blocks each account's next transfer, and fills its queue at the observer. */
+  public void strike() throws IOException {
     for (KeyPair account : accounts) {
       long first = atObserver.account(account.publicKey()).value().orElseThrow().nextSequence();
       blocked.put(account, first);
       if (how == How.LASTING) {
-        gossip(links.getFirst(), List.of(rival(account, first, 0)));
+        gossipToRelays(List.of(rival(account, first, 0)));
       }
-      SignedTransaction twin = transfer(account, first);
-      if (Waiting.until(Duration.ofSeconds(1), () -> nextPending(atRelay, account) > first)) {
+      if (Waiting.until(
+          Duration.ofSeconds(1),
+          () -> atRelays.stream().allMatch(relay -> nextPending(relay, account) > first))) {
         fillQueue(account, first + queue);
-        stuck += has(atObserver, twin, "pending") && !has(atRelay, twin, "pending") ? 1 : 0;
       }
     }
-    return stuck;
+  }
+
+  /** Returns how many twins of the last strike the observer holds, and no relay has taken. */
+  public long countStuckTwins() {
+    return accounts.stream()
+        .filter(blocked::containsKey)
+        .map(account -> transfer(account, blocked.getOrDefault(account, 0L)))
+        .filter(twin -> has(atObserver, twin, "pending"))
+        .filter(twin -> atRelays.stream().noneMatch(relay -> has(relay, twin, "pending")))
+        .count();
   }
 
   private void fillQueue(KeyPair account, long end) throws IOException {
@@ -263,6 +277,12 @@ public final class RivalSender implements AutoCloseable {
         .find("/network/alpha/transaction/" + signed.id().hex())
         .filter(answer -> answer.path("status").asText().equals(status))
         .isPresent();
+  }
+
+  private void gossipToRelays(List<SignedTransaction> rivals) throws IOException {
+    for (int i = 0; i < relays.size(); i++) {
+      gossip(links.get(i), rivals);
+    }
   }
 
   private static void gossip(WireClient link, List<SignedTransaction> transfers)

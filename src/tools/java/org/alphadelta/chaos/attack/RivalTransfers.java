@@ -17,20 +17,20 @@ import org.alphadelta.core.OperatorError;
 
 /** Runs a {@link RivalSender} while the rule is on, and judges the observer by its bystander. */
 final class RivalTransfers extends Attack {
-  private static final String RELAY = "relay";
+  private static final String RELAYS = "relays";
   private static final String OBSERVER = "observer";
   private static final String HOW = "how";
   private static final String QUEUE = "queue";
 
   /** A full quota refuses everybody until its transfers are late, which takes up to 4 s. */
-  private static final Duration BYSTANDER_WAITS = Duration.ofSeconds(5);
+  private static final Duration BYSTANDER_WAITS = Duration.ofSeconds(4);
 
   private Optional<Thread> running = Optional.empty();
 
   RivalTransfers() {
     super(
         "rival-transfers",
-        "Gives a relay rivals of its own transfers, and submits their twins to an observer behind that relay, where they stay without paying.",
+        "Gives sentries rivals of its own transfers, and submits their twins to an observer behind them, where they stay without paying.",
         "The observer accepts the transfers of other clients, and they become final.",
         CatalogEntry.ON_NODES,
         Need.MEMBER);
@@ -39,10 +39,11 @@ final class RivalTransfers extends Attack {
   @Override
   public List<Parameter> parameters() {
     return List.of(
+        Parameter.required(RELAYS, Parameter.Type.NODES, "The sentries that get the rivals."),
         Parameter.required(
-            RELAY, Parameter.Type.NODE, "The sentry or observer that gets the rivals."),
-        Parameter.required(
-            OBSERVER, Parameter.Type.NODE, "The observer whose only peer is that relay."),
+            OBSERVER,
+            Parameter.Type.NODE,
+            "The observer. It must have no other peers than those sentries."),
         Parameter.optional(
                 HOW,
                 Parameter.Type.WORD,
@@ -61,11 +62,13 @@ final class RivalTransfers extends Attack {
         || context.chains().isEmpty()) {
       return;
     }
-    Optional<RivalSender.Target> relay =
-        target(host, context.arguments().text(RELAY).orElseThrow());
+    List<RivalSender.Target> relays =
+        context.arguments().list(RELAYS).stream()
+            .flatMap(name -> target(host, name).stream())
+            .toList();
     String victim = context.arguments().text(OBSERVER).orElseThrow();
     Optional<RivalSender.Target> observer = target(host, victim);
-    if (relay.isEmpty() || observer.isEmpty()) {
+    if (relays.isEmpty() || observer.isEmpty()) {
       return;
     }
     How how = How.valueOf(context.arguments().text(HOW).orElse("lasting").toUpperCase(Locale.ROOT));
@@ -78,7 +81,7 @@ final class RivalTransfers extends Attack {
         new RivalSender(
             host.genesis(context.pair()).orElseThrow(),
             host.signer(),
-            relay.get(),
+            relays,
             observer.get(),
             how,
             Math.clamp(queue, 1, 1_000));
@@ -110,7 +113,9 @@ final class RivalTransfers extends Attack {
       Thread.sleep(Duration.ofSeconds(1)); // paces the attempts while a node is down
       sender.prepare();
       while (true) {
-        int stuck = sender.strike();
+        sender.strike();
+        Thread.sleep(Duration.ofSeconds(1));
+        long stuck = sender.countStuckTwins();
         if (stuck > 0) {
           host.execute(() -> context.fired("keeps " + stuck + " twins waiting at " + victim));
         }
