@@ -89,8 +89,8 @@ class RivalTransfersIT {
       try (var attacker =
           new RivalSender(
               network.genesis(), liar, List.of(target(sentry)), target(observer), how, queue)) {
-        attacker.prepare();
         assertThat(observer.peerAddresses()).hasSize(1);
+        attacker.prepare();
         for (int i = 0; i < payments; i++) {
           awaitStuckTwins(attacker, how == How.LASTING ? Duration.ofSeconds(1) : UNTIL_STUCK);
 

@@ -89,13 +89,16 @@ class GossipRoutesTest {
             true,
             new Share(Share.Kind.VALIDATOR, members.getFirst().name()));
     assertThat(observer.fresh(member).apply(transfer)).isEmpty();
-    assertThat(observer.overdue(member, List.of(transfer))).hasSize(2).containsAnyElementsOf(members).doesNotContain(members.getFirst());
+    assertThat(observer.overdue(member, List.of(transfer)))
+        .hasSize(2)
+        .containsAnyElementsOf(members)
+        .doesNotContain(members.getFirst());
   }
 
   @Test
   void anObserverTakesOverWhatAMemberDeliveredBeforeItLeftTheCommittee() {
     Source leaver = TransactionBatch.sourceOf(members.getLast());
-    
+
     observer.proposers(Actors.committee(2, 0));
     assertThat(observer.overdue(leaver, List.of(transfer)))
         .hasSize(1)

@@ -79,9 +79,10 @@ class BoundedWaitTest {
   private TransactionPool pool = pool(600);
 
   private TransactionPool pool(int most) {
-    var created = new TransactionPool(most, state, next, (signed, reason) -> pending.remove(signed));
-created.setProposes(true);
-return created;
+    var created =
+        new TransactionPool(most, state, next, (signed, reason) -> pending.remove(signed));
+    created.setProposes(true);
+    return created;
   }
 
   private static PublicKey account(int number) {

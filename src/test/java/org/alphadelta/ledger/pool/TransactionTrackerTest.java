@@ -74,23 +74,27 @@ class TransactionTrackerTest {
   }
 
   @Test
-void aLostTransferIsOfferedOnTimeAmongManyStuckOnes() {
-  for (int sender = 1; sender <= 2_000; sender++) { add(sender, 0); add(sender, 1); }
-  SignedTransaction lost = add(0, 0);
+  void aLostTransferIsOfferedOnTimeAmongManyStuckOnes() {
+    for (int sender = 1; sender <= 2_000; sender++) {
+      add(sender, 0);
+      add(sender, 1);
+    }
+    SignedTransaction lost = add(0, 0);
 
-  assertThat(offered(3)).contains(lost).hasSizeLessThanOrEqualTo(TransactionTracker.MAX_OFFERED);
-}
+    assertThat(offered(3)).contains(lost).hasSizeLessThanOrEqualTo(TransactionTracker.MAX_OFFERED);
+  }
 
-@Test
-void aLongQueueIsStuckOnlyIfBlocksTakeItTooSlowly() {
-  List<SignedTransaction> queue = LongStream.range(0, 200).mapToObj(i -> add(1, i)).toList();
-  queue.subList(0, 100).forEach(tracker::included);
+  @Test
+  void aLongQueueIsStuckOnlyIfBlocksTakeItTooSlowly() {
+    List<SignedTransaction> queue = LongStream.range(0, 200).mapToObj(i -> add(1, i)).toList();
+    queue.subList(0, 100).forEach(tracker::included);
 
-  assertThat(tracker.stuck(4_999)).isEmpty();
-  assertThat(tracker.stuck(5_000)).containsExactly(queue.getFirst().transaction().sender());
-}
+    assertThat(tracker.stuck(4_999)).isEmpty();
+    assertThat(tracker.stuck(5_000)).containsExactly(queue.getFirst().transaction().sender());
+  }
 
-@Test void gossipDoesNotPushOutTheRecordOfAClient() {
+  @Test
+  void gossipDoesNotPushOutTheRecordOfAClient() {
     SignedTransaction local = add(0, 0);
     tracker.submitted(local, false, 0);
     tracker.dropped(local, DropReasons.EXPIRED, 0);
