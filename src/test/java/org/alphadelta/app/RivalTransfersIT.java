@@ -32,20 +32,26 @@ import org.junit.jupiter.params.provider.EnumSource;
 class RivalTransfersIT {
   private static final long BLOCK_MILLIS = 2_000;
 
-  /** A block and its way to the observer. Waiting for an offer would take 3 s more. */
-  private static final Duration USUAL = Duration.ofMillis(2_500);
+  /**
+   * The sentry may first give a transfer to the attacker, and offers it to another validator 3 s
+   * later.
+   */
+  private static final Duration USUAL = Duration.ofSeconds(6);
 
   /** The time after which a transfer is late, and the sweep that finds it. */
   private static final Duration UNTIL_STUCK = Duration.ofSeconds(4);
 
   private static final int QUEUE = 10;
 
+  /** Simulated clients are all local, and the queues fill their quota, which is twice this size. */
+  private static final int SMALL_MEMPOOL = RivalSender.ACCOUNTS * QUEUE / 2;
+
   @TempDir private Path directory;
 
   @Test
   @Simulated
   void twinsWhoseRivalsExpireNeitherShutOutNorDelayAClient() throws IOException {
-    assertServes(How.EXPIRING, QUEUE, 2, USUAL);
+    assertServes(How.EXPIRING, QUEUE, SMALL_MEMPOOL, 2, USUAL);
   }
 
   @ParameterizedTest
@@ -53,7 +59,12 @@ class RivalTransfersIT {
   @Simulated
   @Tag("full")
   void aClientIsServedThroughALongAttack(How how) throws IOException {
-    assertServes(how, how == How.LASTING ? 1 : QUEUE, 15, USUAL);
+    assertServes(
+        how,
+        how == How.LASTING ? 1 : QUEUE,
+        how == How.CLAIMING ? 2 * SMALL_MEMPOOL : SMALL_MEMPOOL,
+        15,
+        USUAL);
   }
 
   @ParameterizedTest
@@ -61,17 +72,16 @@ class RivalTransfersIT {
   @Tag("full")
   void realProcessesServeAClientWithTheDefaultQuota(How how) throws IOException {
     assertServes(
-        how, how == How.LASTING ? 1 : RivalSender.DEFAULT_QUEUE, 2, Duration.ofSeconds(15));
+        how, how == How.LASTING ? 1 : RivalSender.DEFAULT_QUEUE, 5_000, 2, Duration.ofSeconds(15));
   }
 
-  private void assertServes(How how, int queue, int payments, Duration within) throws IOException {
+  private void assertServes(How how, int queue, int capacity, int payments, Duration within)
+      throws IOException {
     try (LiveNetwork network = LiveNetwork.found(directory, 4, BLOCK_MILLIS)) {
       LiveMember hidden = network.members().getFirst();
       LiveMember sentry = observer(network, "sentry", network.members().get(1));
       LiveMember observer = observer(network, "observer", sentry);
-      set(
-          observer,
-          "mempool.max-transactions = " + 2 * RivalSender.ACCOUNTS * Math.max(QUEUE, queue));
+      set(observer, "mempool.max-transactions = " + capacity);
       set(sentry, "p2p.guarded-peers = [\"" + hidden.nodeKeys().publicKey().hex() + "\"]");
       set(hidden, "p2p.peers = []");
       // Otherwise the observer would dial the public validators too.
@@ -88,22 +98,44 @@ class RivalTransfersIT {
       KeyPair liar = network.members().getLast().validatorKeys();
       try (var attacker =
           new RivalSender(
-              network.genesis(), liar, List.of(target(sentry)), target(observer), how, queue)) {
+              network.genesis(),
+              liar,
+              new RivalSender.Victims(List.of(target(sentry)), target(observer)),
+              how,
+              queue)) {
         assertThat(observer.peerAddresses()).hasSize(1);
         attacker.prepare();
         for (int i = 0; i < payments; i++) {
-          awaitStuckTwins(attacker, how == How.LASTING ? Duration.ofSeconds(1) : UNTIL_STUCK);
+          awaitStuckTwins(attacker, how);
 
           assertThat(attacker.payAsBystander())
               .as("payment %s", i)
               .hasValueSatisfying(time -> assertThat(time).isLessThan(within));
+        }
+        if (how == How.EXPIRING) {
+          assertThat(
+                  observer
+                      .node()
+                      .findBytes("/metrics")
+                      .orElseThrow()
+                      .utf8()
+                      .lines()
+                      .filter(
+                          line ->
+                              line.contains("adn_transactions_") || line.contains("adn_mempool_")))
+              .as("the quota was full, and a twin gave way")
+              .anyMatch(line -> line.contains("reason=\"evicted\""));
         }
       }
     }
   }
 
   /** A twin can slip through between two rivals. It then pays, and the attacker blocks the next. */
-  private static void awaitStuckTwins(RivalSender attacker, Duration age) throws IOException {
+  private static void awaitStuckTwins(RivalSender attacker, How how) throws IOException {
+    // A lasting rival pays once it is overdue. The other attacks need every queue to fill the
+    // quota.
+    boolean needsAll = how != How.LASTING;
+    Duration age = needsAll ? UNTIL_STUCK : Duration.ofSeconds(1);
     long start = System.nanoTime();
     do {
       assertThat(Duration.ofNanos(System.nanoTime() - start))
@@ -112,7 +144,7 @@ class RivalTransfersIT {
       attacker.strike();
       long struck = System.nanoTime();
       Waiting.until(age.multipliedBy(2), () -> System.nanoTime() - struck > age.toNanos());
-    } while (attacker.countStuckTwins() == 0);
+    } while (attacker.countStuckTwins() < (needsAll ? RivalSender.ACCOUNTS : 1));
   }
 
   private LiveMember observer(LiveNetwork network, String name, LiveMember peer)

@@ -60,6 +60,9 @@ public final class RivalSender implements AutoCloseable {
   /** A node's peer port and public port. */
   public record Target(InetSocketAddress p2p, URI rest) {}
 
+  /** The observer, and all its peers. */
+  public record Victims(List<Target> relays, Target observer) {}
+
   /** Five queues of the default length fill the default quota of remote clients. */
   public static final int ACCOUNTS = 5;
 
@@ -90,17 +93,11 @@ public final class RivalSender implements AutoCloseable {
   private volatile boolean isClosed;
 
   /** Creates an attacker that keeps {@code queue} transfers of each account at the observer. */
-  public RivalSender(
-      GenesisPair genesis,
-      Signer validator,
-      List<Target> relays,
-      Target observer,
-      How how,
-      int queue) {
+  public RivalSender(GenesisPair genesis, Signer validator, Victims victims, How how, int queue) {
     this.genesis = genesis;
     this.validator = validator;
-    this.relays = List.copyOf(relays);
-    this.observer = observer;
+    this.relays = List.copyOf(victims.relays());
+    this.observer = victims.observer();
     this.how = how;
     this.queue = queue;
     this.accounts = IntStream.range(0, ACCOUNTS).mapToObj(i -> derive("account " + i)).toList();

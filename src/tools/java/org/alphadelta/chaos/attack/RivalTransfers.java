@@ -81,8 +81,7 @@ final class RivalTransfers extends Attack {
         new RivalSender(
             host.genesis(context.pair()).orElseThrow(),
             host.signer(),
-            relays,
-            observer.get(),
+            new RivalSender.Victims(relays, observer.get()),
             how,
             Math.clamp(queue, 1, 1_000));
     running =
