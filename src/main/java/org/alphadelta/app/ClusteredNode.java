@@ -17,6 +17,7 @@ import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.JournalCopier;
 import org.alphadelta.cluster.JournalTail;
 import org.alphadelta.cluster.MachinePoller;
+import org.alphadelta.cluster.OldRecords;
 import org.alphadelta.cluster.machine.ClusterTls;
 import org.alphadelta.cluster.machine.MachineLink;
 import org.alphadelta.cluster.machine.Machines;
@@ -84,24 +85,27 @@ final class ClusteredNode implements ClusterLine {
     this.disk = wiring.disk();
     this.definition = new NodeProcess.Definition(context, config, pins);
 
-    Database database = new Database(ClusterSettings.of(config));
+    ClusterSettings settings = ClusterSettings.of(config);
+    KeyPair clusterKey = ClusterKey.read(config);
+    Database database = new Database(settings, () -> clusterKey);
     this.journal =
         new JournalTail(database, validator.identity(), context.codecs(), context.actors());
     this.copier = new JournalCopier(journal, database.machine());
     MembershipSettings finding = ClusterSettings.membership(config.settings());
     PortCheck.requireFree(config, LogCode.NODE_WAITING::log);
-    KeyPair clusterKey = ClusterKey.read(config);
+
     MachinePoller.Identity identity =
         new MachinePoller.Identity(keys.node().publicKey(), validator, clusterKey.publicKey());
     database.requireUsable(home, identity);
     // The poller writes to the home and the database, and a refused start must change neither.
     this.recovered = checkHome();
+    journal.onFirstValidMac(new OldRecords(database, home)::rememberTrust);
     this.machines =
         new MachinePoller(
             database,
             home,
             identity,
-            new MachinePoller.Fitness(definition.watchdog(), journal::unreadable),
+            new MachinePoller.Fitness(definition.watchdog(), journal::unreadable, journal::forgery),
             LogCode::log);
 
     MachineLink link =

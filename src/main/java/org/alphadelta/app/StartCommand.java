@@ -16,6 +16,7 @@ import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.SharedRecords;
+import org.alphadelta.cluster.ClusterKey;
 import org.alphadelta.cluster.ClusterSettings;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.Migration;
@@ -214,7 +215,7 @@ final class StartCommand extends AdnCommand {
     Migration migration =
         new Migration(
             config.home(),
-            new Database(ClusterSettings.of(config)),
+            new Database(ClusterSettings.of(config), ClusterKey.reader(config)),
             HomeFiles.validatorIdentity(config));
     while (!tryToLeave(migration)) {
       Uninterruptibles.sleepUninterruptibly(Duration.ofSeconds(1));

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.function.Supplier;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
@@ -82,5 +83,16 @@ public final class ClusterKey {
               "%s holds key %s, but the other machines use %s. Copy the file from one of them.",
               home.clusterKey(), own.hex(), seat.clusterKey()));
     }
+  }
+
+  /** Like {@link #read}, for commands that may not need the key. Any failure has exit code 2. */
+  public static Supplier<KeyPair> reader(NodeConfig config) {
+    return () -> {
+      try {
+        return read(config);
+      } catch (KeyFileException e) {
+        throw OperatorError.usage(String.valueOf(e.getMessage()));
+      }
+    };
   }
 }

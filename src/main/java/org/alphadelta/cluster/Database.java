@@ -2,6 +2,7 @@ package org.alphadelta.cluster;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import com.google.common.base.Suppliers;
 import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -13,12 +14,14 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicText;
 import org.alphadelta.core.ValidatorId;
+import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +64,7 @@ public final class Database {
 
   private final ClusterSettings settings;
   private final Sessions sessions;
+  private final Supplier<RowMacs> macs;
 
   /** The claim of the last seat that this process has lost. */
   private volatile String abandoned = "";
@@ -70,8 +74,12 @@ public final class Database {
 
   private final AtomicBoolean isPreparing = new AtomicBoolean();
 
-  public Database(ClusterSettings settings) {
+  /**
+   * @param clusterKey is asked at most once, when the first file or record is read or written
+   */
+  public Database(ClusterSettings settings, Supplier<KeyPair> clusterKey) {
     this.settings = settings;
+    this.macs = Suppliers.memoize(() -> new RowMacs(clusterKey.get()));
     this.sessions = new Sessions(settings);
   }
 
@@ -81,7 +89,7 @@ public final class Database {
    * @throws OperatorError with exit code 2 if the database belongs to a different validator
    */
   public static Database ofValidator(NodeConfig config) {
-    Database database = new Database(ClusterSettings.of(config));
+    Database database = new Database(ClusterSettings.of(config), ClusterKey.reader(config));
     try (Connection connection = database.watch()) {
       Seat seen = seat(connection);
       Optional<ValidatorId> own = config.home().validatorKeyFiles().identity();
@@ -92,6 +100,10 @@ public final class Database {
     } catch (SQLException e) {
       throw database.failure(e);
     }
+  }
+
+  RowMacs macs() {
+    return macs.get();
   }
 
   Sessions sessions() {
@@ -191,13 +203,13 @@ public final class Database {
   }
 
   /** A new server process is slow until it has read the catalogs for a takeover's statements. */
-  private static Connection warmedUp(Connection session) throws SQLException {
+  private Connection warmedUp(Connection session) throws SQLException {
     try {
       Sessions.missingPrivilege(session);
       endSessions(session, -1);
       Sql.texts(session, "EXPLAIN " + CLAIM, "", "", "", -1, -1, "{}", "");
       Sql.texts(session, "SELECT server_id() || server_timeline() FROM decided LIMIT 1");
-      HeldSeat reader = new HeldSeat(session, SeatPoll.at(session).seat());
+      HeldSeat reader = new HeldSeat(session, SeatPoll.at(session).seat(), macs());
       new SharedStore(reader).readDiffering(Map.of());
       new SharedJournal(reader).ends();
       return session;
@@ -232,8 +244,9 @@ public final class Database {
    * right to sign).
    */
   HeldSeat reader() throws SQLException {
+    RowMacs key = macs();
     Connection connection = watch();
-    return new HeldSeat(connection, seat(connection));
+    return new HeldSeat(connection, seat(connection), key);
   }
 
   /** Closes a session and ignores any failure. */
@@ -264,6 +277,8 @@ public final class Database {
   private HeldSeat take(ValidatorId validator, SeatPoll seen, Optional<SeatWatch.Free> claim)
       throws SQLException {
     long epoch = seen.seat().epoch();
+    var unused = macs(); // a command that cannot read the key must not disturb the holder
+
     Connection connection = spareOrNew();
     try {
       String query = "SELECT " + Seat.COLUMNS + " FROM seat WHERE server_id() = ?";
@@ -292,7 +307,7 @@ public final class Database {
       abandon(taken);
       throw e;
     }
-    HeldSeat held = new HeldSeat(connection, taken);
+    HeldSeat held = new HeldSeat(connection, taken, macs());
     held.lost().thenRun(() -> abandon(taken));
     return held;
   }

@@ -1,6 +1,5 @@
 package org.alphadelta.cluster;
 
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +20,8 @@ public final class DatabaseRecords {
 
   /** Returns the journal of the validator. It stays readable until the process exits. */
   public static RecordSource journal(NodeConfig config) {
-    return new SharedJournal(new Reading(reader(config)));
+    HeldSeat reader = reader(config);
+    return new SharedJournal(new Reading(reader), reader.macs());
   }
 
   /**
@@ -50,12 +50,13 @@ public final class DatabaseRecords {
       new SharedStore(reader)
           .readDiffering(Map.of())
           .forEach(
-              (name, content) -> {
-                Path copy = to.records().resolve(name);
-                if (copy.startsWith(to.signing())) {
-                  new AtomicFile(new FileDisk(), copy).replace(content);
+              (file, content) -> {
+                if (!(file instanceof FileKey.ConsensusLog)) {
+                  new AtomicFile(new FileDisk(), file.path(to)).replace(content);
                 }
               });
+    } catch (SeatLost lost) {
+      throw lost.toOperatorError();
     }
   }
 

@@ -28,10 +28,12 @@ import org.alphadelta.store.disk.Underway;
 public final class HeldSeat implements AutoCloseable {
   private final Connection connection;
   private final Seat seat;
+  private final RowMacs macs;
   private final CompletableFuture<PublicText> lost = new CompletableFuture<>();
   private boolean closed;
 
-  HeldSeat(Connection connection, Seat seat) {
+  HeldSeat(Connection connection, Seat seat, RowMacs macs) {
+    this.macs = macs;
     this.connection = connection;
     this.seat = seat;
   }
@@ -42,6 +44,15 @@ public final class HeldSeat implements AutoCloseable {
    */
   interface Work<T> {
     T on(Connection connection) throws SQLException;
+  }
+
+  RowMacs macs() {
+    return macs;
+  }
+
+  /** Closes this session because a row has failed its check. Returns the exception to throw. */
+  SeatLost loseToForgery(String row) {
+    return lose(RowMacs.FORGERY.withDetails(row + " " + RowMacs.FAILS));
   }
 
   public Seat seat() {
@@ -129,7 +140,10 @@ public final class HeldSeat implements AutoCloseable {
   private static boolean isWanted(ResultSet row) throws SQLException {
     if (!row.getBoolean(1)) {
       throw new SQLException(
-          "the seat is at epoch " + row.getLong(2) + " and held by " + row.getString(3),
+          "the seat is at epoch "
+              + row.getLong(2)
+              + " and held by "
+              + Sql.printable(row.getString(3)),
           DatabaseFailures.FENCED);
     }
     return row.getBoolean(4);
@@ -140,7 +154,9 @@ public final class HeldSeat implements AutoCloseable {
     return rows(
             "SELECT name, (follows = epoch) IS TRUE, trouble = '' FROM machine, seat"
                 + " WHERE name <> holder AND process <> '' ORDER BY name",
-            row -> new SeatHandoff.Standby(row.getString(1), row.getBoolean(2), row.getBoolean(3)))
+            row ->
+                new SeatHandoff.Standby(
+                    Sql.printable(row.getString(1)), row.getBoolean(2), row.getBoolean(3)))
         .stream()
         .filter(standby -> runs.test(standby.name()))
         .toList();

@@ -35,10 +35,13 @@ import org.alphadelta.runtime.Journaled;
 /**
  * The journal that every machine of a cluster shows, whether or not it holds the seat. It polls the
  * database through a session of its own, so that no reader can cost the holder its seat. It also
- * replays each new event, to know whether this machine could take over.
+ * replays each new event and checks the shared files, to know whether this machine could take over.
  */
 public final class JournalTail implements JournalView, AutoCloseable {
   static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
+  /** The server hashes all shared files for their check, so it is rarer than the polls. */
+  private static final int POLLS_PER_SURVEY = 8;
 
   /** The SQL states of a missing privilege, and of a corrupted table or index. */
   private static final Set<String> REFUSALS = Set.of("42501", "XX001", "XX002");
@@ -46,7 +49,7 @@ public final class JournalTail implements JournalView, AutoCloseable {
   private final Database database;
   private final ValidatorId validator;
   private final TrialReplay replay;
-  private final SharedJournal tables = new SharedJournal(this::rows);
+  private final SharedJournal tables;
 
   /**
    * Runs the reads of HTTP clients, whose number the port limits. Interrupting a client's own
@@ -60,6 +63,9 @@ public final class JournalTail implements JournalView, AutoCloseable {
   private volatile Map<SharedJournal.End, LinkChain> newest = Map.of();
   private volatile boolean isAvailable;
   private volatile boolean isRefused;
+  private volatile SharedStore.Survey files = SharedStore.Survey.NONE;
+  private final CompletableFuture<Boolean> validMac = new CompletableFuture<>();
+  private long polls;
 
   /**
    * Creates the view. {@code actors} are the initial states of this build's event-sourced actors.
@@ -67,6 +73,7 @@ public final class JournalTail implements JournalView, AutoCloseable {
   public JournalTail(
       Database database, ValidatorId validator, EventCodecs codecs, List<Journaled<?, ?>> actors) {
     this.database = database;
+    this.tables = new SharedJournal(this::rows, database.macs());
     this.validator = validator;
     this.replay = new TrialReplay(codecs, actors);
   }
@@ -90,7 +97,20 @@ public final class JournalTail implements JournalView, AutoCloseable {
   public Optional<String> unreadable() {
     return isRefused
         ? Optional.of("the database refuses to read the journal; see the database's log")
-        : replay.obstacle();
+        : replay.obstacle().or(files::forged);
+  }
+
+  /**
+   * Returns a sentence about a file or a record in the database that no machine of the validator
+   * wrote.
+   */
+  public Optional<String> forgery() {
+    return replay.forgery().or(files::forged).or(files::stray);
+  }
+
+  /** Runs an action once, when the database first shows a file with a valid MAC. */
+  public void onFirstValidMac(Runnable action) {
+    validMac.thenRun(action);
   }
 
   /**
@@ -99,6 +119,14 @@ public final class JournalTail implements JournalView, AutoCloseable {
    * @throws SeatLost after giving up the seat, if this machine cannot replay them
    */
   public void requireReadable(HeldSeat seat) {
+    // The term reads old records again, and may find one that has changed since this view read it.
+    seat.lost()
+        .thenAccept(
+            why -> {
+              if (why.toString().equals(RowMacs.FORGERY.toString())) {
+                replay.forget();
+              }
+            });
     SharedJournal journal = new SharedJournal(seat);
     List<SharedJournal.End> ends = journal.ends();
     Optional<String> obstacle = advance(journal, ends);
@@ -127,6 +155,12 @@ public final class JournalTail implements JournalView, AutoCloseable {
       isAvailable = true;
       advance(tables, ends);
       isRefused = false;
+      if (polls++ % POLLS_PER_SURVEY == 0) {
+        files = SharedStore.survey(this::rows, database.macs());
+        if (files.hasGenuine() && forgery().isEmpty()) {
+          validMac.complete(true);
+        }
+      }
     } catch (SQLException | JournalUnavailable | OperatorError failure) {
       isAvailable = false; // the machine's poller reports the state of the database
     }

@@ -28,13 +28,14 @@ record LocalCopies(Disk disk, HomeLayout home) {
   List<Path> all() {
     return Stream.of(logs(), in(home.signing()), in(home.certificates()))
         .flatMap(files -> files)
-        .filter(file -> SharedDisk.isShared(home, file) && !file.equals(home.certificates()))
+        .filter(file -> FileKey.of(home, file).isPresent())
         .toList();
   }
 
   List<Path> signStates() {
     return in(home.signing())
         .filter(file -> file.toString().endsWith(SharedDisk.SIGN_STATE))
+        .filter(file -> FileKey.of(home, file).isPresent())
         .toList();
   }
 
@@ -73,12 +74,11 @@ record LocalCopies(Disk disk, HomeLayout home) {
   }
 
   /**
-   * Returns whether {@code name}, the name of a file in the database, is the consensus log of a
-   * chain for which this machine has no directory.
+   * Returns whether a file is the consensus log of a chain for which this machine has no directory.
    */
-  boolean isOfUnseenPair(String name) {
-    return name.endsWith(SharedDisk.LOG)
-        && !disk.exists(home.chains().resolve(Path.of(name).getName(1)));
+  boolean isOfUnseenPair(FileKey file) {
+    return file instanceof FileKey.ConsensusLog log
+        && !disk.exists(home.chains().resolve(log.pair()));
   }
 
   /**
@@ -142,5 +142,10 @@ record LocalCopies(Disk disk, HomeLayout home) {
 
   private Stream<Path> in(Path directory) {
     return disk.list(directory).stream().map(directory::resolve);
+  }
+
+  /** Returns the key of one of the files in {@link #all}. */
+  FileKey key(Path file) {
+    return FileKey.of(home, file).orElseThrow();
   }
 }

@@ -84,11 +84,13 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private static final int MAX_REASONS = 20;
 
   /**
-   * Says whether this process could run a signing node at all. Neither part may block.
+   * Says whether this process could run a signing node at all. No part may block.
    *
    * @param unreadable supplies why it could not replay the validator's journal
+   * @param forgery supplies a sentence about a row that no machine of the validator wrote
    */
-  public record Fitness(Vitals vitals, Supplier<Optional<String>> unreadable) {}
+  public record Fitness(
+      Vitals vitals, Supplier<Optional<String>> unreadable, Supplier<Optional<String>> forgery) {}
 
   /** Why this machine had to give the seat back, and its heights at that time. */
   private record Lack(String reason, Map<ChainId, Long> heights) {}
@@ -186,6 +188,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             Optional.of(PublicText.of("waiting for the first response from the database")),
             false,
             SeatStatus.Roster.UNKNOWN,
+            Optional.empty(),
             Optional.empty());
     this.thread = Thread.ofPlatform().daemon().name("machines").start(this::run);
   }
@@ -523,7 +526,8 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             Optional.of(reason),
             last.asynchronous(),
             roster,
-            obstacle()));
+            obstacle(),
+            fitness.forgery().get()));
   }
 
   private void show(SeatWatch.Seen seen, long answerMillis, Optional<PublicText> second) {
@@ -550,7 +554,8 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
                         .map(PublicText::vouchFor)),
             database.failsOverSynchronously() && !look.synchronous(),
             roster,
-            holder.filter(name::equals).isPresent() ? obstacle() : obstacle().or(this::defect)));
+            holder.filter(name::equals).isPresent() ? obstacle() : obstacle().or(this::defect),
+            fitness.forgery().get()));
   }
 
   /** Publishes the status, and logs each reason once until the database has settled again. */

@@ -58,7 +58,17 @@ public record MachineRow(
       boolean clockWrong,
       String replacedKey,
       Map<String, MemberHeights.Duty> duties) {
+    public Progress {
+      stuck = Sql.printable(stuck);
+    }
+
     static final Progress NONE = new Progress("", false, false, 0, false, "", Map.of());
+  }
+
+  public MachineRow {
+    name = Sql.printable(name);
+    host = Sql.printable(host);
+    trouble = Sql.printable(trouble);
   }
 
   ListenAddress address() {

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.alphadelta.cluster.machine.MachinePort;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.genesis.UpgradeCertificate;
@@ -192,14 +191,17 @@ public record MachineSession(Connection open, String name, String process) {
   private static SeatStatus.Takeover takeover(ResultSet row) throws SQLException {
     return new SeatStatus.Takeover(
         row.getLong(1),
-        row.getString(2),
-        Optional.ofNullable(row.getString(3)),
-        row.getString(4),
+        Sql.printable(row.getString(2)),
+        Optional.ofNullable(row.getString(3)).map(Sql::printable),
+        Sql.printable(row.getString(4)),
         row.getLong(5),
         Optional.ofNullable(row.getObject(6, Long.class)));
   }
 
-  /** Deletes the blocks that all machines but the absent ones have stored. */
+  /**
+   * Deletes the blocks that all machines but the absent ones have stored, and all but the newest
+   * 100 of each chain.
+   */
   void forgetStoredBlocks(List<String> absent) throws SQLException {
     Sql.execute(
         open, "SELECT forget_stored_blocks(?)", open.createArrayOf("text", absent.toArray()));
@@ -266,7 +268,7 @@ public record MachineSession(Connection open, String name, String process) {
         """
         SELECT coalesce((SELECT string_agg(content, '' ORDER BY number) FROM block WHERE name = file.name), '') || last
         FROM file WHERE name LIKE 'signing/certificates/%.certificate' ORDER BY name""";
-    return Sql.rows(open, query, row -> Bytes.of(row.getBytes(1))).stream()
+    return Sql.rows(open, query, row -> Sql.bytes(row, 1)).stream()
         .flatMap(file -> CertificateStore.content(file).stream())
         .flatMap(content -> UpgradeCertificate.CODEC.decode(content).toOptional().stream())
         .toList();

@@ -108,6 +108,7 @@ public final class Migration {
 
   /** Stores the home's first observation of the database, which lets it report in a recovery. */
   private void remember() throws SQLException {
+    new OldRecords(database, home).rememberTrust();
     AtomicFile memory = RollbackDetector.file(disk, home);
     if (!disk.exists(memory.path())) {
       memory.replace(database.poll().now().canonical());
@@ -197,7 +198,7 @@ public final class Migration {
     } catch (SQLException e) {
       throw database.failure(e);
     } catch (SeatLost e) {
-      throw new OperatorError(ExitCode.UNREACHABLE, e.getMessage() + "; run the command again");
+      throw e.toOperatorError();
     }
   }
 
@@ -243,9 +244,7 @@ public final class Migration {
         || !disk.exists(home.follower().records()) && !disk.exists(home.clusterKey());
   }
 
-  private void fetch(HeldSeat seat) throws IOException {
-    SharedHome shared = new SharedHome(disk, home, seat);
-    shared.copyHere();
+  private void fetch(HeldSeat seat) throws IOException { SharedJournal.requireGenuine(seat); SharedHome shared = new SharedHome(disk, home, seat); shared.copyHere();
     if (!shared.hasBlocks(Map.of(), false)) {
       seat.giveUp();
       throw OperatorError.no(

@@ -40,7 +40,9 @@ public record PausedDatabase(Database database, SeatPoll seen) {
       database.complete(seat.seat());
     } catch (SQLException e) {
       throw database.failure(e);
-    } catch (SeatLost | DiskFailure e) {
+    } catch (SeatLost e) {
+      throw e.toOperatorError();
+    } catch (DiskFailure e) {
       throw new OperatorError(ExitCode.UNREACHABLE, e.getMessage() + "; run the command again");
     }
   }

@@ -51,7 +51,7 @@ public final class Schema {
           .migrate()
           .migrationsExecuted;
     } catch (SQLException e) {
-      throw new Database(owner).failure(e);
+      throw DatabaseFailures.of(owner, e);
     } catch (FlywayException e) {
       throw OperatorError.usage(
           lenientFormat(

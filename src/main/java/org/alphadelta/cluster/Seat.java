@@ -49,13 +49,14 @@ public record Seat(
   /** Reads the current row of a query whose first columns are {@link #COLUMNS}. */
   static Seat of(ResultSet row) throws SQLException {
     return new Seat(
-        row.getString(1),
+        Sql.printable(row.getString(1)),
         row.getLong(2),
         row.getString(3),
-        row.getString(4),
-        row.getString(5),
-        new Doubt(row.getString(6), row.getLong(7), row.getBoolean(8), row.getLong(9)),
-        row.getString(10));
+        Sql.printable(row.getString(4)),
+        Sql.printable(row.getString(5)),
+        new Doubt(
+            Sql.printable(row.getString(6)), row.getLong(7), row.getBoolean(8), row.getLong(9)),
+        Sql.printable(row.getString(10)));
   }
 
   /** Fails with exit code 10 if the validator has been moved out of this database. */

@@ -151,7 +151,11 @@ public final class SeatJournal extends AsyncWriteJournal {
   }
 
   private void replayPage(String id, long from, int size, Consumer<PersistentRepr> actor) {
-    List<StoredEntry> page = new SharedJournal(binding(id).seat).page(stream(id), from, size);
+    HeldSeat seat = binding(id).seat;
+    List<StoredEntry> page = new SharedJournal(seat).page(stream(id), from, size);
+    if (page.stream().anyMatch(SharedJournal::isForged)) {
+      throw seat.loseToForgery("a record of the journal stream " + stream(id));
+    }
     for (int i = 0; i < size; i++) {
       long sequence = from + i;
       if (i >= page.size()

@@ -1,6 +1,7 @@
 package org.alphadelta.cluster;
 
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicText;
 import org.alphadelta.core.Stopping;
 
@@ -26,5 +27,14 @@ public final class SeatLost extends RuntimeException implements Stopping {
   @Override
   public int exitCode() {
     return ExitCode.UNREACHABLE;
+  }
+
+  /**
+   * Returns the error of a command: exit code 10 for a row without a valid MAC, and otherwise 5.
+   */
+  OperatorError toOperatorError() {
+    return String.valueOf(getMessage()).endsWith(RowMacs.FAILS)
+        ? OperatorError.safetyStop(String.valueOf(getMessage()))
+        : new OperatorError(ExitCode.UNREACHABLE, getMessage() + "; run the command again");
   }
 }

@@ -72,12 +72,15 @@ public record SeatPoll(
             row.getString("server_timeline"),
             seat.epoch(),
             row.getLong("server_wal"),
-            RollbackDetector.lines(row.getString("signed")),
+            RollbackDetector.lines(row.getString("signed")).stream()
+                .filter(SeatPoll::isOfSharedFile)
+                .map(Sql::printable)
+                .toList(),
             machines.stream().map(MachineRow::name).toList()),
         row.getString("server_id"),
         MachineRow.parse(row.getString("checked"), Checked.class),
         row.getBoolean("synchronous"),
-        row.getString("offered"),
+        Sql.printable(row.getString("offered")),
         row.getBoolean("seat_connected"),
         row.getInt("strikes"),
         machines);
@@ -112,5 +115,10 @@ public record SeatPoll(
         .filter(row -> row.nodeKey().equals(nodeKey.hex()))
         .map(MachineRow::name)
         .toList();
+  }
+
+  private static boolean isOfSharedFile(String line) {
+    int space = line.indexOf(' ');
+    return space > 0 && FileKey.parse(line.substring(0, space)).isPresent();
   }
 }

@@ -6,9 +6,11 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.alphadelta.journal.AdminEvent;
+import org.alphadelta.log.LogCode;
 
 /**
  * Records who moves or releases the seat. Those commands must work while no node answers, so they
@@ -21,38 +23,61 @@ public final class SeatRequests {
   public static void add(Database database, long epoch, String caller, String target)
       throws SQLException {
     try (Connection open = database.watch()) {
+      long now =
+          Sql.row(open, "SELECT extract(epoch FROM wall_clock())::bigint", row -> row.getLong(1));
       Sql.execute(
           open,
-          "INSERT INTO seat_request VALUES (?, ?, ?, ?, wall_clock()) ON CONFLICT DO NOTHING",
+          "INSERT INTO seat_request VALUES (?, ?, ?, ?, to_timestamp(?), ?) ON CONFLICT DO NOTHING",
           epoch,
           caller,
           database.machine(),
-          target);
+          target,
+          now,
+          database.macs().ofSeatRequest(epoch, caller, database.machine(), target, now));
     }
   }
 
-  /** Journals the requests of earlier epochs, without waiting for the write. */
+  /**
+   * Journals the requests of earlier epochs, without waiting for the write. A row without a valid
+   * MAC is only logged.
+   */
   public static void journal(
       HeldSeat held, Function<List<AdminEvent>, CompletionStage<Boolean>> journal) {
     long epoch = held.seat().epoch();
     String query =
-        "SELECT epoch, caller, machine, target, extract(epoch FROM asked_at)::bigint"
+        "SELECT epoch, caller, machine, target, extract(epoch FROM asked_at)::bigint, mac"
             + " FROM seat_request WHERE epoch < ? ORDER BY epoch, asked_at";
-    List<AdminEvent> events =
-        held.rows(query, row -> events(row, held.seat()), epoch).stream()
-            .flatMap(List::stream)
-            .toList();
-    if (!events.isEmpty()) {
-      var unused =
-          journal
-              .apply(events)
-              .thenAccept(
-                  isDurable -> {
-                    if (isDurable) {
-                      held.execute("DELETE FROM seat_request WHERE epoch < ?", epoch);
-                    }
-                  });
+    List<List<AdminEvent>> rows =
+        held.rows(
+            query,
+            row -> isGenuine(row, held.macs()) ? events(row, held.seat()) : List.<AdminEvent>of(),
+            epoch);
+    List<AdminEvent> events = rows.stream().flatMap(List::stream).toList();
+    if (rows.contains(List.<AdminEvent>of())) {
+      LogCode.CLUSTER_DATABASE.log("ignored a request for the seat that " + RowMacs.FAILS);
     }
+    if (!rows.isEmpty()) {
+      CompletionStage<Boolean> written =
+          events.isEmpty() ? CompletableFuture.completedStage(true) : journal.apply(events);
+      var unused =
+          written.thenAccept(
+              isDurable -> {
+                if (isDurable) {
+                  held.execute("DELETE FROM seat_request WHERE epoch < ?", epoch);
+                }
+              });
+    }
+  }
+
+  private static boolean isGenuine(ResultSet row, RowMacs macs) throws SQLException {
+    byte[] expected =
+        macs.ofSeatRequest(
+            row.getLong(1),
+            String.valueOf(row.getString(2)),
+            String.valueOf(row.getString(3)),
+            String.valueOf(row.getString(4)),
+            row.getLong(5));
+    return RowMacs.matches(expected, row.getBytes(6));
   }
 
   private static List<AdminEvent> events(ResultSet row, Seat now) throws SQLException {

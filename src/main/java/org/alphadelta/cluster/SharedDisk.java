@@ -67,8 +67,11 @@ public final class SharedDisk implements Disk {
   }
 
   private void write(Path file, SharedStore.Change change) {
+    FileKey key =
+        FileKey.of(home, file)
+            .orElseThrow(() -> new DiskFailure("write", file, "a cluster shares no such file"));
     try {
-      files.write(home.root().relativize(file).toString(), change);
+      files.write(key, change, () -> local.read(file, LIMIT).orElseThrow());
     } catch (SeatLost lost) {
       throw new DiskFailure("write", file, new IOException(lost.getMessage(), lost));
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,11 +108,12 @@ public final class SharedHome {
    * this machine lacks.
    */
   public boolean copyUnlessTooLate() {
-    Map<String, Bytes> unseen = copyKnown();
+    Map<FileKey, Bytes> unseen = copyKnown();
     boolean tooLate =
         new ChainPointer(local, home)
             .read()
-            .filter(here -> unseen.keySet().stream().anyMatch(log -> copies.isBefore(log, here)))
+            .filter(
+                here -> unseen.keySet().stream().anyMatch(log -> copies.isBefore(log.name(), here)))
             .isPresent();
     if (!tooLate) {
       unseen.forEach(this::download);
@@ -127,7 +129,7 @@ public final class SharedHome {
    * @return the skipped logs that may still be needed, which excludes those of chains that the
    *     validator has left in an upgrade
    */
-  private Map<String, Bytes> copyKnown() {
+  private Map<FileKey, Bytes> copyKnown() {
     SortedMap<String, SharedStore.Entry> entries = store.entries();
     for (Path copy : copies.signStates()) {
       if (isAhead(copy, entries)) {
@@ -142,27 +144,27 @@ public final class SharedHome {
     copies.all().stream()
         .filter(copy -> !entries.containsKey(copies.name(copy)))
         .forEach(this::upload);
-    SortedMap<String, Bytes> differing = differing();
+    Map<FileKey, Bytes> differing = differing();
     for (Path copy : copies.signStates()) {
-      Bytes shared = differing.get(copies.name(copy));
+      Bytes shared = differing.get(copies.key(copy));
       if (shared != null && restoreTerminalMark(copy, shared)) {
         differing = differing();
       }
     }
-    Map<String, Bytes> unseen = new TreeMap<>(differing);
-    unseen.keySet().removeIf(name -> !copies.isOfUnseenPair(name));
+    Map<FileKey, Bytes> unseen = new LinkedHashMap<>(differing);
+    unseen.keySet().removeIf(file -> !copies.isOfUnseenPair(file));
     differing.keySet().removeAll(unseen.keySet());
     differing.forEach(this::download);
     // A machine that was added after an upgrade does not need the chains that the validator has
     // left.
-    unseen.keySet().removeIf(copies::isOfLeftPair);
+    unseen.keySet().removeIf(log -> copies.isOfLeftPair(log.name()));
     // Nor does it need those that the validator has only followed, which get no terminal mark.
     unseen.values().removeIf(log -> height(log) == 0);
     return unseen;
   }
 
   /** Returns the database's files that this machine lacks, or has with other content. */
-  private SortedMap<String, Bytes> differing() {
+  private Map<FileKey, Bytes> differing() {
     Map<String, Hash> hashes = new TreeMap<>();
     for (Path copy : copies.all()) {
       try {
@@ -192,8 +194,8 @@ public final class SharedHome {
     return shared.lastHeight().isEmpty();
   }
 
-  private void download(String name, Bytes content) {
-    new AtomicFile(local, home.root().resolve(name)).replace(content);
+  private void download(FileKey file, Bytes content) {
+    new AtomicFile(local, file.path(home)).replace(content);
   }
 
   private boolean isAhead(Path signState, Map<String, SharedStore.Entry> entries) {
@@ -235,9 +237,9 @@ public final class SharedHome {
   public Optional<ChainId> resumeWithSigner(Map<ChainId, PolkaCertificate> needed)
       throws IOException {
     store.entries();
-    Map<String, Bytes> differing = differing();
+    Map<FileKey, Bytes> differing = differing();
     for (Path log : undecidedLogs(copies)) {
-      Bytes shared = differing.get(copies.name(log));
+      Bytes shared = differing.get(copies.key(log));
       if (shared != null && isNewer(log, shared)) {
         upload(log);
       }
@@ -546,8 +548,7 @@ public final class SharedHome {
     new SigningOrigin(disk, home, validator).recover(recovery);
     store.entries().keySet().stream()
         .filter(copies::isBarredLog)
-        .forEach(
-            log ->
-                disk.replace(home.root().resolve(log), FileConsensusLog.blank(), Optional.empty()));
+        .flatMap(name -> FileKey.parse(name).stream())
+        .forEach(log -> disk.replace(log.path(home), FileConsensusLog.blank(), Optional.empty()));
   }
 }

@@ -1,5 +1,6 @@
 package org.alphadelta.cluster;
 
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,8 @@ public final class SharedJournal implements RecordSource {
   /** The number of records held in memory at a time. */
   static final int PAGE = 500;
 
+  private static final String FORGED = "its row " + RowMacs.FAILS;
+
   /** Jumps through the primary key from each stream's last row to the next one's. */
   private static final String ENDS =
       """
@@ -35,9 +38,9 @@ public final class SharedJournal implements RecordSource {
   private static final String INSERT =
       """
       INSERT INTO event_journal (persistence_id, sequence_number, writer, write_timestamp, adapter_manifest,
-        event_ser_id, event_ser_manifest, event_payload)
-      SELECT stream, sequence, ?, millis, '', ?, ?, payload
-      FROM unnest(?, ?, ?, ?) AS record (stream, sequence, millis, payload)
+        event_ser_id, event_ser_manifest, event_payload, mac)
+      SELECT stream, sequence, ?, millis, '', ?, ?, payload, mac
+      FROM unnest(?, ?, ?, ?, ?) AS record (stream, sequence, millis, payload, mac)
       """;
 
   /** Runs queries, and reports a failure in the way that its user needs. */
@@ -53,12 +56,14 @@ public final class SharedJournal implements RecordSource {
   record End(String stream, int history, long sequence, String version) {}
 
   private final Session session;
+  private final RowMacs macs;
 
   public SharedJournal(HeldSeat seat) {
-    this(seat::rows);
+    this(seat::rows, seat.macs());
   }
 
-  SharedJournal(Session session) {
+  SharedJournal(Session session, RowMacs macs) {
+    this.macs = macs;
     this.session = session;
   }
 
@@ -86,17 +91,23 @@ public final class SharedJournal implements RecordSource {
   }
 
   List<End> ends() {
-    return endsOf("SELECT persistence_id, 0, sequence_number, xmin FROM event_journal");
+    return endsOf("SELECT persistence_id, 0, sequence_number, xmin FROM event_journal", false);
   }
 
   List<End> machineEnds() {
-    return endsOf("SELECT stream, history, sequence, xmin FROM machine_journal");
+    return endsOf("SELECT stream, history, sequence, xmin FROM machine_journal", true);
   }
 
-  private List<End> endsOf(String entries) {
-    return session.rows(
-        ENDS.replace("%s", entries),
-        row -> new End(row.getString(1), row.getInt(2), row.getLong(3), row.getString(4)));
+  /** Leaves out the ends that no machine can have written, whose streams are never read. */
+  private List<End> endsOf(String entries, boolean ofMachines) {
+    return session
+        .rows(
+            ENDS.replace("%s", entries),
+            row -> new End(row.getString(1), row.getInt(2), row.getLong(3), row.getString(4)))
+        .stream()
+        .filter(end -> Sql.printable(end.stream()).equals(end.stream()) && end.sequence() > 0)
+        .filter(end -> Streams.isOfMachine(end.stream()) == ofMachines)
+        .toList();
   }
 
   @Override
@@ -118,20 +129,20 @@ public final class SharedJournal implements RecordSource {
   public List<StoredEntry> page(String stream, long from, int limit) {
     if (Streams.isOfMachine(stream)) {
       return session.rows(
-          "SELECT sequence, record FROM machine_journal WHERE stream = ? AND sequence >= ?"
+          "SELECT history, sequence, record, mac FROM machine_journal WHERE stream = ? AND sequence >= ?"
               + " AND history = (SELECT max(history) FROM machine_journal WHERE stream = ?)"
               + " ORDER BY sequence LIMIT ?",
-          row -> decoded(row.getLong(1), Bytes.of(row.getBytes(2))),
+          row -> entry(stream, row),
           stream,
           from,
           stream,
           limit);
     }
     return session.rows(
-        "SELECT sequence_number, event_ser_id, event_ser_manifest, event_payload"
+        "SELECT 0, sequence_number, event_payload, mac"
             + " FROM event_journal WHERE persistence_id = ? AND sequence_number >= ?"
             + " ORDER BY sequence_number LIMIT ?",
-        row -> entry(row.getLong(1), row.getInt(2), row.getString(3), Bytes.of(row.getBytes(4))),
+        row -> entry(stream, row),
         stream,
         from,
         limit);
@@ -140,24 +151,40 @@ public final class SharedJournal implements RecordSource {
   /** Adds records to the copy of a machine's own stream. Repeating the call does no harm. */
   void append(String stream, int history, List<JournalRecord> records) {
     session.rows(
-        "INSERT INTO machine_journal SELECT ?, ?, * FROM unnest(?, ?)"
+        "INSERT INTO machine_journal SELECT ?, ?, * FROM unnest(?, ?, ?)"
             + " ON CONFLICT (stream, history, sequence) DO NOTHING RETURNING sequence",
         row -> row.getLong(1),
         stream,
         history,
         records.stream().mapToLong(JournalRecord::sequence).toArray(),
-        records.stream().map(record -> record.canonical().toArray()).toArray(byte[][]::new));
+        records.stream().map(record -> record.canonical().toArray()).toArray(byte[][]::new), records.stream().map(record -> macs.ofRecord(stream, history, record.sequence(), record.canonical())).toArray(byte[][]::new));
   }
 
-  private static StoredEntry entry(long sequence, int serializer, String manifest, Bytes payload) {
-    if (serializer != JournalFormat.SERIALIZER || !manifest.equals(JournalFormat.MANIFEST)) {
-      return new StoredEntry.Unreadable(
-          sequence, "found an event of serializer " + serializer + ", expected a journal record");
+  /**
+ * Reads the validator's whole journal.
+ *
+ * @throws SeatLost if a record has no valid MAC
+ */
+static void requireGenuine(HeldSeat seat) {
+ SharedJournal journal = new SharedJournal(seat);
+ for (String stream : journal.streams()) {
+  journal.read(stream, 1, entry -> { if (isForged(entry)) { throw seat.loseToForgery("the journal event " + stream + ":" + entry.sequence()); } return true; });
+ }
+}
+
+/** Returns whether an entry stands for a row without a valid MAC. */
+  static boolean isForged(StoredEntry entry) {
+    return entry instanceof StoredEntry.Unreadable row && row.why().equals(FORGED);
+  }
+
+  /** This is the only way from a row to a record. The MAC is checked before anything is decoded. */
+  private StoredEntry entry(String stream, ResultSet row) throws SQLException {
+    long sequence = row.getLong(2);
+    Bytes payload = Sql.bytes(row, 3);
+    if (!RowMacs.matches(
+        macs.ofRecord(stream, row.getInt(1), sequence, payload), row.getBytes(4))) {
+      return new StoredEntry.Unreadable(sequence, FORGED);
     }
-    return decoded(sequence, payload);
-  }
-
-  private static StoredEntry decoded(long sequence, Bytes payload) {
     return switch (JournalRecord.CODEC.decode(payload)) {
       case Decoded.Ok<JournalRecord> ok -> new StoredEntry.Recorded(sequence, ok.value());
       case Decoded.Malformed<JournalRecord> malformed ->
@@ -204,8 +231,13 @@ public final class SharedJournal implements RecordSource {
                 records.stream().map(JournalRecord::stream).toArray(String[]::new),
                 records.stream().mapToLong(JournalRecord::sequence).toArray(),
                 records.stream().mapToLong(JournalRecord::timeMillis).toArray(),
+                records.stream().map(record -> record.canonical().toArray()).toArray(byte[][]::new),
                 records.stream()
-                    .map(record -> record.canonical().toArray())
+                    .map(
+                        record ->
+                            seat.macs()
+                                .ofRecord(
+                                    record.stream(), 0, record.sequence(), record.canonical()))
                     .toArray(byte[][]::new));
           } catch (SQLException e) {
             throw new SQLException(

@@ -3,16 +3,21 @@ package org.alphadelta.cluster;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.CommittedBlock;
@@ -58,19 +63,56 @@ final class SharedStore implements SharedBlocks {
   }
 
   private static final String UPDATE =
-      "UPDATE file SET version = version + 1, size = ?, position = ?, last = coalesce(?, last)"
+      "UPDATE file SET version = version + 1, size = ?, position = ?, last = coalesce(?, last), mac = ?"
           + " WHERE name = ? AND version = ? RETURNING version";
 
   private static final String DIFFERING =
       """
-      WITH whole AS MATERIALIZED (SELECT name,
+      WITH whole AS MATERIALIZED (SELECT name, position, mac,
         coalesce((SELECT string_agg(content, '' ORDER BY number) FROM block WHERE name = file.name), '') || last AS content
         FROM file)
-      SELECT name, content FROM whole LEFT JOIN unnest(?, ?) AS copy (name, hash) USING (name)
+      SELECT name, position, mac, content FROM whole LEFT JOIN unnest(?, ?) AS copy (name, hash) USING (name)
       WHERE hash IS NULL OR hash <> encode(sha256(content), 'hex')
       """;
 
+  /** Has the server hash each piece, so that a regular check need not download the files. */
+  private static final String PIECE_HASHES =
+      """
+      SELECT name, position, mac,
+        coalesce((SELECT string_agg(sha256(content), '' ORDER BY number) FROM block WHERE name = file.name), '') || sha256(last)
+      FROM file ORDER BY name
+      """;
+
+  /** A row of the table {@code file}, as yet unchecked. */
+  private record Row(String name, Optional<String> position, Bytes mac, Bytes content) {
+    private static Row of(ResultSet row) throws SQLException {
+      return new Row(
+          String.valueOf(row.getString(1)),
+          Optional.ofNullable(row.getString(2)),
+          Sql.bytes(row, 3),
+          Sql.bytes(row, 4));
+    }
+
+    private boolean isGenuine(RowMacs macs, FileKey key, List<Bytes> pieceHashes) {
+      return RowMacs.matches(macs.ofFile(key, position, pieceHashes), mac.toArray());
+    }
+  }
+
+  /**
+   * The result of {@link #survey}.
+   *
+   * @param forged a sentence about the first file without a valid MAC
+   * @param stray a sentence about the first row whose name is no {@link FileKey}
+   */
+  record Survey(boolean hasGenuine, Optional<String> forged, Optional<String> stray) {
+    static final Survey NONE = new Survey(false, Optional.empty(), Optional.empty());
+  }
+
   private final HeldSeat seat;
+
+  /** The SHA-256 of each piece of the files that this store has written. */
+  private final Map<FileKey, List<Bytes>> pieceHashes = new HashMap<>();
+
   private final Map<String, Long> versions = new LinkedHashMap<>();
 
   SharedStore(HeldSeat seat) {
@@ -91,10 +133,13 @@ final class SharedStore implements SharedBlocks {
                     row.getString(1),
                     row.getLong(2),
                     new Entry(Optional.ofNullable(row.getString(3)))));
+    pieceHashes.clear();
     SortedMap<String, Entry> entries = new TreeMap<>();
     for (Stored file : files) {
-      versions.put(file.name(), file.version());
-      entries.put(file.name(), file.entry());
+      if (FileKey.parse(file.name()).isPresent()) {
+        versions.put(file.name(), file.version());
+        entries.put(file.name(), file.entry());
+      }
     }
     return entries;
   }
@@ -103,24 +148,108 @@ final class SharedStore implements SharedBlocks {
    * Reads all files in one query, except those of which the caller has an equal copy. Versions
    * could not show that, because they repeat after a restore.
    *
+   * <p>This is the only way from a row to a file's content. It skips rows whose name is no key.
+   *
    * @param copies the SHA-256 of each copy, by name
+   * @throws SeatLost if a file has no valid MAC
    */
-  SortedMap<String, Bytes> readDiffering(Map<String, Hash> copies) {
-    SortedMap<String, Bytes> files = new TreeMap<>();
-    seat.rows(
-            DIFFERING,
-            row -> Map.entry(row.getString(1), Bytes.of(row.getBytes(2))),
-            copies.keySet().toArray(String[]::new),
-            copies.values().stream().map(Hash::hex).toArray(String[]::new))
-        .forEach(file -> files.put(file.getKey(), file.getValue()));
+  Map<FileKey, Bytes> readDiffering(Map<String, Hash> copies) {
+    Map<FileKey, Bytes> files = new TreeMap<>(Comparator.comparing(FileKey::name));
+    for (Row row : differingRows(copies)) {
+      FileKey.parse(row.name())
+          .ifPresent(
+              key -> {
+                if (!row.isGenuine(seat.macs(), key, hashPieces(row.content()))) {
+                  throw seat.loseToForgery("the database's file " + key.name());
+                }
+                files.put(key, row.content());
+              });
+    }
     return files;
+  }
+
+  private List<Row> differingRows(Map<String, Hash> copies) {
+    return seat.rows(
+        DIFFERING,
+        Row::of,
+        copies.keySet().toArray(String[]::new),
+        copies.values().stream().map(Hash::hex).toArray(String[]::new));
+  }
+
+  /**
+   * Looks for the rows that {@link #readDiffering} would refuse or skip, so that the operator
+   * learns of them before a takeover. It believes the server's hashes, so it only warns.
+   */
+  static Survey survey(SharedJournal.Session session, RowMacs macs) {
+    boolean hasGenuine = false;
+    Optional<String> forged = Optional.empty();
+    Optional<String> stray = Optional.empty();
+    for (Row row : session.rows(PIECE_HASHES, Row::of)) {
+      Optional<FileKey> key = FileKey.parse(row.name());
+      String subject = "the database's file " + Sql.printable(row.name());
+      if (key.isEmpty()) {
+        stray =
+            stray.or(() -> Optional.of(subject + " is none that a cluster shares, and is ignored"));
+      } else if (row.isGenuine(macs, key.get(), split(row.content(), Hash.LENGTH))) {
+        hasGenuine = true;
+      } else {
+        forged = forged.or(() -> Optional.of(subject + " " + RowMacs.FAILS));
+      }
+    }
+    return new Survey(hasGenuine, forged, stray);
+  }
+
+  /** Gives each file without a MAC one for its present content. Returns their number. */
+  int addMissingMacs() {
+    int count = 0;
+    for (Row row : differingRows(Map.of())) {
+      Optional<FileKey> key = FileKey.parse(row.name()).filter(any -> row.mac().length() == 0);
+      if (key.isPresent()) {
+        byte[] mac = seat.macs().ofFile(key.get(), row.position(), hashPieces(row.content()));
+        count += seat.execute("UPDATE file SET mac = ? WHERE name = ?", mac, row.name());
+      }
+    }
+    return count;
+  }
+
+  private static List<Bytes> hashPieces(Bytes content) {
+    return split(content, BLOCK).stream().map(SharedStore::hash).toList();
+  }
+
+  private static Bytes hash(Bytes piece) {
+    return Sha256.plain(piece).bytes();
+  }
+
+  /** Empty content has one empty piece, as in the database. */
+  private static List<Bytes> split(Bytes content, int size) {
+    List<Bytes> pieces = new ArrayList<>();
+    for (int at = 0; at == 0 || at < content.length(); at += size) {
+      pieces.add(content.slice(at, Math.min(content.length(), at + size)));
+    }
+    return pieces;
+  }
+
+  /** Returns the MAC that a file has after a change. No byte of it comes from the database. */
+  private byte[] macAfter(FileKey key, Change change, Supplier<Bytes> before) {
+    if (change.whole()) {
+      pieceHashes.put(key, new ArrayList<>(hashPieces(Bytes.EMPTY)));
+    }
+    List<Bytes> hashes =
+        pieceHashes.computeIfAbsent(key, any -> new ArrayList<>(hashPieces(before.get())));
+    hashes.addAll(Collections.nCopies(lastBlock(change.size()) + 1 - hashes.size(), Bytes.EMPTY));
+    change.blocks().forEach((number, piece) -> hashes.set(number, hash(piece)));
+    return seat.macs().ofFile(key, change.position(), hashes);
   }
 
   /**
    * Writes a change to a file durably, in one SQL statement. Usually only the end of the file
    * changes, and the statement updates a single row.
+   *
+   * @param before reads the local copy, which does not have the change yet
    */
-  synchronized void write(String name, Change change) {
+  synchronized void write(FileKey key, Change change, Supplier<Bytes> before) {
+    String name = key.name();
+    byte[] mac = macAfter(key, change, before);
     long seen = versions.getOrDefault(name, 0L);
     int last = lastBlock(change.size());
     SortedMap<Integer, Bytes> others = change.blocks().headMap(last);
@@ -132,17 +261,18 @@ final class SharedStore implements SharedBlocks {
             session -> {
               try (PreparedStatement write =
                   session.prepareStatement(
-                      oneRow ? UPDATE : "SELECT write_file(?,?,?,?,?,?,?,?)")) {
+                      oneRow ? UPDATE : "SELECT write_file(?,?,?,?,?,?,?,?,?)")) {
                 write.setLong(1, change.size());
                 write.setString(2, change.position().orElse(null));
                 write.setBytes(3, end.map(Bytes::toArray).orElse(null));
-                write.setString(4, name);
-                write.setLong(5, seen);
+                write.setBytes(4, mac);
+                write.setString(5, name);
+                write.setLong(6, seen);
                 if (!oneRow) {
-                  write.setBoolean(6, change.whole());
-                  write.setArray(7, session.createArrayOf("integer", others.keySet().toArray()));
+                  write.setBoolean(7, change.whole());
+                  write.setArray(8, session.createArrayOf("integer", others.keySet().toArray()));
                   write.setArray(
-                      8,
+                      9,
                       session.createArrayOf(
                           "bytea",
                           others.values().stream().map(Bytes::toArray).toArray(byte[][]::new)));
@@ -182,10 +312,11 @@ final class SharedStore implements SharedBlocks {
     return seat
         .rows(
             "SELECT content FROM decided WHERE chain = ? AND height = ?",
-            row -> CommittedBlock.CODEC.decode(Bytes.of(row.getBytes(1))).orThrow(),
+            row -> CommittedBlock.CODEC.decode(Sql.bytes(row, 1)).toOptional(),
             chain.genesis().hex(),
             height)
         .stream()
+        .flatMap(Optional::stream)
         .findFirst();
   }
 

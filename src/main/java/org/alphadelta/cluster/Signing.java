@@ -43,7 +43,7 @@ public record Signing(
     Stream<String> reported =
         Sql.rows(open, OBSTACLES, row -> Map.entry(row.getString(1), row.getString(2))).stream()
             .filter(one -> heartbeats.runs(one.getKey()))
-            .map(one -> one.getKey() + " " + one.getValue());
+            .map(one -> Sql.printable(one.getKey() + " " + one.getValue()));
     String obstacles =
         Stream.concat(reported, Sessions.missingPrivilege(open).stream())
             .collect(Collectors.joining("; "));

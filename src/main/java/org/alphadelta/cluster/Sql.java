@@ -1,11 +1,16 @@
 package org.alphadelta.cluster;
 
+import com.google.common.base.Ascii;
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Strings;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import org.alphadelta.core.Bytes;
+import org.jspecify.annotations.Nullable;
 
 /** Runs single SQL statements. The {@code values} take the places of the question marks. */
 final class Sql {
@@ -14,7 +19,24 @@ final class Sql {
     T of(ResultSet row) throws SQLException;
   }
 
+  private static final int MAX_TEXT = 500;
+
   private Sql() {}
+
+  /**
+   * Makes text from the database fit to be shown: one line of printable ASCII, of limited length.
+   */
+  static String printable(@Nullable String foreign) {
+    return CharMatcher.inRange(' ', '~')
+        .negate()
+        .replaceFrom(Ascii.truncate(Strings.nullToEmpty(foreign), MAX_TEXT, "..."), '?');
+  }
+
+  /** Reads a binary column. Null counts as empty, because the owner can drop any constraint. */
+  static Bytes bytes(ResultSet row, int column) throws SQLException {
+    byte[] value = row.getBytes(column);
+    return value == null ? Bytes.EMPTY : Bytes.of(value);
+  }
 
   /** Runs a statement, and returns the number of rows that it has changed, or -1 for a query. */
   static int execute(Connection session, String sql, Object... values) throws SQLException {

@@ -50,6 +50,19 @@ final class TrialReplay {
         .toList();
   }
 
+  /** Returns the first obstacle that is a row without a valid MAC. */
+  Optional<String> forgery() {
+    return streams.values().stream()
+        .flatMap(stream -> stream.obstacle().stream())
+        .filter(why -> why.endsWith(RowMacs.FAILS))
+        .findFirst();
+  }
+
+  /** Makes the next call of {@link #advance} read each stream from its start. */
+  void forget() {
+    streams.clear();
+  }
+
   Optional<String> obstacle() {
     return streams.values().stream().flatMap(stream -> stream.obstacle().stream()).findFirst();
   }
@@ -118,6 +131,10 @@ final class TrialReplay {
   }
 
   private Progress after(Journaled<?, ?> state, StoredEntry entry) {
+    if (SharedJournal.isForged(entry)) {
+      String event = state.chain().stream() + ":" + entry.sequence();
+      return new Progress(state, Optional.of("the journal event " + event + " " + RowMacs.FAILS));
+    }
     Optional<JournalRecord> record =
         entry.readable().filter(found -> found.sequence() == entry.sequence());
     try {

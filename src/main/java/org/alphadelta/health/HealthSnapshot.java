@@ -279,11 +279,15 @@ public record HealthSnapshot(
    *     failovers
    * @param heldHere whether this machine holds the seat
    * @param obstacle why this machine's keys cannot sign
+   * @param forgery a sentence about a row of the database that no machine of the validator wrote
+   * @param unreadyStandbys on the holder, a sentence about the machines that could not take over
    */
   public record Seat(
       boolean held,
       Optional<String> trouble,
       Optional<String> asynchronous,
       boolean heldHere,
-      Optional<String> obstacle) {}
+      Optional<String> obstacle,
+      Optional<String> forgery,
+      Optional<String> unreadyStandbys) {}
 }

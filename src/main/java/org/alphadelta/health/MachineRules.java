@@ -70,6 +70,16 @@ public final class MachineRules {
         .flatMap(HealthSnapshot.Seat::asynchronous)
         .map(sentence -> Condition.of(ConditionCode.DATABASE_ASYNCHRONOUS, NODE, now, sentence))
         .ifPresent(found::add);
+    facts
+        .seat()
+        .flatMap(HealthSnapshot.Seat::forgery)
+        .map(sentence -> Condition.of(ConditionCode.DATABASE_FORGED, NODE, now, sentence))
+        .ifPresent(found::add);
+    facts
+        .seat()
+        .flatMap(HealthSnapshot.Seat::unreadyStandbys)
+        .map(sentence -> Condition.of(ConditionCode.STANDBY_UNREADY, NODE, now, sentence))
+        .ifPresent(found::add);
     facts.machine().signer().flatMap(signer -> signer(signer, now)).ifPresent(found::add);
     facts
         .machine()

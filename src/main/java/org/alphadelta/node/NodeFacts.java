@@ -93,7 +93,9 @@ final class NodeFacts {
                     seat.trouble().map(PublicText::toString),
                     Optional.of(SeatStatus.ASYNCHRONOUS).filter(any -> seat.asynchronous()),
                     seat.held(),
-                    seat.obstacle()));
+                    seat.obstacle(),
+                    seat.forgery(),
+                    seat.unreadyStandbys()));
   }
 
   HealthSnapshot.Peers peers(Peers.Connections connections, Optional<GenesisPairId> current) {

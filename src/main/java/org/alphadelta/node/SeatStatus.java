@@ -2,6 +2,7 @@ package org.alphadelta.node;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.alphadelta.core.PublicText;
 
 /**
@@ -18,6 +19,7 @@ import org.alphadelta.core.PublicText;
  * @param roster the machines and the last signature, at most about a second old
  * @param obstacle why this machine's keys cannot sign, whether or not it holds the seat, or why
  *     this standby cannot replay the journal or use its disk
+ * @param forgery a sentence about a row of the database that no machine of the validator wrote
  */
 public record SeatStatus(
     String machine,
@@ -29,7 +31,8 @@ public record SeatStatus(
     Optional<PublicText> trouble,
     boolean asynchronous,
     Roster roster,
-    Optional<String> obstacle) {
+    Optional<String> obstacle,
+    Optional<String> forgery) {
   /** The warning for {@link #asynchronous}. */
   public static final String ASYNCHRONOUS =
       "synchronous-failover is true, but the database's synchronous_standby_names is empty, so a failover may lose signatures";
@@ -47,7 +50,22 @@ public record SeatStatus(
         trouble,
         asynchronous,
         roster,
-        obstacle);
+        obstacle,
+        forgery);
+  }
+
+  /** On the holder, returns a sentence about the other machines that could not take over. */
+  public Optional<String> unreadyStandbys() {
+    String all =
+        roster.members().stream()
+            .filter(one -> held() && !one.name().equals(machine) && !one.ready())
+            .map(
+                one ->
+                    "machine "
+                        + one.name()
+                        + (one.running() ? " is not ready to take over" : " does not respond"))
+            .collect(Collectors.joining(", and "));
+    return Optional.of(all).filter(any -> !any.isEmpty());
   }
 
   /**

@@ -1,5 +1,7 @@
 package org.alphadelta.cluster;
 
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.core.Bytes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -32,7 +34,9 @@ final class Machine {
   static final ChainId CHAIN =
       new ChainId(NetworkId.DEVNET, 0, ChainKind.ALPHA, Hash.of(new byte[Hash.LENGTH]));
 
-  volatile Optional<String> stuck = Optional.empty();
+  static final KeyPair CLUSTER_KEY = KeyPair.ofSeed(Bytes.ofHex("cd".repeat(32)));
+
+volatile Optional<String> stuck = Optional.empty();
   volatile Optional<String> unreadable = Optional.empty();
 
   private final Database database;
@@ -50,8 +54,7 @@ final class Machine {
                 directory.resolve("password"),
                 false,
                 directory.resolve("authority"),
-                false,
-                false));
+                false, false), () -> CLUSTER_KEY);
   }
 
   /** Migrates a validator that has signed nothing into the database. */
@@ -128,7 +131,7 @@ final class Machine {
             PublicKey.ofHex(nodeKey.repeat(32)),
             ValidatorKeys.of(new MissingKey(VALIDATOR.firstKey())),
             VALIDATOR.firstKey()),
-        new MachinePoller.Fitness(() -> stuck, () -> unreadable),
+        new MachinePoller.Fitness(() -> stuck, () -> unreadable, Optional::empty),
         (code, line) -> log.accept(line));
   }
 

@@ -104,7 +104,7 @@ class SeededDatabaseBugsTest extends OnPostgres {
                   Connection early = watch();
                   early.createStatement().execute("SET idle_in_transaction_session_timeout = 0");
                   early.createStatement().execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT FROM file");
-                  return new HeldSeat(early, raise(connection, epoch, validator.hex(), machine(), claim));
+                  return new HeldSeat(early, raise(connection, epoch, validator.hex(), machine(), claim), macs());
                 }
                 """)),
         arguments(

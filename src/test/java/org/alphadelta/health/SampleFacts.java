@@ -167,7 +167,9 @@ public final class SampleFacts {
   public static HealthSnapshot causing(ConditionCode code) {
     return switch (code) {
       case DATABASE_ASYNCHRONOUS -> seatWith("asynchronous", "no standby");
-      case CANNOT_TAKE_OVER -> seatWith("obstacle", "m2 lacks the key");
+      case DATABASE_FORGED -> seatWith("forgery", "a file has no valid MAC");
+case STANDBY_UNREADY -> seatWith("unreadyStandbys", "machine m2 does not respond");
+case CANNOT_TAKE_OVER -> seatWith("obstacle", "m2 lacks the key");
       case NODE_STUCK -> hung(HEALTHY, Hang.Level.STUCK);
       case DATABASE_TROUBLE -> seat(false, Optional.of("no answer"));
       case KEY_STOLEN -> changing(rotation(1, 6), ChangeStatus.OPEN, List.of());
@@ -313,7 +315,7 @@ public final class SampleFacts {
         HEALTHY,
         "seat",
         Optional.of(
-            new HealthSnapshot.Seat(held, trouble, Optional.empty(), false, Optional.empty())));
+            new HealthSnapshot.Seat(held, trouble, Optional.empty(), false, Optional.empty(), Optional.empty(), Optional.empty())));
   }
 
   private static HealthSnapshot seatWith(String component, String sentence) {

@@ -11,6 +11,7 @@ import picocli.CommandLine.Command;
     name = "cluster",
     subcommands = {
       SchemaCommand.class,
+      TrustRecordsCommand.class,
       ClusterInitCommand.class,
       AddCommand.class,
       ClusterStatusCommand.class,

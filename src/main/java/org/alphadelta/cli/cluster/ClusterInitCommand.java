@@ -122,7 +122,9 @@ final class ClusterInitCommand extends AdnCommand {
       Optional<Bytes> certificate = readAuthority();
       Path kept = ClusterSettings.authority(existing);
       checkMembership(config);
-      Database database = new Database(ClusterSettings.of(config, authority.orElse(kept)));
+      Database database =
+          new Database(
+              ClusterSettings.of(config, authority.orElse(kept)), ClusterKey.reader(config));
       first = isFirst(database, validator);
       migration = new Migration(existing, database, validator);
       if (first) {

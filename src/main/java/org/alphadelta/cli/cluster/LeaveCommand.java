@@ -5,6 +5,7 @@ import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cluster.ClusterKey;
 import org.alphadelta.cluster.ClusterSettings;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.Migration;
@@ -34,7 +35,7 @@ final class LeaveCommand extends AdnCommand {
   protected int run() throws IOException, ConfigException, KeyFileException {
     HomeLayout existing = home.existing();
     NodeConfig config = HomeFiles.config(existing, context());
-    Database database = new Database(ClusterSettings.of(config));
+    Database database = new Database(ClusterSettings.of(config), ClusterKey.reader(config));
     ValidatorId validator = HomeFiles.validatorIdentity(config);
     confirmation.require(
         shell(),

@@ -20,6 +20,13 @@ public enum ConditionCode implements Labeled {
       "resources",
       "A disk of this node has not responded for 5 s, or one of its actors for 20 s.",
       "Check the disk that it names. If it names an actor, run 'adn debug dump' and restart the node."),
+  DATABASE_FORGED(
+      CRITICAL,
+      0,
+      3,
+      "forged-records",
+      "The database of a clustered validator has a file or a journal record that none of its machines wrote, or that is from before the update from 0.3.0. No machine acts on it.",
+      "After that update, run 'adn cluster trust-records' once. Otherwise change the database's passwords, and remove the row or restore a backup."),
   DATABASE_TROUBLE(
       CRITICAL,
       3,
@@ -288,6 +295,13 @@ public enum ConditionCode implements Labeled {
       "not-signing",
       "This standby machine of a clustered validator lacks the key that the committee names, cannot use the remote signer, or cannot replay the journal.",
       "Copy the key to this machine and restart it, or repair the signer or the journal. 'adn cluster status' shows which machines are ready."),
+  STANDBY_UNREADY(
+      WARNING,
+      10,
+      3,
+      "not-signing",
+      "This machine holds the seat, but another machine of its validator is down or not ready to take over. The database keeps only the newest 100 blocks of each chain for that machine.",
+      "Run 'adn cluster status', which gives the reason. Start or repair the machine, or remove it from the cluster."),
   DATABASE_ASYNCHRONOUS(
       WARNING,
       3,

@@ -35,7 +35,7 @@ public final class SampleMetrics {
                 4,
                 Optional.empty(),
                 false,
-                SeatStatus.Roster.UNKNOWN,
+                SeatStatus.Roster.UNKNOWN, Optional.empty(),
                 Optional.empty()));
     NodeMetrics metrics = node.metrics();
     metrics.disk().watch(Path.of("/"), List.of(Path.of("/")));

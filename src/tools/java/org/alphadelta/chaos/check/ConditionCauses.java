@@ -116,7 +116,8 @@ final class ConditionCauses {
           scenario.isInCluster(node)
               && (struck(node, from, Part.DATABASE, Part.STATE, Part.PAUSE)
                   || (shows(node, from, Sign.VACANT) && struck(node, 0, Part.STATE)));
-      case DATABASE_ASYNCHRONOUS, CANNOT_TAKE_OVER -> scenario.isInCluster(node);
+      case DATABASE_FORGED -> false;
+      case DATABASE_ASYNCHRONOUS, CANNOT_TAKE_OVER, STANDBY_UNREADY -> scenario.isInCluster(node);
       case SIGNER_AWAY ->
           hasSigner
               && (struck(node, from, Part.SIGNER, Part.PAUSE)

@@ -145,7 +145,12 @@ final class Cluster implements AutoCloseable {
         .adn("cluster schema --no-tls --database %s", "127.0.0.1:" + database.port());
   }
 
-  /** Returns the validator's journal and files as the database has them. */
+  /** Returns whether the schema has MACs, but an earlier release has written the journal. */
+boolean lacksMacs() {
+ return database.query("SELECT bool_or(to_jsonb(event) -> 'mac' = 'null') FROM adn.event_journal AS event").strip().equals("t");
+}
+
+/** Returns the validator's journal and files as the database has them. */
   String contents() {
     return database.query(JOURNAL)
         + database.query(
