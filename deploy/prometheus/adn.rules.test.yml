@@ -7,6 +7,7 @@ tests:
     interval: 5s
     input_series:
       - {series: 'up{job="adn", instance="a"}', values: 1x30}
+      - {series: 'adn_condition{code="database-forged", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="database-trouble", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="key-stolen", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="new-quorum-missing", severity="critical"}', values: 0x11 1x5 0x5}
@@ -46,6 +47,7 @@ tests:
       - {series: 'adn_condition{code="genesis-missing", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="inheritance-awaited", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="node-behind", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="standby-unready", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="database-asynchronous", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="preflight-failed", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="genesis-differs", severity="warning"}', values: 0x11 1x5 0x5}
@@ -64,6 +66,7 @@ tests:
       - expr: count by (alertname, code) (ALERTS{alertstate="firing"})
         eval_time: 75s
         exp_samples:
+          - {labels: '{alertname="AdnDatabaseForged", code="database-forged"}', value: 1}
           - {labels: '{alertname="AdnDatabaseTrouble", code="database-trouble"}', value: 1}
           - {labels: '{alertname="AdnKeyStolen", code="key-stolen"}', value: 1}
           - {labels: '{alertname="AdnNewQuorumMissing", code="new-quorum-missing"}', value: 1}
@@ -103,6 +106,7 @@ tests:
           - {labels: '{alertname="AdnGenesisMissing", code="genesis-missing"}', value: 1}
           - {labels: '{alertname="AdnInheritanceAwaited", code="inheritance-awaited"}', value: 1}
           - {labels: '{alertname="AdnNodeBehind", code="node-behind"}', value: 1}
+          - {labels: '{alertname="AdnStandbyUnready", code="standby-unready"}', value: 1}
           - {labels: '{alertname="AdnDatabaseAsynchronous", code="database-asynchronous"}', value: 1}
           - {labels: '{alertname="AdnPreflightFailed", code="preflight-failed"}', value: 1}
           - {labels: '{alertname="AdnGenesisDiffers", code="genesis-differs"}', value: 1}

@@ -78,6 +78,14 @@ groups:
   # 'adn status' on the node gives the details, such as the chain, the volume or the proposal.
   - name: adn-conditions
     rules:
+      - alert: AdnDatabaseForged
+        expr: adn_condition{code="database-forged"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} has found a row in its database that none of its machines wrote."
+          next_step: "After an update from 0.3.0, run 'adn cluster trust-records' once. Otherwise lock the intruder out, and keep the holder running."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/forged-records.md"
+
       - alert: AdnDatabaseTrouble
         expr: adn_condition{code="database-trouble"} == 1
         for: 15s
@@ -382,6 +390,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is a standby machine that could not sign."
           next_step: "Copy the key to this machine and restart it, or repair the signer. 'adn cluster status' shows which machines are ready."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/not-signing.md"
+
+      - alert: AdnStandbyUnready
+        expr: adn_condition{code="standby-unready"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} has a standby that is down or could not take over."
+          next_step: "Run 'adn cluster status', and start or repair the machine that it names."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/not-signing.md"
 
       - alert: AdnDatabaseAsynchronous

@@ -244,7 +244,10 @@ public final class Migration {
         || !disk.exists(home.follower().records()) && !disk.exists(home.clusterKey());
   }
 
-  private void fetch(HeldSeat seat) throws IOException { SharedJournal.requireGenuine(seat); SharedHome shared = new SharedHome(disk, home, seat); shared.copyHere();
+  private void fetch(HeldSeat seat) throws IOException {
+    SharedJournal.requireGenuine(seat);
+    SharedHome shared = new SharedHome(disk, home, seat);
+    shared.copyHere();
     if (!shared.hasBlocks(Map.of(), false)) {
       seat.giveUp();
       throw OperatorError.no(

@@ -1,12 +1,11 @@
 package org.alphadelta.cluster;
 
-import org.alphadelta.core.ValidatorId;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
-
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;

@@ -157,22 +157,33 @@ public final class SharedJournal implements RecordSource {
         stream,
         history,
         records.stream().mapToLong(JournalRecord::sequence).toArray(),
-        records.stream().map(record -> record.canonical().toArray()).toArray(byte[][]::new), records.stream().map(record -> macs.ofRecord(stream, history, record.sequence(), record.canonical())).toArray(byte[][]::new));
+        records.stream().map(record -> record.canonical().toArray()).toArray(byte[][]::new),
+        records.stream()
+            .map(record -> macs.ofRecord(stream, history, record.sequence(), record.canonical()))
+            .toArray(byte[][]::new));
   }
 
   /**
- * Reads the validator's whole journal.
- *
- * @throws SeatLost if a record has no valid MAC
- */
-static void requireGenuine(HeldSeat seat) {
- SharedJournal journal = new SharedJournal(seat);
- for (String stream : journal.streams()) {
-  journal.read(stream, 1, entry -> { if (isForged(entry)) { throw seat.loseToForgery("the journal event " + stream + ":" + entry.sequence()); } return true; });
- }
-}
+   * Reads the validator's whole journal.
+   *
+   * @throws SeatLost if a record has no valid MAC
+   */
+  static void requireGenuine(HeldSeat seat) {
+    SharedJournal journal = new SharedJournal(seat);
+    for (String stream : journal.streams()) {
+      journal.read(
+          stream,
+          1,
+          entry -> {
+            if (isForged(entry)) {
+              throw seat.loseToForgery("the journal event " + stream + ":" + entry.sequence());
+            }
+            return true;
+          });
+    }
+  }
 
-/** Returns whether an entry stands for a row without a valid MAC. */
+  /** Returns whether an entry stands for a row without a valid MAC. */
   static boolean isForged(StoredEntry entry) {
     return entry instanceof StoredEntry.Unreadable row && row.why().equals(FORGED);
   }

@@ -7,6 +7,11 @@
  * org.alphadelta.cluster.HeldSeat}, {@link org.alphadelta.cluster.SharedDisk}, then the SQL in
  * {@code resources/adn-schema}.
  *
+ * <p>The database is foreign data (ADR 170). A row becomes a file only in {@code
+ * cluster/SharedStore}, under a {@code cluster/FileKey}, and a journal record only in {@code
+ * cluster/SharedJournal}. Both check its MAC ({@code cluster/RowMacs}). Blocks and certificates are
+ * verified like a peer's. All other rows only decide who may sign.
+ *
  * <h2>Failover</h2>
  *
  * <p>The holder writes each signature to the database before sending it. A standby takes the seat

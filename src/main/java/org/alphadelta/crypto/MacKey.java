@@ -21,7 +21,10 @@ public final class MacKey {
         Hashing.hmacSha256(secret.seed()).hashString(purpose, StandardCharsets.UTF_8).asBytes());
   }
 
-  /** Returns the 32-byte MAC of these fields. Each follows its length, so no two lists collide. */
+  /**
+   * Returns the 32-byte MAC of these fields. Each follows its length (4 bytes, little-endian), so
+   * no two lists collide.
+   */
   public Bytes authenticate(List<Bytes> fields) {
     Hasher mac = hmac.newHasher();
     fields.forEach(field -> mac.putInt(field.length()).putBytes(field.toArray()));

@@ -7,11 +7,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.cli.Typed;
+import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.cluster.OnPostgres;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.Launch;
@@ -19,7 +26,9 @@ import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.Relay;
 import org.alphadelta.harness.SignerSetup;
+import org.alphadelta.harness.Waiting;
 import org.alphadelta.store.disk.HomeLayout;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +45,11 @@ class ClusterSignerIT extends OnPostgres {
   private final List<Integer> ports = Ports.free(7, 19 * (int) ProcessHandle.current().pid());
 
   @TempDir private Path directory;
+
+  @BeforeEach
+  void emptyDatabase() {
+    server().renew();
+  }
 
   @Test
   void theSeatFollowsTheSignerAndARollbackAwaitsNoMachine() throws IOException {
@@ -64,6 +78,69 @@ class ClusterSignerIT extends OnPostgres {
       } finally {
         serving.destroyForcibly();
       }
+    }
+  }
+
+  /** A hostile database shows each machine a copy without the fence, in which it holds the seat. */
+  @Test
+  void twoHoldersGetNoTwoSignaturesAtOnePosition() throws IOException {
+    SignerSetup signer = new SignerSetup(directory.resolve("signer"), OperatorCommands::json);
+    String nodes = found(signer) + "," + add(2);
+    server().query("DROP FUNCTION adn.require_seat CASCADE");
+    server().sql("postgres", "-c", "CREATE DATABASE copy TEMPLATE adn");
+    Files.writeString(
+        new HomeLayout(home(2)).config(),
+        "\nadn.cluster.database.name = copy\nadn.p2p.peers = []\n",
+        StandardOpenOption.APPEND);
+    Path log = directory.resolve("ms.log");
+    Process serving =
+        Launch.start(
+            Launch.ofBuiltJar().adn(signer.command("serve", "--node", nodes), false),
+            Map.of(),
+            log);
+    try (Adn.RunningNode one = start(1);
+        Adn.RunningNode two = start(2)) {
+      assertThat(
+              Waiting.until(
+                  Duration.ofSeconds(90),
+                  Duration.ofMillis(200),
+                  () -> Files.exists(log) && read(log).contains("signer.request-refused")))
+          .as("the signer refuses a request")
+          .isTrue();
+      System.out.println(read(log));
+      assertThat(List.of("m1.log", "m2.log"))
+          .allMatch(name -> read(directory.resolve(name)).contains("holds the seat"));
+      List<NodeHttpClient> holders =
+          Stream.of(one, two).map(node -> NodeHttpClient.at(URI.create(node.rest()))).toList();
+      assertThat(
+              Waiting.until(
+                  Duration.ofSeconds(60),
+                  Duration.ofMillis(200),
+                  () ->
+                      holders.stream()
+                          .anyMatch(node -> node.find("/network/alpha/block/5").isPresent())))
+          .as("one of them makes blocks")
+          .isTrue();
+      // A sole validator's signature makes a block final, so two signatures would be two blocks.
+      for (int height = 1; height <= 5; height++) {
+        String block = "/network/alpha/block/" + height;
+        assertThat(
+                holders.stream()
+                    .flatMap(node -> node.find(block).stream())
+                    .map(json -> json.required("hash"))
+                    .distinct())
+            .hasSize(1);
+      }
+    } finally {
+      serving.destroyForcibly();
+    }
+  }
+
+  private static String read(Path log) {
+    try {
+      return Files.readString(log);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

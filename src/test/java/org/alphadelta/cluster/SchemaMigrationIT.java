@@ -1,7 +1,5 @@
 package org.alphadelta.cluster;
 
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.core.Bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,10 +14,12 @@ import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.consensus.signing.SigningVerdict;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.FileSignState;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,16 +57,25 @@ class SchemaMigrationIT extends OnPostgres {
       Sql.execute(old, "SET adn.seat = '1:t'");
       Sql.execute(old, "INSERT INTO machine (name, process, seen_at) VALUES ('m1', 'p', now())");
       HomeLayout home = new HomeLayout(directory.resolve("m1"));
-FileSignState signer = new FileSignState(new FileDisk(), home, Machine.CHAIN, Machine.VALIDATOR);
-signer.create();
-signer.change(record -> record.signed(prevote(Optional.empty())));
-Path state = home.signState(Machine.CHAIN, Machine.VALIDATOR);
-LocalCopies copies = new LocalCopies(new FileDisk(), home);
-var change = SharedStore.Change.whole(Bytes.of(Files.readAllBytes(state)), copies.position(state));
-var pieces = change.blocks().headMap(change.blocks().lastKey());
-Sql.execute(old, "SELECT write_file(?, ?, ?, ?, 0, true, ?, ?)", change.size(), change.position().orElseThrow(), change.blocks().lastEntry().getValue().toArray(), copies.name(state),
- pieces.keySet().stream().mapToInt(number -> number).toArray(), pieces.values().stream().map(Bytes::toArray).toArray(byte[][]::new));
-assertThatThrownBy(next::look).hasMessageContaining("adn cluster schema");
+      FileSignState signer =
+          new FileSignState(new FileDisk(), home, Machine.CHAIN, Machine.VALIDATOR);
+      signer.create();
+      signer.change(record -> record.signed(prevote(Optional.empty())));
+      Path state = home.signState(Machine.CHAIN, Machine.VALIDATOR);
+      LocalCopies copies = new LocalCopies(new FileDisk(), home);
+      var change =
+          SharedStore.Change.whole(Bytes.of(Files.readAllBytes(state)), copies.position(state));
+      var pieces = change.blocks().headMap(change.blocks().lastKey());
+      Sql.execute(
+          old,
+          "SELECT write_file(?, ?, ?, ?, 0, true, ?, ?)",
+          change.size(),
+          change.position().orElseThrow(),
+          change.blocks().lastEntry().getValue().toArray(),
+          copies.name(state),
+          pieces.keySet().stream().mapToInt(number -> number).toArray(),
+          pieces.values().stream().map(Bytes::toArray).toArray(byte[][]::new));
+      assertThatThrownBy(next::look).hasMessageContaining("adn cluster schema");
       if (restored) {
         server().saveDump();
         server().restoreDump();
@@ -74,17 +83,24 @@ assertThatThrownBy(next::look).hasMessageContaining("adn cluster schema");
 
       migrate(Schema.MIGRATIONS);
 
-      assertThatThrownBy(() -> Sql.execute(old, "UPDATE file SET version = 9")).hasMessageContaining("epoch 2");
+      assertThatThrownBy(() -> Sql.execute(old, "UPDATE file SET version = 9"))
+          .hasMessageContaining("the seat is at epoch");
     }
     assertThat(next.look().isChecked()).isEqualTo(!restored);
     assertThat(next.look().machines())
         .as("blocks are kept for it")
         .singleElement()
         .returns(1L, MachineRow::beat);
-    assertThatThrownBy(() -> next.signs(new HeldSeat(next.watch(), next.look().seat(), next.database().macs()))).hasMessageContaining("no valid MAC");
-assertThat(new OldRecords(next.database(), next.home()).trust(Machine.VALIDATOR).files()).isOne();
-assertThat(next.look().seat().doubt().exists()).as("trust blesses no restore").isEqualTo(restored);
-SignRecord kept = next.signs(next.take()).load().orElseThrow();
+    assertThatThrownBy(
+            () ->
+                next.signs(new HeldSeat(next.watch(), next.look().seat(), next.database().macs())))
+        .hasMessageContaining("no valid MAC");
+    assertThat(new OldRecords(next.database(), next.home()).trust(Machine.VALIDATOR).files())
+        .isOne();
+    assertThat(next.look().seat().doubt().exists())
+        .as("trust blesses no restore")
+        .isEqualTo(restored);
+    SignRecord kept = next.signs(next.take()).load().orElseThrow();
     assertThat(kept.judge(prevote(Optional.of(Sha256.tagged("rival")))))
         .isInstanceOf(SigningVerdict.Refused.class);
   }

@@ -97,7 +97,7 @@ public final class SampleFacts {
               Optional.empty()),
           Optional.of(
               new HealthSnapshot.Seat(
-                  true, Optional.empty(), Optional.empty(), true, Optional.empty())));
+                  true, Optional.empty(), Optional.empty(), true, Optional.empty(), Optional.empty(), Optional.empty())));
 
   static final HealthSnapshot.Proposal UNVOTED =
       new HealthSnapshot.Proposal(

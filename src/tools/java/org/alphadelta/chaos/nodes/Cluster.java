@@ -146,11 +146,14 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Returns whether the schema has MACs, but an earlier release has written the journal. */
-boolean lacksMacs() {
- return database.query("SELECT bool_or(to_jsonb(event) -> 'mac' = 'null') FROM adn.event_journal AS event").strip().equals("t");
-}
+  boolean lacksMacs() {
+    return database
+        .query("SELECT bool_or(to_jsonb(event) -> 'mac' = 'null') FROM adn.event_journal AS event")
+        .strip()
+        .equals("t");
+  }
 
-/** Returns the validator's journal and files as the database has them. */
+  /** Returns the validator's journal and files as the database has them. */
   String contents() {
     return database.query(JOURNAL)
         + database.query(

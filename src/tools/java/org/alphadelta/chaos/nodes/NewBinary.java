@@ -112,8 +112,11 @@ record NewBinary(RunContext run, OperatorDriver driver, Operation operation) {
         "schema.keeps-data",
         cluster.contents().equals(before),
         "the migration must keep the journal and the signing state");
-    if (cluster.lacksMacs()) { terminal(first).adn("cluster trust-records --yes --home %s", first.path()); }
-driver.start(first); driver.await(first.name() + " to take the seat", () -> Cluster.holdsSeat(first));
+    if (cluster.lacksMacs()) {
+      terminal(first).adn("cluster trust-records --yes --home %s", first.path());
+    }
+    driver.start(first);
+    driver.await(first.name() + " to take the seat", () -> Cluster.holdsSeat(first));
     machines.forEach(driver::start);
     machines.forEach(this::confirm);
   }
