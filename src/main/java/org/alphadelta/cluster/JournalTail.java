@@ -123,7 +123,7 @@ public final class JournalTail implements JournalView, AutoCloseable {
     seat.lost()
         .thenAccept(
             why -> {
-              if (why.toString().equals(RowMacs.FORGERY.toString())) {
+              if (RowMacs.isForgery(why)) {
                 replay.forget();
               }
             });

@@ -668,14 +668,9 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   }
 
   private void doHousekeeping(MachineSession session, SeatPoll poll) throws SQLException {
-    List<MachineRow> reachable = poll.machines().stream().filter(row -> row.port() != 0).toList();
-    addresses = reachable.stream().map(MachineRow::address).toList();
-    listed =
-        reachable.stream()
-            .filter(row -> runs(row.name()))
-            .map(row -> new Listed(row.address(), row.joined()))
-            .toList();
-    roster = session.roster(members(poll));
+    addresses = poll.machines().stream().flatMap(row -> row.address().stream()).toList();
+listed = poll.machines().stream().filter(row -> runs(row.name())).flatMap(row -> row.address().map(address -> new Listed(address, row.joined())).stream()).toList();
+roster = session.roster(members(poll));
     olderHolderHeights = holderHeights;
     holderHeights =
         poll.holder().map(MachineRow::heights).orElse(Map.of()).entrySet().stream()

@@ -1,5 +1,9 @@
 package org.alphadelta.cluster;
 
+import org.jspecify.annotations.Nullable;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import java.util.Optional;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
@@ -69,13 +73,20 @@ public record MachineRow(
     name = Sql.printable(name);
     host = Sql.printable(host);
     trouble = Sql.printable(trouble);
+heights = ofChains(heights); votes = ofChains(votes); tried = ofChains(tried);
   }
 
-  ListenAddress address() {
-    return new ListenAddress(host, port);
-  }
+  /** Returns empty if the machine does not listen, or if its row holds no valid address. */
+Optional<ListenAddress> address() {
+ try { return Optional.of(new ListenAddress(host, port)).filter(any -> port != 0); } catch (IllegalArgumentException invalid) { return Optional.empty(); }
+}
 
-  /** Returns by how many blocks it is behind {@code others}, on the chains that it has. */
+  /** Leaves out the entries that are no height of a chain. */
+private static Map<String, Long> ofChains(@Nullable Map<String, Long> heights) {
+ return heights == null ? Map.of() : ImmutableMap.copyOf(Maps.filterEntries(heights, one -> one.getKey().matches("[0-9a-f]{64}") && one.getValue() != null));
+}
+
+/** Returns by how many blocks it is behind {@code others}, on the chains that it has. */
   long blocksBehind(Map<String, Long> others) {
     return heights.entrySet().stream()
         .mapToLong(own -> others.getOrDefault(own.getKey(), 0L) - own.getValue())

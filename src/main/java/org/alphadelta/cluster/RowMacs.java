@@ -47,7 +47,10 @@ final class RowMacs {
     return key.authenticate(Stream.concat(texts, content.stream()).toList()).toArray();
   }
 
-  /** Compares in constant time. A row without a MAC does not match. */
+  /** Returns whether a seat was lost for {@link #FORGERY}, whatever the details. */
+static boolean isForgery(PublicText reason) { return reason.toString().equals(FORGERY.toString()); }
+
+/** Compares in constant time. A row without a MAC does not match. */
   static boolean matches(byte[] expected, byte @Nullable [] stored) {
     return MessageDigest.isEqual(expected, stored);
   }

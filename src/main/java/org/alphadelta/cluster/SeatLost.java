@@ -33,8 +33,7 @@ public final class SeatLost extends RuntimeException implements Stopping {
    * Returns the error of a command: exit code 10 for a row without a valid MAC, and otherwise 5.
    */
   OperatorError toOperatorError() {
-    return String.valueOf(getMessage()).endsWith(RowMacs.FAILS)
-        ? OperatorError.safetyStop(String.valueOf(getMessage()))
+    return RowMacs.isForgery(reason) ? OperatorError.safetyStop(reason.detailed())
         : new OperatorError(ExitCode.UNREACHABLE, getMessage() + "; run the command again");
   }
 }

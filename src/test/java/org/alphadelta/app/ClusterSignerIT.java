@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
@@ -88,10 +89,15 @@ class ClusterSignerIT extends OnPostgres {
     String nodes = found(signer) + "," + add(2);
     server().query("DROP FUNCTION adn.require_seat CASCADE");
     server().sql("postgres", "-c", "CREATE DATABASE copy TEMPLATE adn");
+    server().sql("copy", "-c", "UPDATE adn.seat SET epoch = epoch + 1, server = adn.server_id()");
     Files.writeString(
         new HomeLayout(home(2)).config(),
         "\nadn.cluster.database.name = copy\nadn.p2p.peers = []\n",
         StandardOpenOption.APPEND);
+    Files.copy(
+        new HomeLayout(home(1)).genesisCache(),
+        new HomeLayout(home(2)).genesisCache(),
+        StandardCopyOption.REPLACE_EXISTING);
     Path log = directory.resolve("ms.log");
     Process serving =
         Launch.start(
@@ -102,12 +108,12 @@ class ClusterSignerIT extends OnPostgres {
         Adn.RunningNode two = start(2)) {
       assertThat(
               Waiting.until(
-                  Duration.ofSeconds(90),
+                  Duration.ofSeconds(45),
                   Duration.ofMillis(200),
                   () -> Files.exists(log) && read(log).contains("signer.request-refused")))
-          .as("the signer refuses a request")
+          .as("the signer refuses a request: %s%n%s%n%s", read(log), one.log(), two.log())
           .isTrue();
-      System.out.println(read(log));
+
       assertThat(List.of("m1.log", "m2.log"))
           .allMatch(name -> read(directory.resolve(name)).contains("holds the seat"));
       List<NodeHttpClient> holders =

@@ -234,7 +234,7 @@ class SeatIT extends OnPostgres {
   @Test
   void aWholeFileThatMissedAWriteIsRefused() throws Exception {
     HeldSeat seat = one.take();
-    Path slot = one.home().signing().resolve("any.slot");
+    Path slot = one.home().signingOrigin();
     new AtomicFile(one.shares(seat).disk(), slot).replace(Bytes.utf8("1"));
     Disk outdated = one.shares(seat).disk();
     new AtomicFile(one.shares(seat).disk(), slot).replace(Bytes.utf8("2"));

@@ -140,7 +140,7 @@ public record Operation(Kind kind, Arguments arguments, Optional<Custom> custom)
         Parameter.optional(
             "schema",
             Type.FLAG,
-            "Stops all machines of a cluster, and migrates its database, which the new release must ask for.")),
+            "Stops all machines of a cluster, and migrates its database, which the new release must ask for. Trusts the records of a release without MACs.")),
     ROLL_BACK(
         "Returns a node and its signer to the release that they ran before. It needs real processes.",
         node(),
