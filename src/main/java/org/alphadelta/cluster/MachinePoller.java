@@ -669,8 +669,13 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
 
   private void doHousekeeping(MachineSession session, SeatPoll poll) throws SQLException {
     addresses = poll.machines().stream().flatMap(row -> row.address().stream()).toList();
-listed = poll.machines().stream().filter(row -> runs(row.name())).flatMap(row -> row.address().map(address -> new Listed(address, row.joined())).stream()).toList();
-roster = session.roster(members(poll));
+    listed =
+        poll.machines().stream()
+            .filter(row -> runs(row.name()))
+            .flatMap(
+                row -> row.address().map(address -> new Listed(address, row.joined())).stream())
+            .toList();
+    roster = session.roster(members(poll));
     olderHolderHeights = holderHeights;
     holderHeights =
         poll.holder().map(MachineRow::heights).orElse(Map.of()).entrySet().stream()

@@ -1,17 +1,17 @@
 package org.alphadelta.cluster;
 
-import org.jspecify.annotations.Nullable;
-import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Maps;
-import java.util.Optional;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 import java.sql.SQLException;
 import java.util.Map;
+import java.util.Optional;
 import org.alphadelta.chain.MemberHeights;
 import org.alphadelta.wire.ListenAddress;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One machine's last heartbeat, as the table {@code machine} has it. Maps are keyed by genesis
@@ -73,20 +73,30 @@ public record MachineRow(
     name = Sql.printable(name);
     host = Sql.printable(host);
     trouble = Sql.printable(trouble);
-heights = ofChains(heights); votes = ofChains(votes); tried = ofChains(tried);
+    heights = ofChains(heights);
+    votes = ofChains(votes);
+    tried = ofChains(tried);
   }
 
   /** Returns empty if the machine does not listen, or if its row holds no valid address. */
-Optional<ListenAddress> address() {
- try { return Optional.of(new ListenAddress(host, port)).filter(any -> port != 0); } catch (IllegalArgumentException invalid) { return Optional.empty(); }
-}
+  Optional<ListenAddress> address() {
+    try {
+      return Optional.of(new ListenAddress(host, port)).filter(any -> port != 0);
+    } catch (IllegalArgumentException invalid) {
+      return Optional.empty();
+    }
+  }
 
   /** Leaves out the entries that are no height of a chain. */
-private static Map<String, Long> ofChains(@Nullable Map<String, Long> heights) {
- return heights == null ? Map.of() : ImmutableMap.copyOf(Maps.filterEntries(heights, one -> one.getKey().matches("[0-9a-f]{64}") && one.getValue() != null));
-}
+  private static Map<String, Long> ofChains(@Nullable Map<String, Long> heights) {
+    return heights == null
+        ? Map.of()
+        : ImmutableMap.copyOf(
+            Maps.filterEntries(
+                heights, one -> one.getKey().matches("[0-9a-f]{64}") && one.getValue() != null));
+  }
 
-/** Returns by how many blocks it is behind {@code others}, on the chains that it has. */
+  /** Returns by how many blocks it is behind {@code others}, on the chains that it has. */
   long blocksBehind(Map<String, Long> others) {
     return heights.entrySet().stream()
         .mapToLong(own -> others.getOrDefault(own.getKey(), 0L) - own.getValue())

@@ -48,9 +48,11 @@ final class RowMacs {
   }
 
   /** Returns whether a seat was lost for {@link #FORGERY}, whatever the details. */
-static boolean isForgery(PublicText reason) { return reason.toString().equals(FORGERY.toString()); }
+  static boolean isForgery(PublicText reason) {
+    return reason.toString().equals(FORGERY.toString());
+  }
 
-/** Compares in constant time. A row without a MAC does not match. */
+  /** Compares in constant time. A row without a MAC does not match. */
   static boolean matches(byte[] expected, byte @Nullable [] stored) {
     return MessageDigest.isEqual(expected, stored);
   }

@@ -33,7 +33,8 @@ public final class SeatLost extends RuntimeException implements Stopping {
    * Returns the error of a command: exit code 10 for a row without a valid MAC, and otherwise 5.
    */
   OperatorError toOperatorError() {
-    return RowMacs.isForgery(reason) ? OperatorError.safetyStop(reason.detailed())
+    return RowMacs.isForgery(reason)
+        ? OperatorError.safetyStop(reason.detailed())
         : new OperatorError(ExitCode.UNREACHABLE, getMessage() + "; run the command again");
   }
 }

@@ -103,10 +103,11 @@ class HostileDatabaseIT extends OnSimulatedCluster {
             + network.pair().alpha().hex()
             + "', generate_series(1, 200), 'x' ON CONFLICT DO NOTHING");
     adn(m1, "cluster seat move m2");
-intruder.write("INSERT INTO adn.machine (name, host, port, heights) VALUES ('m9', '../a b', 70000, '{\"x\": null}')");
-pass(3_000);
-database.query("DELETE FROM adn.machine WHERE name = 'm9'");
-intruder.awaitRepaired();
+    intruder.write(
+        "INSERT INTO adn.machine (name, host, port, heights) VALUES ('m9', '../a b', 70000, '{\"x\": null}')");
+    pass(3_000);
+    database.query("DELETE FROM adn.machine WHERE name = 'm9'");
+    intruder.awaitRepaired();
 
     assertThat(m2.events("audit").toList().toString())
         .contains("move-seat")

@@ -564,22 +564,35 @@ class SeatIT extends OnPostgres {
     new Random(SEED).nextBytes(random);
     Bytes content = Bytes.of(random);
     SharedStore store = new SharedStore(seat);
-    FileKey equal = new FileKey.SigningFile("origin"); FileKey other = new FileKey.SigningFile("ticket"); FileKey added = new FileKey.SigningFile("stopped");
-List.of(equal, other, added).forEach(key -> store.write(key, SharedStore.Change.whole(content, Optional.empty()), () -> Bytes.EMPTY));
-assertThat(store.readDiffering(Map.of(equal.name(), Sha256.plain(content), other.name(), Sha256.plain(Bytes.EMPTY)))).containsOnly(Map.entry(other, content), Map.entry(added, content));
-}
+    FileKey equal = new FileKey.SigningFile("origin");
+    FileKey other = new FileKey.SigningFile("ticket");
+    FileKey added = new FileKey.SigningFile("stopped");
+    List.of(equal, other, added)
+        .forEach(
+            key ->
+                store.write(
+                    key, SharedStore.Change.whole(content, Optional.empty()), () -> Bytes.EMPTY));
+    assertThat(
+            store.readDiffering(
+                Map.of(
+                    equal.name(), Sha256.plain(content), other.name(), Sha256.plain(Bytes.EMPTY))))
+        .containsOnly(Map.entry(other, content), Map.entry(added, content));
+  }
 
-@Test
-void onlyTheNewestHundredBlocksStayForAMachineThatStoresNone() throws Exception {
- execute(one.take(), "INSERT INTO decided SELECT '" + Tables.CHAIN + "', generate_series(1, 300), ''");
- try (Connection open = one.watch()) {
-   stores(open, "m2", Map.of(Machine.CHAIN, 3L));
-   stores(open, "m1", Map.of(Machine.CHAIN, 300L));
-   assertThat(Sql.texts(open, "SELECT min(height) || ' to ' || max(height) FROM decided")).containsExactly("201 to 300");
- }
-}
+  @Test
+  void onlyTheNewestHundredBlocksStayForAMachineThatStoresNone() throws Exception {
+    execute(
+        one.take(),
+        "INSERT INTO decided SELECT '" + Tables.CHAIN + "', generate_series(1, 300), ''");
+    try (Connection open = one.watch()) {
+      stores(open, "m2", Map.of(Machine.CHAIN, 3L));
+      stores(open, "m1", Map.of(Machine.CHAIN, 300L));
+      assertThat(Sql.texts(open, "SELECT min(height) || ' to ' || max(height) FROM decided"))
+          .containsExactly("201 to 300");
+    }
+  }
 
-@Test
+  @Test
   void theBlocksOfAnOpenChainCountWithThoseInTheDatabase() throws Exception {
     HeldSeat seat = one.take();
     one.signs(seat).create();
