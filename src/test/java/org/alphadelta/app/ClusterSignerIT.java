@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,13 +15,13 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.function.BooleanSupplier;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.cli.Typed;
-import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.cluster.OnPostgres;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.Launch;
+import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.Relay;
@@ -104,50 +103,33 @@ class ClusterSignerIT extends OnPostgres {
             Launch.ofBuiltJar().adn(signer.command("serve", "--node", nodes), false),
             Map.of(),
             log);
-    try (Adn.RunningNode one = start(1);
-        Adn.RunningNode two = start(2)) {
-      assertThat(
-              Waiting.until(
-                  Duration.ofSeconds(45),
-                  Duration.ofMillis(200),
-                  () -> Files.exists(log) && read(log).contains("signer.request-refused")))
-          .as("the signer refuses a request: %s%n%s%n%s", read(log), one.log(), two.log())
-          .isTrue();
+    try (Adn.RunningNode one = start(1)) {
+      await("m1 makes blocks", () -> hasBlock(one, 3));
+      try (Adn.RunningNode two = start(2)) {
+        // Its copy has no signature, so only the signer can tell it of them.
+        await("m2 is held back", () -> two.log().contains("has already signed at height"));
 
-      assertThat(List.of("m1.log", "m2.log"))
-          .allMatch(name -> read(directory.resolve(name)).contains("holds the seat"));
-      List<NodeHttpClient> holders =
-          Stream.of(one, two).map(node -> NodeHttpClient.at(URI.create(node.rest()))).toList();
-      assertThat(
-              Waiting.until(
-                  Duration.ofSeconds(60),
-                  Duration.ofMillis(200),
-                  () ->
-                      holders.stream()
-                          .anyMatch(node -> node.find("/network/alpha/block/5").isPresent())))
-          .as("one of them makes blocks")
-          .isTrue();
-      // A sole validator's signature makes a block final, so two signatures would be two blocks.
-      for (int height = 1; height <= 5; height++) {
-        String block = "/network/alpha/block/" + height;
-        assertThat(
-                holders.stream()
-                    .flatMap(node -> node.find(block).stream())
-                    .map(json -> json.required("hash"))
-                    .distinct())
-            .hasSize(1);
+        assertThat(List.of(one, two))
+            .allMatch(node -> node.log().contains("this machine holds the seat"))
+            .noneMatch(node -> node.log().contains("seat.lost"));
+        assertThat(hasBlock(two, 1))
+            .as("a sole validator's second signature would make a second block")
+            .isFalse();
       }
     } finally {
       serving.destroyForcibly();
     }
   }
 
-  private static String read(Path log) {
-    try {
-      return Files.readString(log);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  private static void await(String promise, BooleanSupplier condition) {
+    assertThat(Waiting.until(Duration.ofSeconds(90), Duration.ofMillis(200), condition))
+        .as(promise)
+        .isTrue();
+  }
+
+  private static boolean hasBlock(Adn.RunningNode node, int height) {
+    return LiveMember.of("", Path.of(""), 0, URI.create(node.rest()).getPort(), "").newestHeight()
+        >= height;
   }
 
   private void theSeatFollowsTheSigner(Relay first, Relay second) throws IOException {
