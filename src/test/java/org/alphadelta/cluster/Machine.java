@@ -1,7 +1,5 @@
 package org.alphadelta.cluster;
 
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.core.Bytes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -12,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
@@ -20,6 +19,7 @@ import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.MissingKey;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.store.disk.FileDisk;
@@ -36,7 +36,7 @@ final class Machine {
 
   static final KeyPair CLUSTER_KEY = KeyPair.ofSeed(Bytes.ofHex("cd".repeat(32)));
 
-volatile Optional<String> stuck = Optional.empty();
+  volatile Optional<String> stuck = Optional.empty();
   volatile Optional<String> unreadable = Optional.empty();
 
   private final Database database;
@@ -54,7 +54,9 @@ volatile Optional<String> stuck = Optional.empty();
                 directory.resolve("password"),
                 false,
                 directory.resolve("authority"),
-                false, false), () -> CLUSTER_KEY);
+                false,
+                false),
+            () -> CLUSTER_KEY);
   }
 
   /** Migrates a validator that has signed nothing into the database. */

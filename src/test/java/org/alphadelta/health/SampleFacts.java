@@ -97,7 +97,13 @@ public final class SampleFacts {
               Optional.empty()),
           Optional.of(
               new HealthSnapshot.Seat(
-                  true, Optional.empty(), Optional.empty(), true, Optional.empty(), Optional.empty(), Optional.empty())));
+                  true,
+                  Optional.empty(),
+                  Optional.empty(),
+                  true,
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.empty())));
 
   static final HealthSnapshot.Proposal UNVOTED =
       new HealthSnapshot.Proposal(
@@ -168,8 +174,8 @@ public final class SampleFacts {
     return switch (code) {
       case DATABASE_ASYNCHRONOUS -> seatWith("asynchronous", "no standby");
       case DATABASE_FORGED -> seatWith("forgery", "a file has no valid MAC");
-case STANDBY_UNREADY -> seatWith("unreadyStandbys", "machine m2 does not respond");
-case CANNOT_TAKE_OVER -> seatWith("obstacle", "m2 lacks the key");
+      case STANDBY_UNREADY -> seatWith("unreadyStandbys", "machine m2 does not respond");
+      case CANNOT_TAKE_OVER -> seatWith("obstacle", "m2 lacks the key");
       case NODE_STUCK -> hung(HEALTHY, Hang.Level.STUCK);
       case DATABASE_TROUBLE -> seat(false, Optional.of("no answer"));
       case KEY_STOLEN -> changing(rotation(1, 6), ChangeStatus.OPEN, List.of());
@@ -315,7 +321,14 @@ case CANNOT_TAKE_OVER -> seatWith("obstacle", "m2 lacks the key");
         HEALTHY,
         "seat",
         Optional.of(
-            new HealthSnapshot.Seat(held, trouble, Optional.empty(), false, Optional.empty(), Optional.empty(), Optional.empty())));
+            new HealthSnapshot.Seat(
+                held,
+                trouble,
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty())));
   }
 
   private static HealthSnapshot seatWith(String component, String sentence) {

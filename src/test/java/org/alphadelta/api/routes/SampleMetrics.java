@@ -35,7 +35,8 @@ public final class SampleMetrics {
                 4,
                 Optional.empty(),
                 false,
-                SeatStatus.Roster.UNKNOWN, Optional.empty(),
+                SeatStatus.Roster.UNKNOWN,
+                Optional.empty(),
                 Optional.empty()));
     NodeMetrics metrics = node.metrics();
     metrics.disk().watch(Path.of("/"), List.of(Path.of("/")));
