@@ -360,7 +360,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       held.dropAll(DropReasons.CHAIN_LEFT);
     }
     held.expire();
-    held.findStuck(hasChainRoom());
+    held.findStuck(hasChainRoom(), minBlockInterval());
     congestion.swept(held.credibleSize());
     backlogged.clear();
     reports.tell(

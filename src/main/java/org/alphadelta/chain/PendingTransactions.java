@@ -1,5 +1,6 @@
 package org.alphadelta.chain;
 
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +58,9 @@ final class PendingTransactions implements AutoCloseable {
 
   /** Whether blocks had room at the last {@link #findStuck}. */
   private boolean chainHasRoom;
+
+  /** At the last {@link #findStuck}, transfers that were due by this time were late. */
+  private long overdueAtMillis = Long.MIN_VALUE;
 
   private final MempoolFile file;
   private final ChainId chain;
@@ -123,7 +127,7 @@ final class PendingTransactions implements AutoCloseable {
     if (!reason.equals(DropReasons.EARLIER_DROPPED)) {
       // A transfer that is evicted in good time can still pay, at a node that has received it.
       boolean mayPay =
-          reason.equals(DropReasons.EVICTED) && !tracker.isStuck(sender, clock.millis());
+          reason.equals(DropReasons.EVICTED) && !tracker.isStuck(sender, overdueAtMillis);
       debtor = tracker.share(signed).filter(share -> !mayPay);
     }
     debtor.ifPresent(share -> unpaid.dropped(share, sender, clock.nanos()));
@@ -205,10 +209,13 @@ final class PendingTransactions implements AutoCloseable {
   /**
    * Decides which transfers are stuck: the late ones, and after them those that are unlikely to
    * pay, which could otherwise be renewed before they are late. None is, unless the chain has room.
+   *
+   * @param minBlockInterval the time that any transfer may have to wait for the next block
    */
-  void findStuck(boolean hasRoom) {
+  void findStuck(boolean hasRoom, Duration minBlockInterval) {
     chainHasRoom = hasRoom;
-    pool.setStuck(hasRoom ? tracker.stuck(clock.millis()) : List.of());
+    overdueAtMillis = clock.millis() - minBlockInterval.toMillis();
+    pool.setStuck(hasRoom ? tracker.stuck(overdueAtMillis) : List.of());
     tracker.all().forEach(this::addStuckIfUnlikelyToPay);
   }
 

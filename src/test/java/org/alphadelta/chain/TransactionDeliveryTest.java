@@ -505,7 +505,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
     assertThat(post(pay(2, 0))).as("none is late yet").isEqualTo("mempool-full");
 
     post(pay(1, 0));
-    pass(FIRST_PAUSE);
+    pass(untilStuck());
 
     assertThat(trouble.now().passedOver().orElseThrow().clientRoom()).isEqualTo(4);
     assertThat(post(pay(1, 4))).as("it depends on them").isEqualTo("mempool-full");
@@ -519,7 +519,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
     restartAfter(Duration.ZERO);
     FakePeer observer = peer("observer", PeerClass.UNTRUSTED);
     floods(observer, 1, 4);
-    pass(FIRST_PAUSE);
+    pass(untilStuck());
 
     floods(peer("fresh node key", PeerClass.UNTRUSTED), 2, 1);
 
@@ -527,12 +527,51 @@ class TransactionDeliveryTest extends ActorSystemTest {
   }
 
   @Test
-  void nothingIsStuckAtAValidator() {
+  void aPeersFloodGivesWayBeforeAClientsLateTransfer() {
+    capacity = 8;
+    restartAfter(Duration.ZERO);
+    floods(validator(1, "liar"), 1, 7);
+    post(pay(2, 0));
+    pass(untilStuck());
+
+    assertThat(post(pay(3, 0))).isEqualTo("accepted");
+
+    assertThat(List.of(fate(pay(2, 0)), fate(pay(1, 6)))).containsExactly("pending", "evicted");
+  }
+
+  @Test
+  void nothingIsStuckBeforeASlowChainCouldHaveTakenIt() {
     fillClientsShare();
-    pass(FIRST_PAUSE);
-    becomeValidator();
+    chains.alphaBlock();
+    BlockContext next = chains.alpha.next(Optional.empty());
+    ChainParameters slow =
+        Records.with(
+            Records.with(next.parameters(), "blockIntervalMillis", 10_000L),
+            "minBlockIntervalMillis",
+            10_000L);
+    mempool.tell(
+        new Mempool.Advanced(
+            chains.alpha.state(), Records.with(next, "parameters", slow), List.of()));
+
+    pass(Duration.ofSeconds(10));
     assertThat(post(pay(2, 0))).isEqualTo("mempool-full");
     pass(FIRST_PAUSE);
+    assertThat(post(pay(2, 0))).isEqualTo("accepted");
+  }
+
+  /** Returns the time after which a sender's first transfer is stuck. */
+  private Duration untilStuck() {
+    return FIRST_PAUSE.plusMillis(
+        chains.alpha.next(Optional.empty()).parameters().minBlockIntervalMillis());
+  }
+
+  @Test
+  void nothingIsStuckAtAValidator() {
+    fillClientsShare();
+    pass(untilStuck());
+    becomeValidator();
+    assertThat(post(pay(2, 0))).isEqualTo("mempool-full");
+    pass(untilStuck());
     assertThat(post(pay(2, 0))).isEqualTo("mempool-full");
   }
 
@@ -557,7 +596,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
             chains.alpha.state(), Records.with(next, "parameters", small), List.of(included)));
 
     block();
-    pass(FIRST_PAUSE);
+    pass(untilStuck());
     assertThat(post(pay(2, 0))).isEqualTo("mempool-full");
 
     block();
@@ -586,6 +625,8 @@ class TransactionDeliveryTest extends ActorSystemTest {
     assertThat(rest.stream().map(this::post)).containsOnly("accepted");
 
     assertThat(post(pay(3, 0))).isEqualTo("accepted");
+    pass(Duration.ZERO);
+    assertThat(post(pay(3, 1))).as("also after a sweep").isEqualTo("accepted");
   }
 
   @Test

@@ -26,8 +26,9 @@ import org.alphadelta.ledger.pool.TransactionPool.Source;
  * later one.
  *
  * <p>Many senders have one share, such as all remote clients, or all clients of a peer. So that
- * they cannot shut each other out, a newcomer without room first evicts a <em>stuck</em> transfer
- * of its own share. A validator has none, because it proposes what it holds.
+ * they cannot shut each other out, a newcomer evicts a <em>stuck</em> transfer of its own share if
+ * its quota is full, or if no other share gives way. A validator has none, because it proposes what
+ * it holds.
  *
  * <p>Governance transactions have their own quota, so transfers cannot crowd them out. Every
  * sending account also has its own limit.

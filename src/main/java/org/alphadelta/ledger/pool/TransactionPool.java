@@ -401,7 +401,7 @@ public final class TransactionPool {
    */
   private Check admit(SignedTransaction signed, Source source, Check applies) {
     if (signed.isTransfer()) {
-      evictStuckFor(signed, source);
+      freeQuotaFor(signed, source);
     }
     List<PooledTransaction> claimed = claimedBy(signed, source);
     Optional<Rejection> refused =
@@ -414,7 +414,8 @@ public final class TransactionPool {
     }
     if (signed.isTransfer()
         && capacity.mustEvict(source)
-        && !evictFor(signed, capacity.evictable(source.share()))) {
+        && !evictFor(signed, capacity.evictable(source.share()))
+        && !evictFor(signed, capacity.stuck(source.share()))) {
       return new Check.Refused(capacity.noRoom());
     }
     claim(claimed, source);
@@ -422,10 +423,10 @@ public final class TransactionPool {
     return applies;
   }
 
-  /** Evicts stuck transfers of a verified transfer's share until it has room, or none is left. */
-  private void evictStuckFor(SignedTransaction newcomer, Source source) {
+  /** Evicts stuck transfers of a client's share until its quota has room, or none is left. */
+  private void freeQuotaFor(SignedTransaction newcomer, Source source) {
     boolean evicted = true;
-    while (evicted && !capacity.hasRoomFor(source, 1, 0)) {
+    while (evicted && capacity.checkQuota(source, List.of()).isPresent()) {
       evicted = evictFor(newcomer, capacity.stuck(source.share()));
     }
   }
