@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import java.sql.SQLException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.alphadelta.chain.MemberHeights;
 import org.alphadelta.wire.ListenAddress;
@@ -64,6 +65,10 @@ public record MachineRow(
       Map<String, MemberHeights.Duty> duties) {
     public Progress {
       stuck = Sql.printable(stuck);
+      duties =
+          duties == null
+              ? Map.of()
+              : ImmutableMap.copyOf(Maps.filterValues(duties, Objects::nonNull));
     }
 
     static final Progress NONE = new Progress("", false, false, 0, false, "", Map.of());
@@ -76,6 +81,7 @@ public record MachineRow(
     heights = ofChains(heights);
     votes = ofChains(votes);
     tried = ofChains(tried);
+    progress = Objects.requireNonNullElse(progress, Progress.NONE);
   }
 
   /** Returns empty if the machine does not listen, or if its row holds no valid address. */

@@ -1,5 +1,7 @@
 package org.alphadelta.cluster;
 
+import java.util.NoSuchElementException;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
@@ -16,6 +18,8 @@ public final class PositionText {
    * without a message, so a recovered signature replaces a watermark that was only raised.
    */
   private static final String SIGNED = ".signed";
+
+  private static final Pattern FORM = Pattern.compile("[0-9]{19}[.][0-9]{10}[.][0-9]([.]signed)?");
 
   private PositionText() {}
 
@@ -41,6 +45,15 @@ public final class PositionText {
             .filter(step -> parts[2].equals(String.valueOf(step.number())))
             .findFirst()
             .orElseThrow());
+  }
+
+  /** Returns whether {@link #of} can have written a text. */
+  static boolean isValid(String text) {
+    try {
+      return FORM.matcher(text).matches() && text.startsWith(of(parse(text)));
+    } catch (IllegalArgumentException | NoSuchElementException outOfRange) {
+      return false;
+    }
   }
 
   private static String padded(long number, int width) {

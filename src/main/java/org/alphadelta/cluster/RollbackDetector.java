@@ -1,6 +1,5 @@
 package org.alphadelta.cluster;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +38,7 @@ public record RollbackDetector(
   /** A restore to a point in time and a promoted standby look the same to a client. */
   static final String CAUSE = "failover or restore: ";
 
-  private static final int MAX = 1_000;
+  static final int MAX = 1_000;
   static final int LIMIT = 1 << 20;
 
   static final Codec<RollbackDetector> CODEC = Codec.of(RollbackDetector.class);
@@ -133,8 +132,16 @@ public record RollbackDetector(
                 TreeMap::new));
   }
 
-  /** Splits a text into its non-empty lines. */
+  /** Returns those lines of a text from the database that give the position of a signing state. */
   static List<String> lines(String text) {
-    return Arrays.stream(text.split("\n", -1)).filter(line -> !line.isEmpty()).toList();
+    return text.lines().filter(RollbackDetector::isPositionOfState).toList();
+  }
+
+  private static boolean isPositionOfState(String line) {
+    String[] parts = line.split(" ", 2);
+    return parts.length == 2
+        && parts[0].endsWith(SharedDisk.SIGN_STATE)
+        && FileKey.parse(parts[0]).isPresent()
+        && PositionText.isValid(parts[1]);
   }
 }

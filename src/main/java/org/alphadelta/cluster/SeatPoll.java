@@ -65,6 +65,11 @@ public record SeatPoll(
     Seat seat = Seat.of(row);
     List<MachineRow> machines =
         List.of(MachineRow.parse(row.getString("machines"), MachineRow[].class));
+    List<String> signed = RollbackDetector.lines(row.getString("signed"));
+    if (Math.max(signed.size(), machines.size()) > RollbackDetector.MAX) {
+      throw new SQLException(
+          "it lists more than " + RollbackDetector.MAX + " machines or signing states");
+    }
     return new SeatPoll(
         seat,
         new RollbackDetector(
@@ -72,10 +77,7 @@ public record SeatPoll(
             row.getString("server_timeline"),
             seat.epoch(),
             row.getLong("server_wal"),
-            RollbackDetector.lines(row.getString("signed")).stream()
-                .filter(SeatPoll::isOfSharedFile)
-                .map(Sql::printable)
-                .toList(),
+            signed,
             machines.stream().map(MachineRow::name).toList()),
         row.getString("server_id"),
         MachineRow.parse(row.getString("checked"), Checked.class),
@@ -115,10 +117,5 @@ public record SeatPoll(
         .filter(row -> row.nodeKey().equals(nodeKey.hex()))
         .map(MachineRow::name)
         .toList();
-  }
-
-  private static boolean isOfSharedFile(String line) {
-    int space = line.indexOf(' ');
-    return space > 0 && FileKey.parse(line.substring(0, space)).isPresent();
   }
 }

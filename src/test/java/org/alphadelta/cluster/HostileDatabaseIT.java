@@ -93,6 +93,28 @@ class HostileDatabaseIT extends OnSimulatedCluster {
 
   @Test
   @Tag("full")
+  void malformedRowsEndNoProcessAndLeaveNoTrace() throws IOException {
+    Intrusion intruder = intrude();
+    String planted = "signing/retired";
+    intruder.write("INSERT INTO adn.file VALUES ('" + planted + "', 1, 1, 'no position', 'x')");
+    awaitCondition(m2, planted + " has no valid MAC");
+    database.query(Intrusion.repair("adn.file").replace("keys/planted", planted));
+
+    for (String rows :
+        List.of(
+            "(name, progress) VALUES ('x1', 'null'), ('x2', '{}')",
+            "(name) SELECT 'x' || generate_series(1, 1001)")) {
+      intruder.write("INSERT INTO adn.machine " + rows);
+      pass(1_500);
+      database.query("DELETE FROM adn.machine WHERE name LIKE 'x%'");
+      intruder.awaitRepaired();
+    }
+
+    assertThat(database.query("SELECT doubted FROM adn.seat")).as("no pause").isEqualTo("0");
+  }
+
+  @Test
+  @Tag("full")
   void inventedRequestsRecordsAndBlocksAreNeitherJournaledNorShown() throws IOException {
     Intrusion intruder = intrude();
     intruder.write("INSERT INTO adn.seat_request VALUES (1, 'mallory', 'm1', 'm2', now(), 'x')");

@@ -2,7 +2,9 @@ package org.alphadelta.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
 import java.util.List;
+import org.alphadelta.consensus.message.Position;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -54,6 +56,27 @@ class RollbackDetectorTest {
                 now("71", "00000002", 4, 100, "a.state 09", "b.state 07"),
                 now("71", "00000002", 5, 100, "a.state 08", "b.state 07")))
         .allMatch(now -> LAST.forgotten(now, true).isPresent());
+  }
+
+  @Test
+  void keepsOnlyTheLinesThatGiveThePositionOfASigningState() {
+    String state = "signing/" + "a".repeat(64) + "-" + "b".repeat(64) + ".state ";
+    String position = PositionText.of(Position.NONE);
+    List<String> valid = List.of(state + position, state + position + ".signed");
+    List<String> invalid =
+        List.of(
+            "",
+            "nonsense",
+            state,
+            state + "late",
+            state + position + ".x",
+            state + "9".repeat(19) + ".0000000000.1",
+            state + "0".repeat(19) + ".0000000000.9",
+            "signing/retired " + position,
+            "../a.state " + position);
+
+    assertThat(RollbackDetector.lines(String.join("\n", Iterables.concat(invalid, valid))))
+        .isEqualTo(valid);
   }
 
   @Test
