@@ -135,7 +135,7 @@ public final class SharedHome {
       if (isAhead(copy, entries)) {
         throw store.doubt(
             RollbackDetector.CAUSE
-                + copy
+                + copies.name(copy)
                 + " holds a signature at "
                 + copies.record(copy).watermark()
                 + " that the database lacks");

@@ -73,6 +73,9 @@ class RestoredDatabaseIT extends OnPostgres {
     assertThatThrownBy(() -> one.signs(one.take()))
         .isInstanceOf(SeatLost.class)
         .hasMessageContaining("failover or restore");
+    assertThat(one.look().seat().doubt().reason())
+        .as("the public status quotes it")
+        .contains(": signing/");
     try (MachinePoller second = two.looks("02")) {
       assertThat(second.await()).isInstanceOf(SeatWatch.Doubted.class);
     }
