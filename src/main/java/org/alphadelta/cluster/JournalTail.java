@@ -157,7 +157,7 @@ public final class JournalTail implements JournalView, AutoCloseable {
       isRefused = false;
       if (polls++ % POLLS_PER_SURVEY == 0) {
         files = SharedStore.survey(this::rows, database.macs());
-        if (files.hasGenuine() && forgery().isEmpty()) {
+        if (files.hasGenuine() && files.forged().isEmpty() && replay.forgery().isEmpty()) {
           validMac.complete(true);
         }
       }

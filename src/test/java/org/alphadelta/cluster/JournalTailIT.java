@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.alphadelta.Records;
 import org.alphadelta.api.FakeNode;
@@ -96,6 +97,34 @@ class JournalTailIT extends OnPostgres {
       lastId = answer.sequel().orElseThrow().lastEventId();
     }
     return events;
+  }
+
+  /** A dump names a file after each machine, and the public port lists the streams. */
+  @Test
+  void aStreamWhoseNameIsNoNameIsNotListed() throws SQLException {
+    sql(
+        "INSERT INTO adn.machine_journal SELECT unnest(ARRAY['node@m9', 'node@/../../x', 'Call this number@m1']), 1, 1, 'x'");
+
+    try (HeldSeat seat = machine().take()) {
+      assertThat(new SharedJournal(seat).allStreams()).containsExactly("node@m9");
+    }
+  }
+
+  /** Otherwise the home would not warn when the MACs are removed later. */
+  @Test
+  void anIgnoredRowDoesNotKeepAMachineFromNoticingMacs() throws Exception {
+    try (HeldSeat seat = machine().take();
+        JournalTail tail = tail()) {
+      machine().firstSigns(seat).close();
+      seat.execute("INSERT INTO file VALUES ('stray', 1, 1, NULL, 'x')");
+      AtomicBoolean noticed = new AtomicBoolean();
+      tail.onFirstValidMac(() -> noticed.set(true));
+
+      tail.poll();
+
+      assertThat(tail.forgery().orElseThrow()).contains("stray");
+      assertThat(noticed).isTrue();
+    }
   }
 
   @Test
