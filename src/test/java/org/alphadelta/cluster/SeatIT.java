@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
@@ -577,6 +578,31 @@ class SeatIT extends OnPostgres {
                 Map.of(
                     equal.name(), Sha256.plain(content), other.name(), Sha256.plain(Bytes.EMPTY))))
         .containsOnly(Map.entry(other, content), Map.entry(added, content));
+  }
+
+  @Test
+  void aHoldersAppendGivesNoMacToAPieceThatWasChanged() throws Exception {
+    HeldSeat seat = one.take();
+    FileKey key = new FileKey.SigningFile("origin");
+    Bytes first = Bytes.utf8("a".repeat(SharedStore.BLOCK + 1));
+    SharedStore store = new SharedStore(seat);
+    store.write(key, SharedStore.Change.whole(first, Optional.empty()), () -> Bytes.EMPTY);
+    execute(seat, "UPDATE block SET content = overlay(content PLACING 'b' FROM 1)");
+
+    store.entries();
+    var append =
+        new SharedStore.Change(
+            first.length() + 1,
+            Optional.empty(),
+            false,
+            new TreeMap<>(Map.of(1, Bytes.utf8("aa"))));
+    store.write(key, append, () -> first);
+
+    assertThatThrownBy(() -> store.readDiffering(Map.of()))
+        .hasMessageContaining("signing/origin has no valid MAC");
+    HeldSeat next = one.take();
+    execute(next, "UPDATE block SET content = overlay(content PLACING 'a' FROM 1)");
+    assertThat(new SharedStore(next).readDiffering(Map.of())).containsOnlyKeys(key);
   }
 
   @Test

@@ -138,6 +138,21 @@ class SeatJournalIT extends OnPostgres {
   }
 
   @Test
+  void aRecordThatFailsItsMacIsNotReplayedAndCostsTheSeat() throws Exception {
+    recovers(term().place(), 0).tell(1);
+    counts.expectMessage(1);
+    HeldSeat seat = machine.take();
+    server()
+        .query(
+            "ALTER TABLE adn.event_journal DISABLE TRIGGER seat; UPDATE adn.event_journal SET mac = 'x'");
+
+    counts.expectTerminated(
+        run.kit.spawn(new Counter(SeatJournal.bind(run.kit.system(), seat).place())));
+
+    assertThat(seat.whyLost().filter(RowMacs::isForgery)).isPresent();
+  }
+
+  @Test
   void aClosedBindingWritesNothingAlthoughItsSeatIsHeld() throws Exception {
     SeatJournal.Binding binding = term();
     ActorRef<Integer> actor = recovers(binding.place(), 0);
