@@ -625,6 +625,9 @@ class TransactionDeliveryTest extends ActorSystemTest {
     assertThat(rest.stream().map(this::post)).containsOnly("accepted");
 
     assertThat(post(pay(3, 0))).isEqualTo("accepted");
+    assertThat(List.of(fate(pay(1, each - 2)), fate(pay(1, each - 1))))
+        .as("one newcomer costs one transfer")
+        .containsExactly("pending", "evicted");
     pass(Duration.ZERO);
     assertThat(post(pay(3, 1))).as("also after a sweep").isEqualTo("accepted");
   }

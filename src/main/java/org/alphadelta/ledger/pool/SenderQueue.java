@@ -47,6 +47,14 @@ final class SenderQueue {
     return waiting.isEmpty() ? Optional.empty() : Optional.of(waiting.getLast());
   }
 
+  /** Returns the last transfer that is charged to a share, which must have one. */
+  PooledTransaction lastTransferOf(Share share) {
+    return waiting.reversed().stream()
+        .filter(one -> !one.governs() && one.source().share().equals(share))
+        .findFirst()
+        .orElseThrow();
+  }
+
   /** Returns the transfers up to a sequence number that are charged to peers, in order. */
   List<PooledTransaction> ofPeersUpTo(long sequence) {
     return ofPeers == 0

@@ -154,7 +154,7 @@ public final class TransactionPool {
   public void setStuck(List<PublicKey> senders) {
     capacity.clearStuck();
     for (PublicKey sender : senders) {
-      queue(sender).waiting().reversed().forEach(this::addStuck);
+      queue(sender).waiting().forEach(this::addStuck);
     }
   }
 
@@ -431,12 +431,15 @@ public final class TransactionPool {
     }
   }
 
-  /** Evicts the first transfer that can give way to a verified one. Returns false if none can. */
+  /**
+   * Finds the first transfer that can give way to a verified one, and evicts its sender's last one
+   * in that share, because all later ones would fall with it. Returns false if none can.
+   */
   private boolean evictFor(SignedTransaction newcomer, Collection<PooledTransaction> transfers) {
     for (PooledTransaction one : transfers) {
       PublicKey sender = one.signed().transaction().sender();
       if (!sender.equals(newcomer.transaction().sender()) && !isSpared(queue(sender))) {
-        drop(one.signed(), DropReasons.EVICTED);
+        drop(queue(sender).lastTransferOf(one.source().share()).signed(), DropReasons.EVICTED);
         return true;
       }
     }
