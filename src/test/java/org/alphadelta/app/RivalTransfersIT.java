@@ -38,6 +38,12 @@ class RivalTransfersIT {
    */
   private static final Duration USUAL = Duration.ofSeconds(6);
 
+  /**
+   * An attacker that is also the observer's peer may get a transfer first from both nodes. The
+   * observer offers it to the sentry 3 s and a sweep later.
+   */
+  private static final Duration DETOUR = Duration.ofSeconds(4);
+
   /** The time after which a transfer is late, and the sweep that finds it. */
   private static final Duration UNTIL_STUCK = Duration.ofSeconds(4);
 
@@ -64,7 +70,7 @@ class RivalTransfersIT {
         how == How.LASTING ? 1 : QUEUE,
         how == How.CLAIMING ? 2 * SMALL_MEMPOOL : SMALL_MEMPOOL,
         15,
-        USUAL);
+        how == How.CLAIMING ? USUAL.plus(DETOUR) : USUAL);
   }
 
   @ParameterizedTest
