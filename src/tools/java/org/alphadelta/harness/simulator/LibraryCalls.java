@@ -9,6 +9,7 @@ import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ForkJoinPool;
+import org.alphadelta.log.CapturedOutput;
 import org.alphadelta.log.LogAppender;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.Logger;
@@ -63,6 +64,10 @@ public final class LibraryCalls {
   public static ILoggerFactory getILoggerFactory() {
     return loggers();
   }
+
+  /** The JDK's loggers belong to the whole JVM, whose real threads must not run simulated code. */
+  @Replaces(CapturedOutput.class)
+  public static void captureJdkLogging() {}
 
   /** Other parts of SLF4J would configure a log for the whole JVM. */
   @Replaces(LoggerFactory.class)
