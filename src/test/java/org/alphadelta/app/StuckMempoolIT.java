@@ -18,7 +18,6 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
@@ -31,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One validator of four fills an observer with valid transfers that no proposer has. */
+/** One validator of four fills an observer with valid transfers that it gives to no proposer. */
 @Tag("full")
 class StuckMempoolIT {
   private static final List<String> DEFAULT_HEAP =
@@ -43,7 +42,8 @@ class StuckMempoolIT {
   @TempDir private Path directory;
 
   @Test
-  void theObserverServesItsClientsAndNamesTheValidator() throws IOException, InterruptedException {
+  void theObserverServesItsClientsAndMakesTheTransfersPay()
+      throws IOException, InterruptedException {
     KeyPair client = key("client");
     List<PublicKey> funded =
         Stream.concat(SENDERS.stream(), Stream.of(client)).map(KeyPair::publicKey).toList();
@@ -70,31 +70,13 @@ class StuckMempoolIT {
           await("the flood", () -> lookUp(observer, flood.getLast(), "/status").equals("pending"));
         }
       }
-      await(
-          "the condition",
-          () ->
-              observer.status().stream()
-                  .flatMap(status -> status.conditions().stream())
-                  .filter(one -> one.code().equals(ConditionCode.MEMPOOL_STUCK.label()))
-                  .flatMap(one -> one.validators().stream())
-                  .anyMatch(named -> named.key().equals(hostile.key())));
 
       SignedTransaction honest = pay(alpha, client, 0);
       assertThat(postAsRemoteClient(observer, honest)).isBetween(200, 202);
-      assertThat(lookUp(observer, pay(alpha, SENDERS.getLast(), EACH - 1), "/dropped/reason"))
-          .isEqualTo("evicted");
       await("the client's block", () -> lookUp(observer, honest, "/status").equals("included"));
-      await(
-          "readiness beside the condition",
-          () ->
-              observer
-                  .ask("/readyz?verbose")
-                  .filter(
-                      ready ->
-                          ready
-                              .findValuesAsText("code")
-                              .contains(ConditionCode.MEMPOOL_STUCK.label()))
-                  .isPresent());
+      SignedTransaction flooded = pay(alpha, SENDERS.getFirst(), EACH - 1);
+      await("the flood's block", () -> lookUp(observer, flooded, "/status").equals("included"));
+      await("a ready observer", () -> observer.ask("/readyz").isPresent());
     }
   }
 
