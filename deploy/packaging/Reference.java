@@ -10,18 +10,21 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.alphadelta.node.NodeFeed;
 import org.alphadelta.node.NodePort;
 import org.alphadelta.api.RestServer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.AccessApi.Scope;
 import org.alphadelta.api.routes.AccessRoutes;
 import org.alphadelta.api.routes.AdminRoutes;
 import org.alphadelta.app.Main;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.journal.NodeEvents;
+import org.alphadelta.runtime.RequestDeadline;
 import org.alphadelta.toolbox.ToolboxMain;
 import picocli.CommandLine;
 
@@ -89,8 +92,19 @@ final class Reference {
 
   /** The last route of a port serves the port's OpenAPI document. */
   private static String openApi(List<HttpOperation> routes) {
+    Call.Caller reader = new Call.Caller("reference", "", Set.of(Scope.READ), () -> true);
     Call call =
-        new Call("GET", List.of(), Map.of(), Map.of(), "", Bytes.EMPTY, Optional.empty(), false);
+        new Call(
+            "GET",
+            List.of(),
+            Map.of(),
+            Map.of(),
+            "",
+            Bytes.EMPTY,
+            Optional.empty(),
+            false,
+            Optional.of(reader),
+            RequestDeadline.NEVER);
     Bytes body = routes.getLast().handler().handle(call).body();
     return Json.parse(body.utf8()).toPrettyString() + "\n";
   }
