@@ -10,9 +10,9 @@
  * <ol>
  *   <li>{@code chaos/scenario/ScenarioReader} turns a file into a {@code Scenario}, which is plain
  *       data. The generators in {@code chaos/search} create the same records.
- *   <li>{@code chaos/nodes/RealRun} runs it with node processes behind relays that end TLS. These
- *       are real processes, or those of the simulator. {@code chaos/engine/Simulator} runs only
- *       consensus engines, for Twins and the consensus search. Both ask {@code
+ *   <li>{@code chaos/nodes/NetworkRun} runs it with node processes behind relays that end TLS.
+ *       These are real processes, or those of the simulator. {@code chaos/engine/Simulator} runs
+ *       only consensus engines, for Twins and the consensus search. Both ask {@code
  *       chaos/fault/FaultPlan} what happens to each message and machine.
  *   <li>A Byzantine node is an honest node with a {@code chaos/behavior/Adversary} between itself
  *       and its peers. That node starts from the tools jar, so the node's own jar has no attack

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.chaos.nodes.RealRun;
+import org.alphadelta.chaos.nodes.NetworkRun;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -59,7 +59,7 @@ final class RunsOption {
                 .formatted(context.build().kind(), network, context.build().kind().networks()));
       }
     }
-    refuse(RealRun.lacks(plan.scenario()));
+    refuse(NetworkRun.lacks(plan.scenario()));
     return MissionDirectory.create(base, LocalDateTime.now(ZoneId.systemDefault()));
   }
 

@@ -13,7 +13,7 @@ import org.alphadelta.ShortRun;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
-import org.alphadelta.chaos.nodes.RealRun;
+import org.alphadelta.chaos.nodes.NetworkRun;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.scenario.Catalog;
@@ -51,7 +51,7 @@ class LifeGeneratorTest {
           .as(text)
           .isEqualTo(life)
           .isEqualTo(LifeGenerator.draw(names, seed, seed % 3 == 2));
-      assertThat(RealRun.refusals(life.withRules(List.of()))).as(text).isEmpty();
+      assertThat(NetworkRun.refusals(life.withRules(List.of()))).as(text).isEmpty();
       assertThat(4 * LifeModel.of(life, life.life().size()).past.size())
           .isGreaterThanOrEqualTo(3 * life.life().size());
       assertThat(Tolerance.holds(life)).as(text).isTrue();

@@ -10,7 +10,7 @@ import org.alphadelta.chaos.engine.VerificationCache;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.RunHistory;
 import org.alphadelta.chaos.nodes.Narrator;
-import org.alphadelta.chaos.nodes.RealRun;
+import org.alphadelta.chaos.nodes.NetworkRun;
 import org.alphadelta.chaos.nodes.Scene;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.scenario.ChainName;
@@ -62,10 +62,10 @@ final class RivalProposals implements Narrator, Function<Path, String> {
     Checker checker = new Checker(life, new VerificationCache(true), List.of());
     RunHistory history = new RunHistory();
     history.subscribe(checker);
-    RealRun.run(
+    NetworkRun.run(
         life,
         history,
-        new RealRun.Options(
+        new NetworkRun.Options(
             directory,
             List.of(),
             checker::violated,

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.chaos.history.Verdict;
-import org.alphadelta.chaos.nodes.RealRun;
+import org.alphadelta.chaos.nodes.NetworkRun;
 import org.alphadelta.chaos.run.Batch;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.Interruption;
@@ -152,7 +152,7 @@ public final class ChaosRunCommand extends ChaosCommand {
             where.modes().stream().map(mode -> catalog.choose(source, mode)).toList();
         Scenario scenario = catalog.read(source, Set.copyOf(modes));
         if (modes.contains(Mode.REAL)) {
-          RealRun.requirePossible(scenario);
+          NetworkRun.requirePossible(scenario);
         }
         for (int i = 0; i < runs; i++) {
           Scenario seeded = scenario.withSeed(seed.orElse(scenario.seed()) + i);

@@ -21,7 +21,7 @@ import org.alphadelta.chaos.history.MergedLog;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.nodes.Breakpoint;
-import org.alphadelta.chaos.nodes.RealRun;
+import org.alphadelta.chaos.nodes.NetworkRun;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.Interruption;
 import org.alphadelta.chaos.run.JoinPlan;
@@ -142,7 +142,7 @@ public final class ReplayCommand extends ChaosCommand {
   private int replay(StoredRun stored, Scenario scenario, Mode mode, ChaosCatalog catalog)
       throws IOException {
     if (mode == Mode.REAL) {
-      RealRun.requirePossible(scenario);
+      NetworkRun.requirePossible(scenario);
     }
     RunDirectory directory = RunDirectory.create(out, scenario.name());
     try (Interruption interruption = new Interruption();

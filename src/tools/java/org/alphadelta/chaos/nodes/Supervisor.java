@@ -60,7 +60,7 @@ final class Supervisor implements AutoCloseable {
 
   private Optional<EndCause> end = Optional.empty();
 
-  Supervisor(RunContext run, NodeLauncher launcher, Services services, RealRun.Options options) {
+  Supervisor(RunContext run, NodeLauncher launcher, Services services, NetworkRun.Options options) {
     this.run = run;
     this.loop = run.loop();
     this.nodes = new Nodes(run, launcher, services);

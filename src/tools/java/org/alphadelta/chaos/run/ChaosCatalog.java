@@ -17,7 +17,7 @@ import org.alphadelta.chaos.check.Checker;
 import org.alphadelta.chaos.check.Property;
 import org.alphadelta.chaos.engine.Simulator;
 import org.alphadelta.chaos.nodes.CustomOperation;
-import org.alphadelta.chaos.nodes.RealRun;
+import org.alphadelta.chaos.nodes.NetworkRun;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.ClusterFault;
@@ -206,7 +206,7 @@ public record ChaosCatalog(
     return switch (mode) {
       case SIM ->
           Stream.concat(
-                  RealRun.refusals(scenario).stream(),
+                  NetworkRun.refusals(scenario).stream(),
                   Streams.concat(
                           scenario.deployment().releases().keySet().stream()
                               .map(any -> "Another release"),
@@ -222,7 +222,7 @@ public record ChaosCatalog(
           scenario.isLife() || !scenario.deployment().equals(Deployment.DEFAULT)
               ? List.of("A life, and the settings of a deployment, need whole nodes. Use --on sim.")
               : Simulator.refusals(scenario);
-      case REAL -> RealRun.refusals(scenario);
+      case REAL -> NetworkRun.refusals(scenario);
     };
   }
 

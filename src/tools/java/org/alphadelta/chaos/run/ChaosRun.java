@@ -15,7 +15,7 @@ import org.alphadelta.chaos.check.Property;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.nodes.CustomOperation;
-import org.alphadelta.chaos.nodes.RealRun;
+import org.alphadelta.chaos.nodes.NetworkRun;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.OperatorError;
@@ -130,7 +130,7 @@ public final class ChaosRun {
   private Outcome run(Scenario scenario, Path directory) {
     try {
       if (mode == Mode.REAL) {
-        RealRun.requirePossible(scenario);
+        NetworkRun.requirePossible(scenario);
       }
       return ScenarioRunner.of(catalog)
           .run(scenario, catalog.choose(source, mode), RunDirectory.create(directory));

@@ -15,7 +15,7 @@ import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.MergedLog;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
-import org.alphadelta.chaos.nodes.RealRun;
+import org.alphadelta.chaos.nodes.NetworkRun;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -116,7 +116,7 @@ record NodeRunner(
   public boolean accepts(Scenario scenario) {
     try {
       catalog.read(new ScenarioSource("life", ScenarioWriter.write(scenario)), Set.of(mode));
-      return mode == Mode.SIM || RealRun.lacks(scenario).isEmpty();
+      return mode == Mode.SIM || NetworkRun.lacks(scenario).isEmpty();
     } catch (OperatorError refused) {
       return false;
     }

@@ -20,7 +20,7 @@ import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.RunHistory;
 import org.alphadelta.chaos.nodes.Breakpoint;
 import org.alphadelta.chaos.nodes.Narrator;
-import org.alphadelta.chaos.nodes.RealRun;
+import org.alphadelta.chaos.nodes.NetworkRun;
 import org.alphadelta.chaos.report.Report;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -141,10 +141,10 @@ public record ScenarioRunner(
     RunHistory history = new RunHistory();
     history.subscribe(reader.andThen(checker));
     UnaryOperator<Result> explained =
-        RealRun.run(
+        NetworkRun.run(
             scenario,
             history,
-            new RealRun.Options(
+            new NetworkRun.Options(
                 directory.path(),
                 catalog.jars(),
                 stop,

@@ -27,7 +27,7 @@ import org.alphadelta.harness.simulator.Sandbox;
 import org.alphadelta.harness.simulator.Simulation;
 
 /**
- * Runs {@link RealRun} and the checker on a simulated machine. Only classes of the JDK can pass
+ * Runs {@link NetworkRun} and the checker on a simulated machine. Only classes of the JDK can pass
  * into the {@link Sandbox}, so the scenario, the events and the result cross as text.
  */
 final class SimulatedRun implements Function<BinaryOperator<String>, String> {

@@ -39,13 +39,13 @@ import org.alphadelta.harness.SignerSetup;
 import org.alphadelta.harness.Terminal;
 
 /**
- * Runs a scenario on real node processes and records its history. Honest nodes are the unchanged
- * jar. They reach each other only through {@link Relays}, and are observed from outside: through
- * their messages, their public HTTP port and their disks.
+ * Runs a scenario on whole nodes, real or simulated, and records its history. Honest nodes are the
+ * unchanged jar. They reach each other only through {@link Relays}, and are observed from outside:
+ * through their messages, their public HTTP port and their disks.
  *
  * <p>The history's clock starts when the nodes are up. No process outlives the run.
  */
-public final class RealRun {
+public final class NetworkRun {
   /**
    * How to run.
    *
@@ -68,7 +68,7 @@ public final class RealRun {
     }
   }
 
-  private RealRun() {}
+  private NetworkRun() {}
 
   /** Returns one sentence for each part of the scenario that real processes cannot run. */
   public static List<String> refusals(Scenario scenario) {
