@@ -288,6 +288,20 @@ class MempoolTest extends ActorSystemTest {
     assertThat(fate(pay(1, 0).id())).as("its record has ended").isEmpty();
   }
 
+  /** A client repeats a request whose answer it has missed, which stores the payment again. */
+  @Test
+  void theNextTermKeepsThePaymentsAfterOneThatWasRepeated() {
+    orderAccepted();
+    orderAccepted();
+    assertThat(submit(SOURCE.alpha().hash(), 1, 0, TestChains.pay(Actors.v(4), 1)))
+        .isEqualTo(pay(1, 0).id().hex());
+
+    takeOver("m2");
+
+    assertThat(gathered(1)).containsExactly(pay(1, 0), pay(1, 1));
+    assertThat(orderAccepted()).isEqualTo(pay(1, 2).id());
+  }
+
   @Test
   void theNextTermReportsADropAndDoesNotSendThatPaymentAgain() {
     Hash dropped = orderAccepted();

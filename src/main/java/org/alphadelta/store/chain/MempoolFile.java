@@ -80,7 +80,7 @@ public final class MempoolFile implements AutoCloseable {
     boolean isWhole;
     try (DiskFile file = disk.open(path)) {
       for (Optional<Bytes> body = body(file, at); body.isPresent(); body = body(file, at)) {
-        decode(body.get()).ifPresent(fate -> newest.putLast(fate.id(), fate));
+        decode(body.get()).ifPresent(fate -> addRecord(newest, fate));
         at += HEADER + body.get().length();
         records++;
       }
@@ -97,6 +97,19 @@ public final class MempoolFile implements AutoCloseable {
       replace(fates); // a file in a cluster's database cannot be truncated
     }
     return fates;
+  }
+
+  /**
+   * A transaction that is stored again while it is pending keeps its place, because the later ones
+   * of its sender can be restored only after it.
+   */
+  private static void addRecord(SequencedMap<Hash, TransactionFate> newest, TransactionFate fate) {
+    if (fate instanceof TransactionFate.Pending
+        && newest.get(fate.id()) instanceof TransactionFate.Pending) {
+      newest.put(fate.id(), fate);
+    } else {
+      newest.putLast(fate.id(), fate);
+    }
   }
 
   private static Optional<Bytes> body(DiskFile file, long at) {
