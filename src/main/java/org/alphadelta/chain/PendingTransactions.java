@@ -53,8 +53,10 @@ final class PendingTransactions implements AutoCloseable {
   private final TransactionTracker tracker;
   private final TransactionPool pool;
 
-  /** Who pays for the last dropped transaction, and for the later ones that fall with it. */
-  private Optional<Share> debtor = Optional.empty();
+  /**
+   * Whether the first of the transactions that are being dropped was evicted before it was late.
+   */
+  private boolean wasEvictedInTime;
 
   /** Whether blocks had room at the last {@link #findStuck}. */
   private boolean chainHasRoom;
@@ -124,13 +126,19 @@ final class PendingTransactions implements AutoCloseable {
 
   private void dropped(SignedTransaction signed, Rejection reason) {
     PublicKey sender = signed.transaction().sender();
-    if (!reason.equals(DropReasons.EARLIER_DROPPED)) {
+    boolean fallsWithEarlier = reason.equals(DropReasons.EARLIER_DROPPED);
+    if (!fallsWithEarlier) {
       // A transfer that is evicted in good time can still pay, at a node that has received it.
-      boolean mayPay =
+      wasEvictedInTime =
           reason.equals(DropReasons.EVICTED) && !tracker.isStuck(sender, overdueAtMillis);
-      debtor = tracker.share(signed).filter(share -> !mayPay);
     }
-    debtor.ifPresent(share -> unpaid.dropped(share, sender, clock.nanos()));
+    // Clients' transfers that fall with another one always count. An attacker could otherwise keep
+    // their quota full for free, behind a peer's transfer that it evicts and renews.
+    tracker
+        .share(signed)
+        .filter(
+            share -> !wasEvictedInTime || (fallsWithEarlier && share.kind() == Share.Kind.CLIENTS))
+        .ifPresent(share -> unpaid.dropped(share, sender, clock.nanos()));
     tracker.dropped(signed, reason, clock.millis());
     metrics.dropped(kind, reason);
   }

@@ -37,6 +37,8 @@ import org.alphadelta.wire.PeerMessage.TransactionGossip;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A transaction that an observer accepted is offered until it is in a block, or is dropped. */
 @Tag("slow")
@@ -604,16 +606,24 @@ class TransactionDeliveryTest extends ActorSystemTest {
     assertThat(post(pay(2, 0))).isEqualTo("accepted");
   }
 
-  /** The attacker replaces its transfers before they are late. */
-  @Test
-  void transfersThatAreRenewedWithoutPayingGiveWayAtOnce() {
+  /**
+   * The attacker replaces its transfers before they are late. It may send the ones that expire as a
+   * peer, so that only those behind them are in the clients' share.
+   */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void transfersThatAreRenewedWithoutPayingGiveWayAtOnce(boolean gossipsTheFirst) {
     int each = UnpaidGossip.BURST / 2 + 5;
     capacity = 4 * each;
     restartAfter(Duration.ZERO);
     long last = chains.alpha.height() + 3;
     List<SignedTransaction> rest =
         LongStream.range(1, each).boxed().flatMap(i -> Stream.of(pay(1, i), pay(2, i))).toList();
-    List.of(payUntil(1, last), payUntil(2, last)).forEach(this::post);
+    if (gossipsTheFirst) {
+      gossips(peer("attacker", PeerClass.UNTRUSTED), payUntil(1, last), payUntil(2, last));
+    } else {
+      List.of(payUntil(1, last), payUntil(2, last)).forEach(this::post);
+    }
     rest.forEach(this::post);
     pass(Duration.ZERO);
     block();
@@ -630,6 +640,35 @@ class TransactionDeliveryTest extends ActorSystemTest {
         .containsExactly("pending", "evicted");
     pass(Duration.ZERO);
     assertThat(post(pay(3, 1))).as("also after a sweep").isEqualTo("accepted");
+  }
+
+  @Test
+  void transfersThatAreRenewedBehindAnEvictedOneGiveWayAtOnce() {
+    int quota = UnpaidGossip.BURST / 2 + 5;
+    capacity = 2 * quota;
+    restartAfter(Duration.ZERO);
+    pass(Duration.ZERO);
+    floods(validator(1, "liar"), 3, quota - 1);
+    for (int round = 0; round < 2; round++) {
+      fillClientsShareBehindAPeersTransfer(quota);
+      assertThat(post(pay(2, 0))).isEqualTo("mempool-full");
+      gossips(peer("evicting " + round, PeerClass.UNTRUSTED), pay(4, round));
+      assertThat(List.of(fate(pay(1, 0)), fate(pay(1, quota))))
+          .containsExactly("evicted", "earlier-dropped");
+      block(pay(4, round));
+    }
+
+    fillClientsShareBehindAPeersTransfer(quota);
+
+    assertThat(post(pay(2, 0))).isEqualTo("accepted");
+  }
+
+  private void fillClientsShareBehindAPeersTransfer(int quota) {
+    FakePeer liar = validator(1, "liar again");
+    gossips(liar, pay(1, 0));
+    liar.hangsUp();
+    assertThat(LongStream.rangeClosed(1, quota).mapToObj(i -> post(pay(1, i))))
+        .containsOnly("accepted");
   }
 
   @Test
