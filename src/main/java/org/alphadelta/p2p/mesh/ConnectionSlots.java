@@ -73,7 +73,7 @@ record ConnectionSlots(PublicKey self, int limit) {
   /** Untrusted peers from one subnet get at most half of the connection slots. */
   private static final int NETWORK_PART = 2;
 
-  /** A subnet or IP range with more than an eighth of the slots is the first to give way. */
+  /** A subnet or IP range with more than an eighth of the untrusted slots gives way first. */
   private static final int CROWD_PART = 8;
 
   /**
@@ -164,20 +164,25 @@ record ConnectionSlots(PublicKey self, int limit) {
     List<Claim> claims = open.stream().map(Claim::of).toList();
     List<Eviction> evictions = new ArrayList<>();
     int reserved = fillShares(claims, evictions);
+    int room = Math.max(limit - reserved, limit / UNTRUSTED_PART);
+    int maxPerOrigin = Math.max(1, room / CROWD_PART);
     List<Slot> untrusted = untrusted(claims, nowMillis);
 
     List<Slot> limited = new ArrayList<>(untrusted);
     limited.removeIf(slot -> slot.range().filter(isKnownHost.negate()).isEmpty());
     for (List<Slot> group : groups(limited, Slot::range)) {
-      List<Slot> leaving = excess(group, part(RANGE_PART), nowMillis);
+      List<Slot> leaving = excess(group, part(RANGE_PART), maxPerOrigin, nowMillis);
       limited.removeAll(leaving);
       evict(leaving, Cause.RANGE_FULL, untrusted, evictions);
     }
     for (List<Slot> group : groups(limited, Slot::network)) {
-      evict(excess(group, part(NETWORK_PART), nowMillis), Cause.NETWORK_FULL, untrusted, evictions);
+      evict(
+          excess(group, part(NETWORK_PART), maxPerOrigin, nowMillis),
+          Cause.NETWORK_FULL,
+          untrusted,
+          evictions);
     }
-    int room = Math.max(limit - reserved, limit / UNTRUSTED_PART);
-    evict(excess(untrusted, room, nowMillis), Cause.NODE_FULL, untrusted, evictions);
+    evict(excess(untrusted, room, maxPerOrigin, nowMillis), Cause.NODE_FULL, untrusted, evictions);
     return new Allocation(
         evictions,
         new SlotUsage(reserved, untrusted.size(), largest(untrusted, Slot::network).size()));
@@ -229,12 +234,15 @@ record ConnectionSlots(PublicKey self, int limit) {
     leaving.forEach(slot -> evictions.add(new Eviction(slot.connection(), cause)));
   }
 
-  /** Returns the untrusted connections that must leave so that at most {@code room} stay. */
-  private List<Slot> excess(List<Slot> rivals, int room, long nowMillis) {
+  /**
+   * Returns the untrusted connections that must leave so that at most {@code room} stay. A subnet
+   * or IP range with more than {@code maxPerOrigin} gives way first.
+   */
+  private static List<Slot> excess(List<Slot> rivals, int room, int maxPerOrigin, long nowMillis) {
     List<Slot> staying = new ArrayList<>(rivals);
     List<Slot> leaving = new ArrayList<>();
     while (staying.size() > room) {
-      leaving.add(nextToLeave(staying, nowMillis));
+      leaving.add(nextToLeave(staying, maxPerOrigin, nowMillis));
       staying.remove(leaving.getLast());
     }
     return leaving;
@@ -245,8 +253,9 @@ record ConnectionSlots(PublicKey self, int limit) {
    * wash out the peers that were there before. The younger half takes turns, so that idle
    * connections lock nobody out. If none has had its time, the youngest of the largest subnet goes.
    */
-  private Slot nextToLeave(List<Slot> rivals, long nowMillis) {
-    List<Slot> crowd = crowdOrAll(crowdOrAll(rivals, Slot::network), Slot::range);
+  private static Slot nextToLeave(List<Slot> rivals, int maxPerOrigin, long nowMillis) {
+    List<Slot> crowd =
+        crowdOrAll(crowdOrAll(rivals, Slot::network, maxPerOrigin), Slot::range, maxPerOrigin);
     List<Slot> group = largest(crowd, slot -> Optional.of(slot.kind()));
     List<Slot> younger = group.subList((group.size() - 1) / 2, group.size());
     List<Slot> subnet = largest(younger, Slot::network);
@@ -256,9 +265,10 @@ record ConnectionSlots(PublicKey self, int limit) {
         .orElse((subnet.isEmpty() ? younger : subnet).getLast());
   }
 
-  private List<Slot> crowdOrAll(List<Slot> rivals, Function<Slot, Optional<?>> origin) {
+  private static List<Slot> crowdOrAll(
+      List<Slot> rivals, Function<Slot, Optional<?>> origin, int maxPerOrigin) {
     List<Slot> crowd = largest(rivals, origin);
-    return crowd.size() > part(CROWD_PART) ? crowd : rivals;
+    return crowd.size() > maxPerOrigin ? crowd : rivals;
   }
 
   /** Returns the largest group. Of equal groups, it is the one with the youngest connection. */

@@ -295,6 +295,33 @@ class ConnectionSlotsTest {
     assertThat(arrive(all)).contains(observer, newcomer);
   }
 
+  /** The validators leave 16 of 64 slots, of which two addresses can hold all. */
+  @Test
+  void twoAddressesDoNotPushOutAnObserverWhenValidatorsHaveMostSlots() {
+    ConnectionSlots slots = new ConnectionSlots(KEYS.get(1), 64);
+    List<ConnectionSlots.Slot> open = new ArrayList<>();
+    IntStream.range(0, 48).forEach(i -> open.add(member(100 + i, 0)));
+    IntStream.range(0, 15).forEach(i -> open.add(outsider(Scope.FULL, i % 2, 0)));
+    ConnectionSlots.Slot observer = outsider(Scope.FULL, 80, 0);
+    open.add(observer);
+
+    for (int i = 0; i < 40; i++) {
+      int address =
+          open.stream().filter(slot -> slot.range().equals(open.get(48).range())).count() < 8
+              ? 0
+              : 1;
+      open.add(outsider(Scope.FULL, address, LATER));
+      List<ConnectionSlots.Eviction> evictions =
+          slots.allocate(open, host -> false, LATER).evictions();
+      assertThat(evictions)
+          .map(ConnectionSlots.Eviction::cause)
+          .containsExactly(ConnectionSlots.Cause.NODE_FULL);
+      open.removeIf(slot -> slot.connection().equals(evictions.getFirst().connection()));
+    }
+
+    assertThat(open.contains(observer)).as("the observer stays").isTrue();
+  }
+
   @Test
   void theMachinesAndAllSentriesOfAValidatorKeepTheirSlots() {
     List<ConnectionSlots.Slot> own = new ArrayList<>();
@@ -366,6 +393,9 @@ class ConnectionSlotsTest {
                   random.nextBoolean() ? Scope.FULL : Scope.BOOTSTRAP,
                   random.nextInt(1 + seed),
                   now));
+        }
+        for (int i = random.nextInt(20) == 0 ? ConnectionSlots.SHARE : 0; i > 0; i--) {
+          open.add(member(6, now));
         }
         SLOTS
             .allocate(open, host -> false, now)
