@@ -381,7 +381,7 @@ public final class Database {
   }
 
   private SeatWatch watchOf(HomeLayout home) {
-    return new SeatWatch(machine(), new FileDisk(), home, MonotonicClock.system(), line -> {});
+    return new SeatWatch(this, new FileDisk(), home, MonotonicClock.system(), line -> {});
   }
 
   /** Fails unless the database holds a validator that has not been moved out of it. */

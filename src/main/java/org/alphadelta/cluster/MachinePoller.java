@@ -174,7 +174,11 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     this.home = home;
     this.watch =
         new SeatWatch(
-            name, new FileDisk(), home, clock, line -> log.accept(LogCode.CLUSTER_DATABASE, line));
+            database,
+            new FileDisk(),
+            home,
+            clock,
+            line -> log.accept(LogCode.CLUSTER_DATABASE, line));
     this.log = log;
 
     this.status =

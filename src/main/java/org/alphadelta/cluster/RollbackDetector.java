@@ -112,6 +112,11 @@ public record RollbackDetector(
         : Optional.of(CAUSE + "the database lacks signatures that it had stored");
   }
 
+  /** Returns this observation with other positions of the signing states. */
+  RollbackDetector withSigned(List<String> lines) {
+    return new RollbackDetector(system, timeline, epoch, log, lines, machines);
+  }
+
   private static Optional<String> changed(String what, Object before, Object now) {
     return Optional.of(CAUSE + "the database's " + what + " from " + before + " to " + now);
   }
@@ -137,7 +142,7 @@ public record RollbackDetector(
     return text.lines().filter(RollbackDetector::isPositionOfState).toList();
   }
 
-  private static boolean isPositionOfState(String line) {
+  static boolean isPositionOfState(String line) {
     String[] parts = line.split(" ", 2);
     return parts.length == 2
         && parts[0].endsWith(SharedDisk.SIGN_STATE)

@@ -16,6 +16,7 @@ import org.alphadelta.core.PublicKey;
  *
  * @param now the database's current state, which is compared with earlier polls to detect a
  *     rollback
+ * @param stored the rows behind the positions in {@code now}
  * @param server identifies the running database server; a server started from a copy of the data
  *     has a different value
  * @param synchronous whether commits wait for a standby. The other settings that could prevent that
@@ -27,6 +28,7 @@ import org.alphadelta.core.PublicKey;
 public record SeatPoll(
     Seat seat,
     RollbackDetector now,
+    List<StoredPosition> stored,
     String server,
     Checked checked,
     boolean synchronous,
@@ -44,13 +46,21 @@ public record SeatPoll(
    */
   public record Checked(String server, Map<String, Long> millis) {}
 
+  /** Selects the lines for {@link StoredPosition#parse}. */
+  private static final String POSITIONS =
+      "SELECT coalesce(string_agg(concat_ws(' ', name, position, encode(coalesce(mac, ''), 'hex'), encode("
+          + SharedStore.PIECE_HASHES_OF_FILE
+          + ", 'hex')), E'\\n' ORDER BY name), '') FROM file WHERE position IS NOT NULL";
+
   private static final String QUERY =
       "SELECT "
           + Seat.COLUMNS
+          + ", ("
+          + POSITIONS
+          + ") AS signed"
           + """
           , server_system(), server_timeline(), server_wal(), server_id(), offered, strikes,
             seat_connected(epoch), current_setting('synchronous_standby_names') <> '' AS synchronous,
-            (SELECT coalesce(string_agg(name || ' ' || position, E'\n' ORDER BY name), '') FROM file) AS signed,
             (SELECT json_build_object('server', seat.server, 'millis',
               coalesce(jsonb_object_agg(name, checked_millis), '{}')) FROM machine) AS checked,
             (SELECT coalesce(json_agg(machine ORDER BY name), '[]') FROM machine) AS machines
@@ -65,7 +75,12 @@ public record SeatPoll(
     Seat seat = Seat.of(row);
     List<MachineRow> machines =
         List.of(MachineRow.parse(row.getString("machines"), MachineRow[].class));
-    List<String> signed = RollbackDetector.lines(row.getString("signed"));
+    List<StoredPosition> stored =
+        row.getString("signed")
+            .lines()
+            .flatMap(text -> StoredPosition.parse(text).stream())
+            .toList();
+    List<String> signed = stored.stream().map(StoredPosition::line).toList();
     if (Math.max(signed.size(), machines.size()) > RollbackDetector.MAX) {
       throw new SQLException(
           "it lists more than " + RollbackDetector.MAX + " machines or signing states");
@@ -79,6 +94,7 @@ public record SeatPoll(
             row.getLong("server_wal"),
             signed,
             machines.stream().map(MachineRow::name).toList()),
+        stored,
         row.getString("server_id"),
         MachineRow.parse(row.getString("checked"), Checked.class),
         row.getBoolean("synchronous"),

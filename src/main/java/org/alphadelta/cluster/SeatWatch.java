@@ -2,10 +2,13 @@ package org.alphadelta.cluster;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.store.disk.AtomicFile;
@@ -95,6 +98,7 @@ public final class SeatWatch {
   private final Witness witness;
   private final LocalCopies copies;
   private final AtomicFile memory;
+  private final Supplier<RowMacs> macs;
   private final MonotonicClock clock;
   private final Consumer<String> log;
   private Optional<RollbackDetector> remembered;
@@ -123,11 +127,13 @@ public final class SeatWatch {
   private long doubtedAt;
   private boolean reported;
 
-  SeatWatch(String name, Disk disk, HomeLayout home, MonotonicClock clock, Consumer<String> log) {
-    this.name = name;
+  SeatWatch(
+      Database database, Disk disk, HomeLayout home, MonotonicClock clock, Consumer<String> log) {
+    this.name = database.machine();
     this.witness = new Witness(name);
     this.copies = new LocalCopies(disk, home);
     this.memory = RollbackDetector.file(disk, home);
+    this.macs = database::macs;
     this.clock = clock;
     this.log = log;
     this.remembered = RollbackDetector.read(memory);
@@ -162,7 +168,7 @@ public final class SeatWatch {
     }
     sawAsynchronous = !look.synchronous();
     compared = look.server();
-    remember(look.now(), !look.offered().isEmpty());
+    remember(look.now().withSigned(genuinePositions(look)), !look.offered().isEmpty());
     return new Seen(look, free.map(reason -> new Free(look, reason, look.strikes())));
   }
 
@@ -222,8 +228,7 @@ public final class SeatWatch {
   private Optional<String> forgotten(
       MachineSession database, SeatPoll look, boolean synchronousFailover) throws SQLException {
     Optional<String> since =
-        remembered
-            .filter(last -> last.epoch() >= look.seat().doubt().trusted())
+        rememberedSinceRecovery(look)
             .flatMap(last -> last.forgotten(look.now(), synchronousFailover && !sawAsynchronous));
     if (since.isPresent() || compared.equals(look.server())) {
       return since;
@@ -232,6 +237,30 @@ public final class SeatWatch {
     // a later poll.
     List<String> signed = copies.signed();
     return database.look().now().lacks(signed);
+  }
+
+  private Optional<RollbackDetector> rememberedSinceRecovery(SeatPoll look) {
+    return remembered.filter(last -> last.epoch() >= look.seat().doubt().trusted());
+  }
+
+  /**
+   * Returns the positions to remember. A recovery raises the watermark to them, so each needs a
+   * valid MAC. For a row without one, the position that was remembered before stays.
+   */
+  private List<String> genuinePositions(SeatPoll look) {
+    Map<String, String> before =
+        RollbackDetector.newest(
+            rememberedSinceRecovery(look).map(RollbackDetector::signed).stream().toList());
+    List<String> lines = new ArrayList<>();
+    for (StoredPosition row : look.stored()) {
+      String file = row.file().name();
+      if (row.isGenuine(macs.get())) {
+        lines.add(row.line());
+      } else if (before.containsKey(file)) {
+        lines.add(file + " " + before.get(file));
+      }
+    }
+    return lines;
   }
 
   private void report(MachineSession database, SeatPoll look) throws SQLException {

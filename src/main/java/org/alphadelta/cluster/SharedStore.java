@@ -75,13 +75,13 @@ final class SharedStore implements SharedBlocks {
       WHERE hash IS NULL OR hash <> encode(sha256(content), 'hex')
       """;
 
+  /** An SQL expression for the joined hashes of the pieces of a row of the table {@code file}. */
+  static final String PIECE_HASHES_OF_FILE =
+      "coalesce((SELECT string_agg(sha256(content), '' ORDER BY number) FROM block WHERE name = file.name), '') || sha256(last)";
+
   /** Has the server hash each piece, so that a regular check need not download the files. */
   private static final String PIECE_HASHES =
-      """
-      SELECT name, position, mac,
-        coalesce((SELECT string_agg(sha256(content), '' ORDER BY number) FROM block WHERE name = file.name), '') || sha256(last)
-      FROM file ORDER BY name
-      """;
+      "SELECT name, position, mac, " + PIECE_HASHES_OF_FILE + " FROM file ORDER BY name";
 
   /** A row of the table {@code file}, as yet unchecked. */
   private record Row(String name, Optional<String> position, Bytes mac, Bytes content) {
@@ -221,7 +221,7 @@ final class SharedStore implements SharedBlocks {
   }
 
   /** Empty content has one empty piece, as in the database. */
-  private static List<Bytes> split(Bytes content, int size) {
+  static List<Bytes> split(Bytes content, int size) {
     List<Bytes> pieces = new ArrayList<>();
     for (int at = 0; at == 0 || at < content.length(); at += size) {
       pieces.add(content.slice(at, Math.min(content.length(), at + size)));

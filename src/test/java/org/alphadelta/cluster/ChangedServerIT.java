@@ -43,7 +43,8 @@ class ChangedServerIT extends OnPostgres {
     Run(Machine machine, boolean synchronousFailover) {
       this.name = machine.database().machine();
       this.synchronousFailover = synchronousFailover;
-      this.watch = new SeatWatch(name, new FileDisk(), machine.home(), nanos::get, log::add);
+      this.watch =
+          new SeatWatch(machine.database(), new FileDisk(), machine.home(), nanos::get, log::add);
     }
 
     SeatWatch.Seen poll(Postgres database) throws SQLException {

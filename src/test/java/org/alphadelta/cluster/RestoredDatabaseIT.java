@@ -192,6 +192,29 @@ class RestoredDatabaseIT extends OnPostgres {
     }
   }
 
+  /** Whoever controls the database shows a high position, and then fakes a restore. */
+  @Test
+  void aForgedPositionRaisesNoWatermarkAndHidesNoGenuineOne() throws Exception {
+    FileSignState signer = one.firstSigns(one.take());
+    one.database().register("m1");
+    server().saveDump();
+    sign(signer, 2);
+    String forged = PositionText.of(position(1_000_000));
+    try (MachinePoller second = two.looks("02")) {
+      seen(second, one);
+      one.take().execute("UPDATE file SET position = ? WHERE position IS NOT NULL", forged);
+      one.take(); // a new epoch makes the machine store its observation
+      seen(second, one);
+    }
+    assertThat(two.look().now().signed()).singleElement().asString().endsWith(forged);
+    server().restoreDump();
+
+    two.database().complete(two.database().look(two.home()).seat());
+    two.beside(two.take()).remind();
+
+    assertThat(two.watermark()).isEqualTo(position(2));
+  }
+
   /** Without its prevote, a sole validator can never finish the round. */
   @Test
   void aReturningMachineBringsBackTheSignatureAtARaisedWatermark() throws Exception {

@@ -256,7 +256,8 @@ class SeatIT extends OnPostgres {
   @Test
   void aWitnessNoticesASignatureThatWasLostBetweenTwoHeartbeats() throws Exception {
     FileSignState signer = one.firstSigns(one.take());
-    SeatWatch watch = new SeatWatch("m2", new FileDisk(), two.home(), () -> 0, line -> {});
+    SeatWatch watch =
+        new SeatWatch(two.database(), new FileDisk(), two.home(), () -> 0, line -> {});
     server().saveDump();
     sign(signer, 1);
     assertThat(doubts(watch)).isFalse();

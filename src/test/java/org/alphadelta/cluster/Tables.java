@@ -34,6 +34,7 @@ final class Tables {
     return new SeatPoll(
         new Seat("", epoch, "token" + epoch, holder, "", new Seat.Doubt(doubt, 0, false, 0), ""),
         new RollbackDetector("1", "00000001", epoch, 0, List.of(), NAMES),
+        List.of(),
         server,
         new SeatPoll.Checked(checked, Map.copyOf(millis)),
         false,
