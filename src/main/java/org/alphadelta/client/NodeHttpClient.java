@@ -263,7 +263,9 @@ public final class NodeHttpClient {
       return response;
     }
     String detail = problem(response);
-    if (status == 403 && token.isPresent()) {
+    // Unlike other 503s, "not-ready" is the node's verdict that it has done nothing. Releases up to
+    // 0.3.0 send it with status 422.
+    if ((status == 403 && token.isPresent()) || detail.startsWith("not-ready:")) {
       throw OperatorError.no(REFUSED + detail);
     }
     if (status == 401 && token.filter(own -> own.startsWith(AccessApi.TOKEN_PREFIX)).isPresent()) {

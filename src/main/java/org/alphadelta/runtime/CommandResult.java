@@ -8,9 +8,12 @@ public sealed interface CommandResult {
   /** The refusal of a command whose {@link RequestDeadline} has passed. */
   CommandResult TOO_LATE = new Refused(RequestDeadline.PASSED);
 
+  /** The code of a refusal that may not last. Nothing was done, so the command can be repeated. */
+  String NOT_READY = "not-ready";
+
   /** Returns the refusal of a command that may succeed later. */
   static CommandResult notReady(String message) {
-    return new Refused(Rejection.of("not-ready", message));
+    return new Refused(Rejection.of(NOT_READY, message));
   }
 
   /**

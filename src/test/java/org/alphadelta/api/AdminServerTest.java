@@ -204,7 +204,7 @@ class AdminServerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"yes-is-final, 409", "voting-over, 409", "not-a-member, 422"})
+  @CsvSource({"yes-is-final, 409", "voting-over, 409", "not-a-member, 422", "not-ready, 503"})
   void forwardsTheNodesRejection(String code, int status) {
     servers.node.refusal =
         Optional.of(new CommandResult.Refused(code, "what is", "what should be"));

@@ -381,6 +381,8 @@ class NodeCommandsTest {
           422 |              |      | 3 | status 422
           401 | no-token     |      | 5 | token
           503 | starting     |      | 5 | starting: details
+          503 | not-ready    |      | 3 | not-ready: details
+          422 | not-ready    |      | 3 | not-ready: details
           500 | bug          |      | 1 | bug: details
           202 |              |      | 5 | JSON
           """)

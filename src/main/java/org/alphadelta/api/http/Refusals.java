@@ -7,12 +7,14 @@ import org.alphadelta.governance.ChangeRejections;
 import org.alphadelta.governance.ChangeVoterState;
 import org.alphadelta.governance.GovernanceRejections;
 import org.alphadelta.ledger.LedgerRejections;
+import org.alphadelta.runtime.CommandResult;
 import org.alphadelta.runtime.RequestDeadline;
 
 /**
  * Maps rejection codes to HTTP statuses: 409 if the current state of the chain or node prevents the
- * request, 429 if the mempool is full, 503 if it came too late, and 422 if the request can never be
- * accepted. Clients should rely on the code, which is more precise than the status.
+ * request, 429 if the mempool is full, 503 if it came too late or the node is not ready for it, and
+ * 422 if the request can never be accepted. Clients should rely on the code, which is more precise
+ * than the status.
  */
 public final class Refusals {
   private static final List<String> CONFLICTS =
@@ -64,7 +66,7 @@ public final class Refusals {
     if (code.equals(LedgerRejections.MEMPOOL_FULL)) {
       return Status.TOO_MANY_REQUESTS;
     }
-    if (code.equals(RequestDeadline.PASSED.code())) {
+    if (code.equals(CommandResult.NOT_READY) || code.equals(RequestDeadline.PASSED.code())) {
       return Status.UNAVAILABLE;
     }
     return CONFLICTS.contains(code) ? Status.CONFLICT : Status.UNPROCESSABLE;

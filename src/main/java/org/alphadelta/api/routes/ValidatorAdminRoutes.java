@@ -131,7 +131,7 @@ record ValidatorAdminRoutes(NodeClient client) {
           } catch (SignerRefused e) {
             throw refused(e.rejection());
           } catch (SignerUnavailable e) {
-            throw refused(Rejection.of("not-ready", String.valueOf(e.getMessage())));
+            throw refused(Rejection.of(CommandResult.NOT_READY, String.valueOf(e.getMessage())));
           }
         });
   }
