@@ -149,7 +149,8 @@ public final class GovernorState {
    * height that can include them.
    *
    * <p>A No or an Abstain is never signed again. This journal may be an old copy, whose vote the
-   * operator has since replaced. That cannot happen to a Yes, which is final.
+   * operator has since replaced. That cannot happen to a Yes, which is final unless a remote signer
+   * has dismissed it, and then that signer refuses it.
    */
   public List<VoteCast> yesVotesToSend(
       Hash chain, GovernanceState state, PublicKey self, long height) {

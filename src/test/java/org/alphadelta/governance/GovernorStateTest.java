@@ -184,6 +184,50 @@ class GovernorStateTest {
     assertThat(state.yesVotesToSend(CHAIN, polls.state, v(2), 12)).isEmpty();
   }
 
+  /** A restore or an old replica brings back the journal as it was after any earlier event. */
+  @Test
+  void anOldCopyOfTheJournalSendsOnlyAYesThatWasDecidedAndIsNotCounted() {
+    observe();
+    prepare();
+    for (Ballot replaced : List.of(Ballot.NO, Ballot.ABSTAIN)) {
+      take(decideVote(replaced));
+      polls.vote(v(2), id, replaced);
+      observe();
+    }
+    assertThat(ballotsThatOldCopiesSend()).isEmpty();
+
+    take(decideVote(Ballot.YES));
+    assertThat(ballotsThatOldCopiesSend()).containsExactly(Ballot.YES);
+
+    polls.vote(v(2), id, Ballot.YES);
+    observe();
+    assertThat(ballotsThatOldCopiesSend()).isEmpty();
+  }
+
+  /** The signer refuses that Yes; see {@code DismissalsTest}. */
+  @Test
+  void anOldCopyOfTheJournalAsksTheSignerAgainForADismissedYes() {
+    observe();
+    prepare();
+    take(decideVote(Ballot.YES));
+    take(state.decide(new GovernorCommand.DismissYes(CHAIN, v(2), id)));
+    take(decideVote(Ballot.NO));
+    polls.vote(v(2), id, Ballot.NO);
+
+    assertThat(state.yesVotesToSend(CHAIN, polls.state, v(2), 11)).isEmpty();
+    assertThat(ballotsThatOldCopiesSend()).containsExactly(Ballot.YES);
+  }
+
+  private List<Ballot> ballotsThatOldCopiesSend() {
+    List<Ballot> sent = new ArrayList<>();
+    GovernorState copy = GovernorState.EMPTY;
+    for (GovernorEvent event : journal) {
+      copy = copy.after(event);
+      copy.yesVotesToSend(CHAIN, polls.state, v(2), 11).forEach(vote -> sent.add(vote.ballot()));
+    }
+    return sent;
+  }
+
   @Test
   void aChangeThatTheChainWouldRefuseIsNeitherDecidedNorSentAgain() {
     observe();
