@@ -15,6 +15,7 @@ import org.alphadelta.Records;
 import org.alphadelta.ShortRun;
 import org.alphadelta.backup.SignStates;
 import org.alphadelta.cli.Typed;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
@@ -154,6 +155,11 @@ class VerifiedHomeIT {
       damage.to(changed, random.nextInt((int) Files.size(changed)), changed);
       String what = damage + " " + file + ", round " + i;
       Said said = verify(copy);
+      if (Files.notExists(new HomeLayout(copy).format())) {
+        // Nothing tells such a home from one of another version; see docs/reference/formats.md.
+        assertThat(said.exitCode()).as(what + said).isEqualTo(ExitCode.WRONG_BUILD);
+        continue;
+      }
       assertThat(said.exitCode()).as(what + said).isIn(0, 2, WRONG, UNKNOWN);
       assertThat(said.err()).as(what).doesNotContain("unexpected failure");
       try {
