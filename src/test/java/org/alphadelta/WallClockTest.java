@@ -51,8 +51,6 @@ class WallClockTest {
           Map.entry("org.alphadelta.signer.serve.SigningPolicy", "the same at the signer"),
           Map.entry("org.alphadelta.chaos.flood.FloodSlots", "dates its address record"),
           Map.entry("org.alphadelta.chaos.nodes.Logbook", "the time of a line, as nodes log it"),
-          Map.entry("org.alphadelta.chaos.nodes.Pace", "judges the times of simulated blocks"),
-          Map.entry("org.alphadelta.chaos.nodes.StatusAudit", "and those of simulated conditions"),
           Map.entry(
               "org.alphadelta.bench.ClusteredNetwork", "compares with the times of log lines"),
           Map.entry("org.alphadelta.chaos.nodes.EventLoop", "places journaled times in a run"),

@@ -9,6 +9,7 @@ import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.OperationOutcome;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.core.ExitCode;
 
 /** Prints the progress of a run to stderr, and collects its inspections and exits. Thread-safe. */
 final class RunLog {
@@ -67,11 +68,10 @@ final class RunLog {
 
   void follow(Entry entry) {
     if (entry.event() instanceof Event.Inspected seen) {
-      if (seen.check().equals(JOURNALS) && !seen.node().isEmpty()) {
-        journals.put(seen.node(), seen.ok());
-      } else {
-        check(seen.check(), seen.ok(), seen.detail());
-      }
+      check(seen.check(), seen.ok(), seen.detail());
+    } else if (entry.event() instanceof Event.FilesVerified verified
+        && verified.command().equals(Event.FilesVerified.JOURNAL)) {
+      journals.merge(verified.node(), verified.exitCode() == ExitCode.DONE, Boolean::logicalAnd);
     } else if (entry.event() instanceof Event.OperationEnded ended) {
       if (ended.outcome() != OperationOutcome.DONE) {
         check(step, false, ended.reason());

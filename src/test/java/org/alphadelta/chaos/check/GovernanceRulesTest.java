@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.Records;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Event.TallyServed.Tally;
+import org.alphadelta.chaos.history.Event.TallyServed.Votes;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.core.Hash;
@@ -80,5 +83,29 @@ class GovernanceRulesTest {
     run.decide(
         ALPHA, HandMadeRun.with(run.sketch(ALPHA, ACTIVATION, 0), "upgrade", Optional.of(ID)));
     assertThat(run.verdict("governance-rules")).isEqualTo(verdict);
+  }
+
+  /** v1 votes Yes in block 2 and is ready in block 3, and v2 changes its No in block 4. */
+  @ParameterizedTest
+  @CsvSource({
+    "2, 1, 1, 0, VALID",
+    "3, 1, 1, 1, VALID",
+    "5, 2, 0, 1, VALID",
+    "2, 1, 1, 1, INVALID",
+    "3, 2, 0, 1, INVALID",
+    "4, 2, 1, 1, INVALID",
+    "0, 0, 0, 0, INVALID",
+    "6, 4, 0, 0, NOT_CHECKED"
+  })
+  void aServedTallyMustFitTheBlocksUpToItsHeight(
+      long at, int yes, int no, int committed, Verdict verdict) {
+    block(step("v1", "propose"));
+    block(step("v1", "yes"), step("v2", "no"));
+    block(step("v1", "ready"));
+    Tally served = new Tally(new Votes(yes, no, 0), new Votes(0, 0, 0), committed);
+    run.add(new Event.TallyServed("v1", ALPHA, at, ID, served));
+    block(step("v2", "yes"));
+    block();
+    assertThat(run.verdict("true-tallies")).isEqualTo(verdict);
   }
 }

@@ -27,6 +27,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.check.Checker;
 import org.alphadelta.chaos.check.HandMadeRun;
+import org.alphadelta.chaos.history.Event.TallyServed.Tally;
+import org.alphadelta.chaos.history.Event.TallyServed.Votes;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.PairName;
@@ -131,6 +133,15 @@ class HistoryFileTest {
                 List.of("disk-low", "margin-lost"),
                 List.of(new Event.HealthReported.Blame("margin-lost", "v2"))),
             new Event.Inspected("v1", "journals.verified", true, "verified"),
+            new Event.StartTimedOut("v1", "node.starting"),
+            new Event.ThreadFailed("v1", "node.thread-failed"),
+            new Event.ArchiveExited("v1", 137),
+            new Event.TallyServed(
+                "v1", ALPHA, 1, B, new Tally(new Votes(3, 2, 1), new Votes(0, 1, 0), 2)),
+            new Event.LinksListed("v1", List.of("s1")),
+            new Event.FilesVerified("v1", Event.FilesVerified.JOURNAL, 3, "damaged"),
+            new Event.OutputSought("v1", "'adn backup create'", "v1.backup", true),
+            new Event.MalformedAnswered("v1", "long-memo", Event.ClientInformed.Reply.REFUSED),
             new Event.BalanceServed("v1", ALPHA, 1, HandMadeRun.key("v1"), 7),
             new Event.SignerSigned("v1", ALPHA, new OwnMessage.OfVote(vote)),
             new Event.SignerMisused("v1", ALPHA, new OwnMessage.OfVote(vote)),

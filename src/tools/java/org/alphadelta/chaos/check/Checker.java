@@ -89,6 +89,7 @@ public final class Checker implements Consumer<Entry> {
 
   /** Returns the properties of every run, the most serious first. */
   private static List<Property> always() {
+    GovernanceRules governance = new GovernanceRules();
     return List.of(
         new Agreement(),
         new FaultTolerance(),
@@ -98,12 +99,14 @@ public final class Checker implements Consumer<Entry> {
         new DatabaseRemembers(),
         new CreditsConserved(),
         new TrueAnswers(),
+        new MalformedRefused(),
         new TransfersFinal(),
         new PaidOnce(),
         new CreditedOnce(),
         new RightGenesis(),
         new OneDecisionPerProposal(),
-        new GovernanceRules(),
+        governance,
+        new TrueTallies(governance),
         new EachPair(pair -> new CommitteeModel()),
         new DepartedKeysSilent(),
         new DeltaGated(),
@@ -112,6 +115,9 @@ public final class Checker implements Consumer<Entry> {
         new RestartRules(),
         new NoFalseAccusation(),
         new NoCrash(),
+        new NoHiddenFailure(),
+        new FilesIntact(),
+        new LinksPrivate(),
         new DefencesHold(),
         new HonestConduct(),
         new MinBlockInterval(),

@@ -1,15 +1,22 @@
 package org.alphadelta.chaos.check;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Multiset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Event.TallyServed.Tally;
+import org.alphadelta.chaos.history.Event.TallyServed.Votes;
 import org.alphadelta.chaos.history.OperationOutcome;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Operation;
@@ -52,9 +59,25 @@ final class GovernanceRules extends NamedProperty {
     boolean isCommitted(PublicKey key) {
       return hasYes(key) && (!terms.readinessRequired() || reports.getOrDefault(key, false));
     }
+
+    Tally toTally() {
+      long committed = terms.successor().keys().stream().filter(this::isCommitted).count();
+      return new Tally(countVotes(Role.GOVERNOR), countVotes(Role.PUBLIC), (int) committed);
+    }
+
+    private Votes countVotes(Role role) {
+      Multiset<Ballot> last = HashMultiset.create();
+      Maps.filterKeys(ballots, voters.keys(role)::contains)
+          .values()
+          .forEach(cast -> last.add(cast.getLast()));
+      return new Votes(last.count(Ballot.YES), last.count(Ballot.NO), last.count(Ballot.ABSTAIN));
+    }
   }
 
   private final Map<Hash, Count> proposals = new HashMap<>();
+
+  /** The tally of each proposal, by the heights of the blocks that may have changed it. */
+  private final Map<Hash, NavigableMap<Long, Tally>> tallies = new HashMap<>();
 
   GovernanceRules() {
     super(
@@ -164,8 +187,27 @@ final class GovernanceRules extends NamedProperty {
         offence(transaction, block, run)
             .ifPresent(
                 what -> wrong.accept("holds " + what + " by " + run.nameOf(transaction.sender())));
+        keepTallies(block);
       }
     }
+  }
+
+  private void keepTallies(FinalBlock block) {
+    proposals.forEach(
+        (id, count) -> {
+          if (count.chain() == block.chain()) {
+            tallies
+                .computeIfAbsent(id, first -> new TreeMap<>())
+                .put(block.height(), count.toTally());
+          }
+        });
+  }
+
+  /** Returns a proposal's tally after the block at a height, or empty if it was not yet made. */
+  Optional<Tally> findTally(Hash proposal, long height) {
+    return Optional.ofNullable(tallies.get(proposal))
+        .map(byHeight -> byHeight.floorEntry(height))
+        .map(Map.Entry::getValue);
   }
 
   /** Records a transaction, and returns what is wrong with it. */

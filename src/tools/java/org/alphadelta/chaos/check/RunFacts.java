@@ -264,14 +264,6 @@ public final class RunFacts {
     return millis - readySinceMillis.getOrDefault(node, millis);
   }
 
-  /** Returns whether a sound node's chains have an honest quorum, and no fault is on. */
-  public boolean hasNoExcuse(String node) {
-    return life.mustWork(node)
-        && life.deception(node).isEmpty()
-        && damaged.isEmpty()
-        && life.hindrance().isEmpty();
-  }
-
   /** Returns whether a fault has ever rolled back or damaged a node's disk. */
   public boolean isDamaged(String node) {
     return damaged.contains(node);
@@ -385,6 +377,14 @@ public final class RunFacts {
       case Event.LivenessFailed e -> {}
       case Event.HealthReported e -> {}
       case Event.Inspected e -> {}
+      case Event.StartTimedOut e -> {}
+      case Event.ThreadFailed e -> {}
+      case Event.ArchiveExited e -> {}
+      case Event.TallyServed e -> {}
+      case Event.LinksListed e -> {}
+      case Event.FilesVerified e -> {}
+      case Event.OutputSought e -> {}
+      case Event.MalformedAnswered e -> {}
       case Event.RuleStarted e -> {}
       case Event.RuleEnded e -> {}
       case Event.DefenceTested e -> {}

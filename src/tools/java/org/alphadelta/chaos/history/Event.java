@@ -68,6 +68,18 @@ public sealed interface Event {
   record NodeStarted(String node) implements Event {}
 
   /**
+   * The runner has stopped waiting for a simulated founder to open its chains. {@code log} is the
+   * end of its log.
+   */
+  record StartTimedOut(String node, String log) implements Event {}
+
+  /** A simulated node has logged this line about an exception that ended one of its threads. */
+  record ThreadFailed(String node, String line) implements Event {}
+
+  /** The process that served a node's old chains after a handover has ended during the life. */
+  record ArchiveExited(String node, int exitCode) implements Event {}
+
+  /**
    * A node's process has ended. {@code detail} gives the exit code or the end of the node's log.
    */
   record NodeStopped(String node, StopCause cause, String detail) implements Event {}
@@ -117,6 +129,18 @@ public sealed interface Event {
 
   /** A node has concluded that an upgrade proposal is approved or rejected. */
   record ProposalDecided(String node, Hash proposal, boolean approved) implements Event {}
+
+  /** A node has served the tally of an upgrade proposal after the block at {@code height}. */
+  record TallyServed(String node, ChainName chain, long height, Hash proposal, Tally tally)
+      implements Event {
+    /**
+     * @param committed how many members of the new committee have voted Yes and, if the proposal
+     *     asks for it, have reported their readiness
+     */
+    public record Tally(Votes governors, Votes publicValidators, int committed) {}
+
+    public record Votes(int yes, int no, int abstain) {}
+  }
 
   /**
    * A node has seen Alpha approve a change, whose committee signs from {@code effectiveHeight} on.
@@ -206,10 +230,17 @@ public sealed interface Event {
   record LivenessFailed(String node, String detail) implements Event {}
 
   /**
-   * An operator has looked at something that no block or message shows, such as an exit code or a
-   * file.
+   * A validator behind sentries has listed its connections, apart from tunnels.
    *
-   * @param check a stable id, such as "journals.verified"
+   * @param peers their names, or their addresses if no node of the run listens there
+   */
+  record LinksListed(String node, List<String> peers) implements Event {}
+
+  /**
+   * An operation, or the narrator of {@code adn testnet}, has checked its own work. This is the
+   * only verdict that a runner may record.
+   *
+   * @param check a stable id, such as "join.snapshot"
    */
   record Inspected(String node, String check, boolean ok, String detail) implements Event {}
 
@@ -226,6 +257,24 @@ public sealed interface Event {
    */
   record CommandEnded(String node, String command, long sinceMillis, boolean done)
       implements Event {}
+
+  /**
+   * A command that verifies the files of a stopped node has exited.
+   *
+   * @param command {@link #JOURNAL} or {@link #BACKUP}
+   * @param complaint its error and first finding, or "" after exit code 0
+   */
+  record FilesVerified(String node, String command, int exitCode, String complaint)
+      implements Event {
+    public static final String JOURNAL = "journal verify";
+    public static final String BACKUP = "backup verify";
+  }
+
+  /**
+   * The power has failed just after a command had succeeded, and the runner has looked for a file
+   * or directory that the command names and had left behind.
+   */
+  record OutputSought(String node, String command, String file, boolean exists) implements Event {}
 
   /** A behaviour or fault has been switched on. */
   record RuleStarted(String rule) implements Event {}
@@ -290,6 +339,13 @@ public sealed interface Event {
       AFTER_SPLIT
     }
   }
+
+  /**
+   * A node has answered a well-signed transfer that breaks a limit of the format.
+   *
+   * @param flaw names the limit, such as "zero-amount"
+   */
+  record MalformedAnswered(String node, String flaw, ClientInformed.Reply reply) implements Event {}
 
   /** A node has served an account after the block at {@code height}. */
   record BalanceServed(

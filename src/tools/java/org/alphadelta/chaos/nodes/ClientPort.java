@@ -45,16 +45,15 @@ record ClientPort(RunContext run, NodeHome node, ChainName chain) {
     }
   }
 
+  /** Submits a malformed transfer, and records the answer if the node gives one. */
   void submit(Malformed flaw, Bytes transfer) {
-    expectRefusal("transfer." + flaw.label(), "a malformed transfer", transfer);
-  }
-
-  void expectRefusal(String check, String what, Bytes transaction) {
     try {
-      broadcast(transaction);
-      record(new Event.Inspected(node.name(), check, false, "it accepted " + what));
-    } catch (OperatorError refused) {
-      // The node must refuse it, or be down.
+      broadcast(transfer);
+      record(new Event.MalformedAnswered(node.name(), flaw.label(), Reply.ACCEPTED));
+    } catch (OperatorError error) {
+      if (REFUSAL.matcher(error.lines().getFirst()).lookingAt()) {
+        record(new Event.MalformedAnswered(node.name(), flaw.label(), Reply.REFUSED));
+      }
     }
   }
 

@@ -1,7 +1,5 @@
 package org.alphadelta.chaos.nodes;
 
-import static org.alphadelta.chaos.nodes.NodeAudit.expect;
-
 import com.google.common.collect.Sets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +19,7 @@ import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.LiveMember;
@@ -123,13 +122,28 @@ final class Drill {
                 driver.holder(node).member().node().get("/v1/node/status", StatusJson.class));
     Duration patience =
         PATIENCE.plusMillis(PATIENCE_BLOCKS * driver.inForce().blockIntervalMillis());
-    if (!Waiting.until(patience, POLL, () -> NodeAudit.flaw(ask).isEmpty())) {
-      NodeAudit.flaw(ask)
+    if (!Waiting.until(patience, POLL, () -> findFlaw(ask).isEmpty())) {
+      findFlaw(ask)
           .ifPresent(
               why -> {
                 throw new MissionFailed(
                     node + " misreported the absence of " + absent() + ": " + why);
               });
+    }
+  }
+
+  private static Optional<String> findFlaw(Runnable check) {
+    try {
+      check.run();
+      return Optional.empty();
+    } catch (MissionFailed | OperatorError wrong) {
+      return Optional.of(String.valueOf(wrong.getMessage()));
+    }
+  }
+
+  private static void expect(String subject, Object found, Object expected) {
+    if (!found.equals(expected)) {
+      throw new MissionFailed(subject + ": found " + found + ", expected " + expected);
     }
   }
 

@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.nodes;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,19 +21,16 @@ import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Stage;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.MissionFailed;
-import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.simulator.Simulation;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * Carries out the operations of a scenario's life, one after the other, on a thread of its own. An
@@ -228,7 +224,7 @@ final class Life {
                           || operation.newcomers().contains(node))
               .toList());
     }
-    new Sentries(run).inspect(driver).forEach(driver::record);
+    new Sentries(run).recordLinks(driver);
     driver.awaitClusters(); // a late step of an upgrade may have started one
     narrator.after(operation, scene);
   }
@@ -466,38 +462,5 @@ final class Life {
                         from,
                         to,
                         Operation.TRANSFER_CREDITS)));
-  }
-
-  /** Verifies the honest nodes' homes and archives, on the loop's thread and after the life. */
-  void verifyJournals() {
-    for (String node :
-        driver.stage().places().keySet().stream().filter(run.homes().roster()::isHonest).toList()) {
-      for (NodeHome machine : driver.machines(node)) {
-        if (!driver.hasUnusedHome(machine)) {
-          Optional<String> flaw = journalFlaw(machine);
-          String detail = flaw.orElse("the journal is verified");
-          run.record(
-              new Event.Inspected(machine.name(), "journals.verified", flaw.isEmpty(), detail));
-        }
-      }
-    }
-  }
-
-  private Optional<String> journalFlaw(NodeHome machine) {
-    HomeLayout archive = machine.layout().archive();
-    List<Path> homes =
-        Files.exists(archive.current())
-            ? List.of(machine.path(), archive.root())
-            : List.of(machine.path());
-    for (Path home : homes) {
-      Terminal.Outcome outcome = run.terminal().type("journal verify --home %s", home);
-      if (outcome.exitCode() != ExitCode.DONE) {
-        Stream<String> findings =
-            outcome.out().lines().filter(line -> !line.startsWith("unchecked"));
-        return Optional.of(outcome.complaint() + "; " + findings.findFirst().orElse(""));
-      }
-    }
-    return Optional.of("its archive has made a safety stop")
-        .filter(any -> driver.services().hasArchiveFailed(machine.name()));
   }
 }

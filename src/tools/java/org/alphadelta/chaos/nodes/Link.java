@@ -61,7 +61,7 @@ final class Link {
   private static final byte[] DAMAGED_RECORD = Arrays.copyOf(new byte[] {23, 3, 3, 0, 32}, 5 + 32);
 
   /** A node's side of a relayed connection. */
-  record End(String node, Socket plain, SSLSocket tls, boolean isTunnel) {}
+  record End(String node, Socket plain, SSLSocket tls) {}
 
   /**
    * Bytes from the sender.
@@ -130,15 +130,6 @@ final class Link {
 
   String from() {
     return from.node();
-  }
-
-  boolean isTunnel() {
-    return to.isTunnel();
-  }
-
-  /** Returns the other direction of the connection. */
-  Link back() {
-    return back;
   }
 
   boolean isFromDialer() {

@@ -19,6 +19,7 @@ import org.alphadelta.chaos.nodes.Cashier.Bill;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Terminal;
 
@@ -130,7 +131,9 @@ final class ModelExchange {
     return cashier.pay(bill, node, TIMEOUT, new StringWriter());
   }
 
-  /** Compares the ledger with proven balances. Returns false if no node has all payments yet. */
+  /**
+   * Records the ledger's and the proven balances. Returns false if no node has all payments yet.
+   */
   synchronized boolean reconcile() {
     boolean isRefused = false;
     for (String node : nodes()) {
@@ -140,7 +143,7 @@ final class ModelExchange {
               driver.stage().pair(),
               chain -> Math.max(cashier.paidUpTo(chain), ledger.height(chain)));
       if (!proven.isEmpty() && read(node)) {
-        proven.forEach((chain, account) -> compare(node, chain, account));
+        proven.forEach((chain, account) -> recordBalances(node, chain, account));
         return true;
       }
       isRefused |= !proven.isEmpty();
@@ -182,17 +185,12 @@ final class ModelExchange {
     return proven;
   }
 
-  private void compare(String node, ChainName chain, JsonNode account) {
+  private void recordBalances(String node, ChainName chain, JsonNode account) {
     long height = account.path("height").asLong();
-    long proven = account.path("balance").asLong();
-    long own = ledger.balance(chain, height);
-    cashier.record(new Event.LedgerReconciled(node, chain, height, Trader.EXCHANGE.key(), own));
+    PublicKey owner = Trader.EXCHANGE.key();
     cashier.record(
-        new Event.Inspected(
-            node,
-            "exchange.reconciled",
-            own == proven,
-            "the exchange counts %s credits at %s block %s, and %s are proven"
-                .formatted(own, chain.words(), height, proven)));
+        new Event.LedgerReconciled(node, chain, height, owner, ledger.balance(chain, height)));
+    cashier.record(
+        new Event.BalanceServed(node, chain, height, owner, account.path("balance").asLong()));
   }
 }

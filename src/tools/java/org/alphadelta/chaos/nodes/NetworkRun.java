@@ -254,7 +254,9 @@ public final class NetworkRun {
     }
   }
 
-  /** The audits read lines of level INFO, so the caller's {@code ADN_LOG} may only add detail. */
+  /**
+   * Some operations read lines of level INFO, so the caller's {@code ADN_LOG} may only add detail.
+   */
   private static Map<String, String> nodeEnvironment() {
     Map<String, String> environment = OperatorCommands.environment(System.getenv());
     if (environment.getOrDefault("ADN_LOG", "").matches("(?i)WARN|ERROR|OFF")) {

@@ -54,7 +54,6 @@ final class NodeWatcher implements AutoCloseable {
   private final NodeHome node;
   private final NodeRecord record;
   private final Runnable responds;
-  private final StatusAudit audit;
   private final Map<ChainName, Long> fetched;
   private final Set<ChainName> listed = EnumSet.noneOf(ChainName.class);
   private final Map<ChainName, Long> expected = new ConcurrentHashMap<>();
@@ -69,7 +68,6 @@ final class NodeWatcher implements AutoCloseable {
     this.node = node;
     this.record = record;
     this.responds = responds;
-    this.audit = new StatusAudit(run, node.name());
     this.fetched = record.heights();
   }
 
@@ -146,9 +144,6 @@ final class NodeWatcher implements AutoCloseable {
                 }
                 fetch(chain, json.height(), true);
               });
-    }
-    if (reportsHealth && Simulation.isActive()) {
-      post(() -> audit.accept(status));
     }
   }
 

@@ -110,10 +110,6 @@ final class Nodes implements Machines {
     return Optional.ofNullable(nodes.get(name)).orElseThrow();
   }
 
-  PowerCuts power() {
-    return power;
-  }
-
   ClusterFaults clusters() {
     return clusters;
   }

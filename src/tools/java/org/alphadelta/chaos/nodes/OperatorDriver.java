@@ -398,7 +398,7 @@ final class OperatorDriver {
         && run.scenario().faults().stream()
             .anyMatch(
                 rule ->
-                    LogAudit.breaksDisk(rule)
+                    rule.does().matches("full-disk|io-error|failed-fsync|fail-at-sync|torn-write")
                         && run.scenario().targets(rule).contains(machine.name()))) {
       tell(machine, SupervisedNode::stop);
     }

@@ -17,8 +17,6 @@ import org.alphadelta.chaos.nodes.Computers.Place;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Rule;
-import org.alphadelta.core.ExitCode;
-import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.simulator.Computer;
 
 /**
@@ -152,16 +150,14 @@ final class PowerCuts implements Machines, Computers.Listener {
     }
   }
 
-  /** A command that has reported success must not lose its output. */
+  /** Cuts the power after a command has reported success, and looks for its output. */
   private void strikeAfter(Cut cut, Place place, List<String> command) {
     List<Path> named = computers.paths(command).filter(Files::exists).toList();
     strike(cut, place, " after " + title(command));
     for (Path path : named) {
-      boolean isKept = Files.exists(path);
-      String detail =
-          "%s is %s after %s and a power cut"
-              .formatted(computers.name(path), isKept ? "there" : "gone", title(command));
-      run.record(new Event.Inspected(place.node(), "output.durable", isKept, detail));
+      run.record(
+          new Event.OutputSought(
+              place.node(), title(command), computers.name(path), Files.exists(path)));
     }
   }
 
@@ -202,23 +198,6 @@ final class PowerCuts implements Machines, Computers.Listener {
       services.inBackground(() -> services.signer(place.node()).orElseThrow().release(rule.id()));
     } else {
       nodes.apply(place.node()).release(rule.id());
-    }
-  }
-
-  /** Verifies the backups that were at risk, since the life may never have restored them. */
-  void verifyBackups() {
-    for (Place place : computers.places()) {
-      Path backup = run.homes().node(place.node()).beside("backup");
-      if (!place.isSigner() && Files.exists(backup)) {
-        Terminal.Outcome outcome = run.terminal().type("backup verify %s", backup);
-        boolean isKept = outcome.exitCode() == ExitCode.DONE;
-        run.record(
-            new Event.Inspected(
-                place.node(),
-                "backup.durable",
-                isKept,
-                isKept ? "the backup is verified" : outcome.complaint()));
-      }
     }
   }
 }

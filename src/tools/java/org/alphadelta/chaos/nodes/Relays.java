@@ -116,15 +116,14 @@ final class Relays implements AutoCloseable {
       if (dialer == null) {
         return;
       }
-      boolean isTunnel = callee.isConnected();
-      if (!isTunnel) {
+      if (!callee.isConnected()) { // the sockets of a tunnel are connected already
         callee.bind(new InetSocketAddress(dialer.listener().getInetAddress(), 0));
         callee.connect(HomeSetup.loopback(door.backend().port()), HANDSHAKE_MILLIS);
       }
       SSLSocket back = handshake(callee, dialer.tls().clientSocket(callee));
       Link.connect(
-          new Link.End(dialer.backend().name(), caller, front, isTunnel),
-          new Link.End(door.backend().name(), callee, back, isTunnel),
+          new Link.End(dialer.backend().name(), caller, front),
+          new Link.End(door.backend().name(), callee, back),
           frames);
     } catch (IOException | InterruptedException e) {
       // One of the nodes is down. The other one sees a closed connection, and dials again.

@@ -3,7 +3,6 @@ package org.alphadelta.chaos.nodes;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
@@ -16,9 +15,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.NetworkId;
 
-/**
- * Puts validators behind their sentries (docs/tasks/sentries.md), and checks that they stay there.
- */
+/** Puts validators behind their sentries (docs/tasks/sentries.md). */
 record Sentries(RunContext run) {
 
   /** Gives each private validator and its sentries each other's node keys. */
@@ -154,29 +151,30 @@ record Sentries(RunContext run) {
     run.terminal().configure(run.homes().node(node).path(), List.of(key + "=" + Json.tree(values)));
   }
 
-  /** Checks that each private validator that responds has direct links only to its sentries. */
-  List<Event> inspect(OperatorDriver driver) {
-    return run.scenario().deployment().sentries().entrySet().stream()
-        .flatMap(
-            one ->
-                driver.responsive(one.getKey()).stream()
-                    .flatMap(machine -> inspect(machine.name(), one.getValue()).stream()))
-        .toList();
+  /** Records the direct links of each private validator that responds. */
+  void recordLinks(OperatorDriver driver) {
+    for (String validator : validators()) {
+      for (NodeHome machine : driver.responsive(validator)) {
+        try {
+          List<String> peers =
+              machine.member().peerAddresses().stream()
+                  .filter(address -> !address.startsWith("tunnel"))
+                  .map(this::findNodeAt)
+                  .toList();
+          driver.record(new Event.LinksListed(machine.name(), peers));
+        } catch (OperatorError | UncheckedIOException down) {
+          // A stopped machine has no links.
+        }
+      }
+    }
   }
 
-  private Optional<Event> inspect(String validator, List<String> sentries) {
-    try {
-      List<String> direct =
-          run.homes().node(validator).member().peerAddresses().stream()
-              .filter(address -> !address.startsWith("tunnel"))
-              .toList();
-      boolean hidden = sentries.stream().map(this::address).toList().containsAll(direct);
-      return Optional.of(
-          new Event.Inspected(
-              validator, "links.private", hidden, "it has direct links to " + direct));
-    } catch (OperatorError | UncheckedIOException down) {
-      return Optional.empty();
-    }
+  /** Returns the name of the node that listens at an address, or else the address. */
+  private String findNodeAt(String address) {
+    return Homes.names(run.scenario()).stream()
+        .filter(node -> address(node).equals(address))
+        .findFirst()
+        .orElse(address);
   }
 
   private String nodeKey(String node) {

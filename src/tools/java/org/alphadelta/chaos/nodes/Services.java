@@ -18,7 +18,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Stage;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.Ports;
@@ -144,10 +143,12 @@ final class Services implements AutoCloseable {
     archiveProcesses.put(node.name(), process);
   }
 
-  /** Returns whether any archive process of a machine has ever made a safety stop. */
-  synchronized boolean hasArchiveFailed(String machine) {
+  /** Returns the exit code of each archive process of a machine that has ended. */
+  synchronized List<Integer> listArchiveExits(String machine) {
     return archiveProcesses.get(machine).stream()
-        .anyMatch(process -> !process.isAlive() && process.exitValue() == ExitCode.SAFETY_STOP);
+        .filter(process -> !process.isAlive())
+        .map(Process::exitValue)
+        .toList();
   }
 
   /** A node that has dropped its first chains, or joined later ones, cannot serve everybody. */

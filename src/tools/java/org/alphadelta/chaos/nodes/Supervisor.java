@@ -8,7 +8,6 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.alphadelta.chaos.check.RunFacts;
 import org.alphadelta.chaos.fault.FaultPlan;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.EndCause;
@@ -21,7 +20,10 @@ import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.Processes;
 import org.alphadelta.harness.simulator.Simulation;
 
-/** Takes a real network through one run: the start, the scenario, the stop and the audit. */
+/**
+ * Takes a real network through one run: the start, the scenario, the stop and the reading of the
+ * disks.
+ */
 final class Supervisor implements AutoCloseable {
   private static final Duration STOP_PATIENCE = Processes.PATIENCE;
   private static final long TICK_MILLIS = 25;
@@ -44,7 +46,6 @@ final class Supervisor implements AutoCloseable {
   private final Life life;
   private final Narrator narrator;
   private final Scene scene;
-  private final RunFacts facts;
 
   /**
    * The time in which the chain was held, a node was starting or the machine was overloaded. It
@@ -70,14 +71,14 @@ final class Supervisor implements AutoCloseable {
     this.overload = new Overload(run);
     this.clients = new Clients(run, nodes, options.facts(), options.workload());
     this.driver = new OperatorDriver(run, nodes, services);
-    this.facts = options.facts();
+
     this.narrator = options.narrator();
     this.scene = new Scene(run, driver);
     this.life = new Life(run, driver, clients, narrator);
 
     this.finishLine = new FinishLine(run, nodes);
-    if (Simulation.isActive() && Pace.applies(run.scenario())) {
-      run.subscribe(new Pace(run)::follow);
+    if (Simulation.isActive()) {
+      run.subscribe(new TallyReader(run)::onEvent);
     }
     run.subscribe(new SlowStarters(run, barrier, plan.schedule())::follow);
   }
@@ -114,20 +115,17 @@ final class Supervisor implements AutoCloseable {
     loop.runUntil(STOP_PATIENCE, () -> readers.stream().noneMatch(Thread::isAlive));
     narrate(narrator::ending);
     loop.stopClock();
+    NodeFiles files = new NodeFiles(run, driver);
     if (narrator.keepsNetwork()) {
       close();
       driver.services().leaveRunning();
     } else {
       stopNodes();
-      audit();
-      nodes.power().verifyBackups();
+      readDisks();
+      files.verifyBackups();
     }
     if (cause == EndCause.FINISHED && run.scenario().isLife()) {
-      life.verifyJournals();
-      if (Simulation.isActive()) {
-        LogAudit.ofAll(run);
-        traffic.audit().report();
-      }
+      files.readHomes();
       narrate(narrator::finished);
     }
     run.record(new Event.RunEnded(cause));
@@ -145,9 +143,7 @@ final class Supervisor implements AutoCloseable {
   }
 
   private void play(BooleanSupplier stop) throws InterruptedException {
-    GovernanceAudit audit = new GovernanceAudit(run, facts);
-    try (clients;
-        audit) {
+    try (clients) {
       loop.startClock();
       narrator.started(scene);
       run.logbook().log(MergedLog.CLOCK_STARTED);
@@ -174,10 +170,6 @@ final class Supervisor implements AutoCloseable {
     try {
       if (run.scenario().isLife()) {
         EndCause cause = life.live(plan::calm) ? EndCause.FINISHED : EndCause.TIME_LIMIT;
-        if (cause == EndCause.FINISHED && Simulation.isActive()) {
-          NodeAudit.ofAll(run, driver, facts);
-          Outsider.visitOne(run, driver, facts);
-        }
         loop.execute(
             cause == EndCause.FINISHED
                 ? () -> isFinishing = true
@@ -208,9 +200,7 @@ final class Supervisor implements AutoCloseable {
         if (!Simulation.isActive() || node.home().node().byzantine()) {
           throw new OperatorError(ExitCode.CANNOT_TELL, name + " did not start: " + node.logTail());
         }
-        run.record(
-            new Event.Inspected(
-                name, "node.starts", false, "it has opened no chain: " + node.logTail()));
+        run.record(new Event.StartTimedOut(name, run.relative(node.logTail())));
       }
     }
   }
@@ -259,7 +249,7 @@ final class Supervisor implements AutoCloseable {
   }
 
   /** Reads all blocks and signing states from the disks of the honest nodes. */
-  private void audit() throws InterruptedException {
+  private void readDisks() throws InterruptedException {
     nodes.all().stream()
         .filter(node -> node.isDown() && !node.home().node().byzantine())
         .filter(

@@ -40,7 +40,6 @@ final class Traffic implements Link.Listener {
   private final MessageKeys keys = new MessageKeys();
   private final List<Runnable> early = new ArrayList<>();
   private final HeadStart headStart;
-  private final WireAudit audit;
   private boolean flowing;
   private boolean over;
   private long count;
@@ -51,11 +50,6 @@ final class Traffic implements Link.Listener {
     this.barrier = barrier;
     this.nodes = nodes;
     this.headStart = new HeadStart(run, plan.schedule());
-    this.audit = new WireAudit(run, nodes);
-  }
-
-  WireAudit audit() {
-    return audit;
   }
 
   /** Lets messages flow. Until now, the nodes could only connect. */
@@ -63,13 +57,11 @@ final class Traffic implements Link.Listener {
     flowing = true;
     early.forEach(Runnable::run);
     early.clear();
-    audit.begin();
   }
 
   /** Drops all further frames without a record. */
   void end() {
     over = true;
-    audit.end();
   }
 
   @Override
@@ -79,11 +71,6 @@ final class Traffic implements Link.Listener {
 
   @Override
   public void read(Link link, Link.Frame frame) {
-    frame.message().ifPresent(message -> audit.read(link, message));
-    route(link, frame);
-  }
-
-  private void route(Link link, Link.Frame frame) {
     WireMessage message = frame.message().orElse(null);
     if (over) {
       link.release(frame);
@@ -95,7 +82,7 @@ final class Traffic implements Link.Listener {
     } else if (message instanceof PeerMessage && !flowing && link.pair().isEmpty()) {
       pass(link, frame); // a founder may poll its peers before it opens its chains
     } else if (message instanceof PeerMessage && !flowing) {
-      early.add(() -> route(link, frame));
+      early.add(() -> read(link, frame));
     } else if (message instanceof PeerMessage content) {
       send(transmission(link, content), link, frame);
     } else if (message instanceof Hello hello) {
@@ -155,7 +142,6 @@ final class Traffic implements Link.Listener {
       link.release(frame);
       return;
     }
-    route.delaysMillis().forEach(audit::delayed);
     AtomicInteger copies = new AtomicInteger(route.delaysMillis().size());
     Runnable delivery =
         () -> {

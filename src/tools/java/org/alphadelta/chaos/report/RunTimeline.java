@@ -148,6 +148,14 @@ final class RunTimeline implements Consumer<Entry> {
       case Event.SignerMisused e -> {}
       case Event.HealthReported e -> {}
       case Event.Inspected e -> {}
+      case Event.StartTimedOut e -> {}
+      case Event.ThreadFailed e -> {}
+      case Event.ArchiveExited e -> {}
+      case Event.TallyServed e -> {}
+      case Event.LinksListed e -> {}
+      case Event.FilesVerified e -> {}
+      case Event.OutputSought e -> {}
+      case Event.MalformedAnswered e -> {}
       case Event.DefenceTested e -> {}
       case Event.Overloaded e -> {}
       case Event.ClientInformed e -> {}

@@ -1,0 +1,77 @@
+package org.alphadelta.chaos.nodes;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.harness.Terminal;
+import org.alphadelta.harness.simulator.Simulation;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.store.disk.HomeLayout;
+
+/**
+ * Runs the verifying commands on the files that the nodes leave behind, and records how they exit.
+ * Only the loop's thread may call it, after the scenario.
+ */
+record NodeFiles(RunContext run, OperatorDriver driver) {
+
+  /**
+   * Verifies the backups that a power cut has put at risk, since the life may have restored none.
+   */
+  void verifyBackups() {
+    for (Computers.Place place : run.computers().places()) {
+      Path backup = run.homes().node(place.node()).beside("backup");
+      if (!place.isSigner() && Files.exists(backup)) {
+        recordExit(
+            place.node(),
+            Event.FilesVerified.BACKUP,
+            run.terminal().type("backup verify %s", backup));
+      }
+    }
+  }
+
+  /** Verifies the home and the archive of each honest machine, and reads its log. */
+  void readHomes() {
+    driver.stage().places().keySet().stream()
+        .filter(run.homes().roster()::isHonest)
+        .flatMap(node -> driver.machines(node).stream())
+        .filter(machine -> !driver.hasUnusedHome(machine))
+        .forEach(this::readHome);
+  }
+
+  private void readHome(NodeHome machine) {
+    String name = machine.name();
+    verifyJournal(name, machine.path());
+    HomeLayout archive = machine.layout().archive();
+    if (Files.exists(archive.current())) {
+      verifyJournal(name, archive.root());
+    }
+    for (int exitCode : driver.services().listArchiveExits(name)) {
+      run.record(new Event.ArchiveExited(name, exitCode));
+    }
+    if (Simulation.isActive() && Files.exists(run.log(name))) {
+      String code = LogCode.NODE_THREAD_FAILED.code();
+      run.logged(name)
+          .lines()
+          .filter(line -> line.contains(code))
+          .map(line -> run.relative(line.substring(line.indexOf(code))))
+          .forEach(line -> run.record(new Event.ThreadFailed(name, line)));
+    }
+  }
+
+  private void verifyJournal(String node, Path home) {
+    recordExit(
+        node, Event.FilesVerified.JOURNAL, run.terminal().type("journal verify --home %s", home));
+  }
+
+  private void recordExit(String node, String command, Terminal.Outcome outcome) {
+    String complaint = "";
+    if (outcome.exitCode() != ExitCode.DONE) {
+      Optional<String> finding =
+          outcome.out().lines().filter(line -> !line.startsWith("unchecked")).findFirst();
+      complaint = outcome.complaint() + finding.map(line -> "; " + line).orElse("");
+    }
+    run.record(new Event.FilesVerified(node, command, outcome.exitCode(), run.relative(complaint)));
+  }
+}
