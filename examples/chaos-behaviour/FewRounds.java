@@ -20,7 +20,9 @@ public final class FewRounds implements Property {
     findings.checked();
     int rounds = block.copy().certificate().map(commit -> commit.round()).orElse(0) + 1;
     if (rounds > 5) {
-      findings.violation(block.chain(), block.height(), "A block took " + rounds + " rounds.");
+      // The checker adds a block's proposer and signers as evidence if the sentence has its id.
+      String id = block.copy().block().hash().brief();
+      findings.violation(block.chain(), block.height(), "Block " + id + " took " + rounds + " rounds.");
     }
   }
 }

@@ -13,7 +13,9 @@ import org.alphadelta.harness.simulator.Simulation;
 public interface ClusterDatabase extends AutoCloseable {
   /** Starts a server with an empty schema, which is simulated if the caller is. */
   static ClusterDatabase start() throws IOException {
-    return Simulation.isActive() ? SimulatedDatabase.start() : Postgres.start();
+    return Simulation.isActive()
+        ? SimulatedDatabase.start()
+        : Postgres.start().outlastInterruption();
   }
 
   int port();

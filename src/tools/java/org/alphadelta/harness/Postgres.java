@@ -100,8 +100,13 @@ public final class Postgres implements ClusterDatabase {
             lock_timeout = 1s
             log_min_messages = fatal
             """);
-    Runtime.getRuntime().removeShutdownHook(server.atExit);
-    return server;
+    return server.outlastInterruption();
+  }
+
+  /** Leaves the server to its {@link ExitGuard}, so that an interrupted run can still read it. */
+  Postgres outlastInterruption() {
+    Runtime.getRuntime().removeShutdownHook(atExit);
+    return this;
   }
 
   private static Postgres inNewFolder() throws IOException {
@@ -226,7 +231,7 @@ public final class Postgres implements ClusterDatabase {
     standby.backUp(way, standby.folder.resolve("data"), "-R");
     standby.configure("");
     standby.begin();
-    return standby;
+    return standby.outlastInterruption();
   }
 
   @Override

@@ -42,6 +42,9 @@ final class AnnouncedAgreement extends NamedProperty.GapTolerant {
           status.height(),
           "%s and %s announce different blocks at height %s of %s."
               .formatted(other, sent.from(), status.height(), FindingPhrases.of(chain)),
+          List.of(
+              other + " announces block " + earlier.get().block().hex(),
+              sent.from() + " announces block " + status.head().hex()),
           other,
           sent.from());
     }

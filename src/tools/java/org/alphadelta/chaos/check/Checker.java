@@ -40,6 +40,7 @@ public final class Checker implements Consumer<Entry> {
 
   private final RunFacts run;
   private final HistoryIntact intact = new HistoryIntact();
+  private final Takeovers takeovers = new Takeovers();
   private final List<Watch> watches = new ArrayList<>();
   private boolean violated;
   private boolean gapSeen;
@@ -167,6 +168,8 @@ public final class Checker implements Consumer<Entry> {
   @Override
   public void accept(Entry entry) {
     RunFacts.News news = run.follow(entry);
+    run.evidence().onEntry(entry, news);
+    takeovers.onEntry(entry, news, run);
     for (Watch watch : watches) {
       if (gapSeen && watch.active && !watch.property.toleratesGaps()) {
         watch.giveUp(intact.consequence());
@@ -235,6 +238,7 @@ public final class Checker implements Consumer<Entry> {
             .toList(),
         run.life().results(),
         run.transfers().counts(),
+        takeovers.results(run),
         Optional.empty());
   }
 

@@ -111,6 +111,7 @@ final class CreditsConserved extends NamedProperty {
                       : claim.credits() + " credits",
                   FindingPhrases.at(claim.chain(), claim.height()),
                   hasCredits ? own.nextSequence() : own.credits()),
+          run.evidence().ofAccount(claim),
           claim.node());
     }
   }
@@ -130,7 +131,8 @@ final class CreditsConserved extends NamedProperty {
                   claim.credits(),
                   FindingPhrases.at(claim.chain(), claim.height()),
                   own.size(),
-                  credits));
+                  credits),
+          run.evidence().ofHeight(claim.chain(), claim.height()));
     }
   }
 

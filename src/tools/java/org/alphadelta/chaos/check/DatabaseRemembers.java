@@ -62,10 +62,14 @@ final class DatabaseRemembers extends NamedProperty {
       missing.ifPresent(
           what ->
               findings.violation(
-                  node + " has released " + what + ", which its database lacks.", node));
+                  node + " has released " + what + ", which its database lacks.",
+                  run.evidence().ofDatabase(read),
+                  node));
     } else if (!read.paused() && !read.stored().equals(first.stored())) {
       findings.violation(
-          node + " signed on a database that had lost signatures, without a recovery.", node);
+          node + " signed on a database that had lost signatures, without a recovery.",
+          run.evidence().ofDatabase(read),
+          node);
     }
   }
 

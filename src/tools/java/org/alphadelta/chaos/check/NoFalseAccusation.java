@@ -46,7 +46,13 @@ final class NoFalseAccusation extends NamedProperty.GapTolerant {
       String what = honest ? "evidence against the honest validator" : "invalid evidence against";
       String where = FindingPhrases.at(recorded.chain(), evidence.height());
       String sentence = "%s recorded %s %s at %s.".formatted(recorded.node(), what, accused, where);
-      findings.violation(recorded.chain(), evidence.height(), sentence, recorded.node(), accused);
+      findings.violation(
+          recorded.chain(),
+          evidence.height(),
+          sentence,
+          run.evidence().ofAccusation(recorded),
+          recorded.node(),
+          accused);
     }
   }
 }

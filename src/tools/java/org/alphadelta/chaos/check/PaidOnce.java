@@ -88,6 +88,7 @@ final class PaidOnce extends NamedProperty {
                     paid.isPresent()
                         ? "its transfer is that of another command"
                         : "no block that counts holds its transfer"),
+            findings.evidence().ofPayment(command.id()),
             command.node());
       }
     }

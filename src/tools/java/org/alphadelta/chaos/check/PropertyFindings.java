@@ -33,6 +33,15 @@ public final class PropertyFindings {
     violation(finding(sentence, nodes));
   }
 
+  /**
+   * Reports a violation with lines of evidence, such as the expected and the found value. Every
+   * violation also gets the terms of the transactions and blocks that its sentence names by {@code
+   * brief()}, and the last stops and lost writes of its nodes.
+   */
+  public void violation(String sentence, List<String> evidence, String... nodes) {
+    violation(finding(sentence, nodes).withEvidence(evidence));
+  }
+
   /** Reports a violation at a height, around which the report draws the messages. */
   public void violation(ChainName chain, long height, String sentence, String... nodes) {
     violation(chain, height, sentence, List.of(nodes), List.of());
@@ -48,13 +57,31 @@ public final class PropertyFindings {
             sentence, nodes, culprits, Optional.of(chain), OptionalLong.of(height), run.entry()));
   }
 
+  /** Reports a violation at a height, with lines of evidence. */
+  public void violation(
+      ChainName chain, long height, String sentence, List<String> evidence, String... nodes) {
+    violation(
+        new Result.Finding(
+            sentence,
+            List.of(nodes),
+            List.of(),
+            Optional.of(chain),
+            OptionalLong.of(height),
+            run.entry(),
+            evidence));
+  }
+
   /** Reports a violation by one node. The clause follows the node's name in the sentence. */
   void blame(String node, ChainName chain, long height, String clause) {
     violation(chain, height, node + " " + clause + ".", node);
   }
 
   void blame(String node, Sighting sighting, String clause) {
-    blame(node, sighting.chain(), sighting.height(), clause);
+    blame(node, sighting.chain(), sighting.height(), clause, run.evidence().ofRound(sighting));
+  }
+
+  void blame(String node, ChainName chain, long height, String clause, List<String> evidence) {
+    violation(chain, height, node + " " + clause + ".", evidence, node);
   }
 
   /** Returns a reporter of a block's defects. Each completes "The block at height 7 of Alpha". */
@@ -64,6 +91,7 @@ public final class PropertyFindings {
             block.chain(),
             block.height(),
             "The block at " + FindingPhrases.at(block.chain(), block.height()) + " " + what + ".",
+            run.evidence().ofBlock(block.copy().block().hash()),
             block.node());
   }
 
@@ -94,6 +122,10 @@ public final class PropertyFindings {
     }
   }
 
+  FindingEvidence evidence() {
+    return run.evidence();
+  }
+
   boolean isViolated() {
     return !violations.isEmpty();
   }
@@ -118,6 +150,8 @@ public final class PropertyFindings {
         property.description(),
         verdict,
         checked,
-        isViolated() ? violations : reasons);
+        isViolated()
+            ? violations.stream().map(one -> one.withEvidence(run.evidence().of(one))).toList()
+            : reasons);
   }
 }

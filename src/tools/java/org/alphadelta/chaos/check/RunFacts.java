@@ -45,6 +45,7 @@ public final class RunFacts {
   private final LifeFacts life;
   private final Strikes strikes;
   private final PaymentFacts payments = new PaymentFacts();
+  private final FindingEvidence evidence = new FindingEvidence(this);
   private final Map<ChainName, ObservedChain> chains = new EnumMap<>(ChainName.class);
   private final TransferFacts transfers = new TransferFacts(this);
   private final Map<ObservedChain, Books> books = new HashMap<>();
@@ -93,6 +94,10 @@ public final class RunFacts {
 
   PaymentFacts payments() {
     return payments;
+  }
+
+  FindingEvidence evidence() {
+    return evidence;
   }
 
   public TransferFacts transfers() {
@@ -363,6 +368,8 @@ public final class RunFacts {
       case Event.EvidenceRecorded e -> {}
       case Event.ChainOpened e -> {}
       case Event.NodeRebuilt e -> {}
+      case Event.WritesLost e -> {}
+      case Event.JournalExported e -> {}
       case Event.SignerSigned e -> {}
       case Event.SignerMisused e -> {}
       case Event.ChainLeft e -> {}

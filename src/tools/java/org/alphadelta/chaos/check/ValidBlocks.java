@@ -135,7 +135,12 @@ final class ValidBlocks extends NamedProperty {
   private static void report(
       String node, ChainName chain, long height, String why, PropertyFindings findings) {
     String stored = "stored an invalid block at " + FindingPhrases.at(chain, height);
-    findings.blame(node, chain, height, stored + ": " + FindingPhrases.clause(why));
+    findings.blame(
+        node,
+        chain,
+        height,
+        stored + ": " + FindingPhrases.clause(why),
+        findings.evidence().ofCopy(node, chain, height));
   }
 
   @Override

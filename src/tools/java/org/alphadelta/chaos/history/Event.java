@@ -100,6 +100,17 @@ public sealed interface Event {
    */
   record DiskDamaged(String node) implements Event {}
 
+  /** A power cut has undone the changes that a node, or its signer, had not synced. */
+  record WritesLost(String node, boolean signer, List<Write> writes) implements Event {
+    /**
+     * The loss in one file or directory.
+     *
+     * @param path is relative to the folder of the homes
+     * @param loss a phrase such as "the 312 bytes written since its last sync"
+     */
+    public record Write(String path, String loss) {}
+  }
+
   /**
    * A node has lost files, and its signing state is elsewhere or has been recovered. It may lack
    * blocks, but must keep every other promise.
@@ -250,6 +261,9 @@ public sealed interface Event {
    * the end.
    */
   record JournalRead(String node, boolean shared, List<Claim> claims) implements Event {}
+
+  /** The runner has saved a cluster's shared journal, in which its machines took these seats. */
+  record JournalExported(String node, List<Claim.Seat> seats) implements Event {}
 
   /**
    * A command in the home of a node or of its signer is over. {@code command} is its first two

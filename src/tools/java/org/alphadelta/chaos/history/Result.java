@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.ChainName;
 
 /**
@@ -21,6 +22,7 @@ public record Result(
     List<RuleCount> rules,
     List<OperationResult> operations,
     Transfers transfers,
+    List<Takeover> takeovers,
     Optional<Diagnosis> diagnosis) {
   /**
    * The clients' distinct transfers. The rest of those sent were dropped, lost or still pending.
@@ -46,6 +48,7 @@ public record Result(
    * @param nodes the nodes that it concerns
    * @param culprits the validators whose own signatures prove that they broke the protocol
    * @param entry the index of the history entry at which it became visible
+   * @param evidence lines with the facts that a person needs to begin, such as a transfer's terms
    */
   public record Finding(
       String sentence,
@@ -53,12 +56,54 @@ public record Result(
       List<String> culprits,
       Optional<ChainName> chain,
       OptionalLong height,
-      long entry) {
+      long entry,
+      List<String> evidence) {
+    public Finding(
+        String sentence,
+        List<String> nodes,
+        List<String> culprits,
+        Optional<ChainName> chain,
+        OptionalLong height,
+        long entry) {
+      this(sentence, nodes, culprits, chain, height, entry, List.of());
+    }
+
     public Finding {
+      evidence = List.copyOf(evidence);
       nodes = List.copyOf(nodes);
       culprits = List.copyOf(culprits);
     }
+
+    /** Returns this finding with further lines of evidence. */
+    public Finding withEvidence(List<String> more) {
+      return new Finding(
+          sentence,
+          nodes,
+          culprits,
+          chain,
+          height,
+          entry,
+          Stream.concat(evidence.stream(), more.stream()).toList());
+    }
   }
+
+  /**
+   * Another machine of a cluster has taken the seat.
+   *
+   * @param millis when it did, on the history's clock
+   * @param silentMillis the time between the signatures that the validator sent before and after.
+   *     It is empty without relays, and if one of them does not exist.
+   * @param missedHeights the heights of all chains that passed without its precommit meanwhile
+   * @param sentence says all this, and why it happened
+   */
+  public record Takeover(
+      String validator,
+      String from,
+      String to,
+      long millis,
+      OptionalLong silentMillis,
+      OptionalLong missedHeights,
+      String sentence) {}
 
   /** How often a rule acted. */
   public record RuleCount(@JsonProperty("name") String id, String does, long fired) {}
@@ -83,13 +128,22 @@ public record Result(
       List<PropertyResult> properties,
       List<RuleCount> rules,
       List<OperationResult> operations) {
-    this(verdict, summary, properties, rules, operations, new Transfers(0, 0, 0), Optional.empty());
+    this(
+        verdict,
+        summary,
+        properties,
+        rules,
+        operations,
+        new Transfers(0, 0, 0),
+        List.of(),
+        Optional.empty());
   }
 
   public Result {
     operations = List.copyOf(operations);
     properties = List.copyOf(properties);
     rules = List.copyOf(rules);
+    takeovers = List.copyOf(takeovers);
   }
 
   /** Returns this result with a diagnosis, unless it is valid. */
@@ -101,6 +155,7 @@ public record Result(
         rules,
         operations,
         transfers,
+        takeovers,
         found.filter(any -> verdict != Verdict.VALID));
   }
 

@@ -277,6 +277,14 @@ final class Cluster implements AutoCloseable {
     }
   }
 
+  /** Makes the database reachable again, for a run that has ended in the middle of a fault. */
+  synchronized void reconnect() {
+    if (isDown) {
+      startDatabase();
+    }
+    toDatabase.forEach(Relay::heal);
+  }
+
   /** Returns whether a timed fault has left the database unchecked, or signing paused. */
   synchronized boolean isRecovering() {
     return suffers(HostFault::strikesServer) && !isDown && !database.query(RECOVERING).isBlank();

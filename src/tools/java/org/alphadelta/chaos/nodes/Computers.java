@@ -4,6 +4,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.fault.HostFault;
@@ -92,9 +94,21 @@ final class Computers implements Terminal.Host {
     place(home).map(computers::get).ifPresent(computer -> computer.plugIn(process));
   }
 
-  /** Returns the files that have lost a change. */
+  /** Cuts the power, records the writes that were lost, and returns the names of their files. */
   List<String> cutPower(Place place, Draws draws) {
-    return computer(place).cutPower(draws.state()).stream().map(this::name).distinct().toList();
+    SortedMap<Path, String> lost = computer(place).cutPower(draws.state());
+    List<Event.WritesLost.Write> writes =
+        lost.entrySet().stream()
+            .map(one -> new Event.WritesLost.Write(name(one.getKey()), one.getValue()))
+            .distinct()
+            .sorted(
+                Comparator.comparing(Event.WritesLost.Write::path)
+                    .thenComparing(Event.WritesLost.Write::loss))
+            .toList();
+    if (!writes.isEmpty()) {
+      history.record(new Event.WritesLost(place.node(), place.isSigner(), writes));
+    }
+    return lost.keySet().stream().map(this::name).distinct().toList();
   }
 
   /** Names a file alike in every replay, without hashes and the digits of temporary names. */

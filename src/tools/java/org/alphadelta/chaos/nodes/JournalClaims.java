@@ -130,8 +130,12 @@ final class JournalClaims {
             duty.lastBlockMillis()));
   }
 
-  /** Long numbers, such as free bytes or a database's positions, may differ in a replay. */
   private String stable(String text) {
+    return stable(run, text);
+  }
+
+  /** Long numbers, such as free bytes or a database's positions, may differ in a replay. */
+  static String stable(RunContext run, String text) {
     return run.relative(text).replaceAll("\\b[0-9]{5,}\\b", "N");
   }
 }

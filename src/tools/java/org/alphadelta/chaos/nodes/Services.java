@@ -78,6 +78,20 @@ final class Services implements AutoCloseable {
                     }));
   }
 
+  /**
+   * Saves the shared journal of each cluster, whose database ends with the run. Only the loop's
+   * thread may call this.
+   */
+  void exportJournals() {
+    lastWork.ifPresent(Uninterruptibles::joinUninterruptibly);
+    new TreeMap<>(clusters)
+        .forEach(
+            (node, cluster) -> {
+              cluster.reconnect();
+              SharedJournal.export(run, node);
+            });
+  }
+
   Optional<SignerHost> signer(String node) {
     return Optional.ofNullable(signers.get(node));
   }

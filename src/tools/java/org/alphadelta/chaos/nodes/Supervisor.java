@@ -128,6 +128,7 @@ final class Supervisor implements AutoCloseable {
       files.readHomes();
       narrate(narrator::finished);
     }
+    driver.services().exportJournals();
     run.record(new Event.RunEnded(cause));
   }
 

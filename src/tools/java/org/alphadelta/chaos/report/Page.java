@@ -59,9 +59,10 @@ final class Page {
     Optional<MessageLog.Place> failed =
         violation.flatMap(Page::place).filter(place -> !story.rows(place).isEmpty());
     header();
+    findings();
     result.diagnosis().ifPresent(this::diagnosis);
     facts();
-    findings();
+    listTakeovers();
     rules();
     failed.ifPresent(place -> diagram(story, place, "where it went wrong"));
     charts(violation);
@@ -194,7 +195,23 @@ final class Page {
         Element item = list.add("li");
         item.add("strong", property.verdict().label()).text(property.name() + ": ");
         item.text(finding.sentence());
+        if (!finding.evidence().isEmpty()) {
+          Element evidence = item.add("details");
+          if (finding.equals(property.findings().getFirst())) {
+            evidence.with("open", "");
+          }
+          evidence.add("summary", "faint").text("Evidence");
+          evidence.add("pre").text(String.join("\n", finding.evidence()));
+        }
       }
+    }
+  }
+
+  private void listTakeovers() {
+    if (!result.takeovers().isEmpty()) {
+      main.add("h2").text("Who took over");
+      Element list = main.add("ul");
+      result.takeovers().forEach(one -> list.add("li").text(one.sentence()));
     }
   }
 
@@ -351,7 +368,10 @@ final class Page {
             "Beside this page, history.jsonl has every event, and trace.json opens in Perfetto."
                 + (timeline.mode != Mode.ENGINE
                     ? " The folders logs and homes have the nodes' own files."
-                    : ""));
+                    : "")
+                + (scenario.network().clustered().isEmpty()
+                    ? ""
+                    : " The folder journals has each cluster's shared journal, for 'adn journal show --file'."));
   }
 
   private Element table(String... headings) {

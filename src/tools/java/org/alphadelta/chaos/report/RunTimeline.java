@@ -135,6 +135,8 @@ final class RunTimeline implements Consumer<Entry> {
       case Event.NodeRebuilt e -> notes.add(new Note(now, e.node(), "loses files, and is rebuilt"));
       case Event.DiskDamaged e ->
           notes.add(new Note(now, e.node(), "has its disk damaged or rolled back"));
+      case Event.WritesLost e -> {}
+      case Event.JournalExported e -> {}
       case Event.GenesisCreated e -> {}
       case Event.NodePlaced e -> {}
       case Event.SeatRead e -> {}

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
@@ -109,9 +109,9 @@ public final class Computer {
    * Kills all processes, and undoes unsynced changes as the seed decides. The computer has power
    * again at once.
    *
-   * @return the paths that have lost a change
+   * @return the paths that have lost a change, each with a phrase that says what it has lost
    */
-  public SortedSet<Path> cutPower(long seed) {
+  public SortedMap<Path, String> cutPower(long seed) {
     processes.keySet().forEach(SimulatedProcess::destroyForcibly);
     try {
       for (Path directory : temporary) {

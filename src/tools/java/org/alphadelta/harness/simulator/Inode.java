@@ -30,6 +30,9 @@ final class Inode implements Closeable {
   /** Empty while the file has no unsynced content. */
   private OptionalLong syncedSize = OptionalLong.empty();
 
+  /** The bytes that open channels have written since the last sync. */
+  private long unsyncedBytes;
+
   Inode(Path path) throws IOException {
     mode = Files.getPosixFilePermissions(path);
     handle =
@@ -52,6 +55,7 @@ final class Inode implements Closeable {
     if (handle instanceof RandomAccessFile file) {
       long size = syncedSize.orElse(file.length());
       syncedSize = OptionalLong.of(size);
+      unsyncedBytes += to == Long.MAX_VALUE ? 0 : to - from;
       for (long at = from - from % SECTOR_BYTES; at < Math.min(to, size); at += SECTOR_BYTES) {
         if (!syncedSectors.containsKey(at)) {
           syncedSectors.put(at, sector(file, at));
@@ -63,6 +67,20 @@ final class Inode implements Closeable {
   void synced() {
     syncedSize = OptionalLong.empty();
     syncedSectors.clear();
+    unsyncedBytes = 0;
+  }
+
+  /**
+   * A new file gets no count, because it may be a copy of a journal, whose size differs in a
+   * replay.
+   */
+  String describeUnsynced() {
+    if (syncedSize.orElseThrow() == 0) {
+      return "its content, which was never synced";
+    }
+    return unsyncedBytes == 0
+        ? "the changes since its last sync"
+        : "the " + unsyncedBytes + " bytes written since its last sync";
   }
 
   /** Puts the synced content back. */

@@ -22,9 +22,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -169,16 +169,16 @@ final class WriteCache implements Closeable {
    * No process may be using the files.
    *
    * @param root contains all tracked files
-   * @return the paths that have lost a change
+   * @return the paths that have lost a change, each with a phrase that says what it has lost
    */
-  SortedSet<Path> cut(Path root, SplittableRandom random) throws IOException {
+  SortedMap<Path, String> cut(Path root, SplittableRandom random) throws IOException {
     boolean losesAll = random.nextBoolean();
     Supplier<Fate> fates =
         () ->
             losesAll ? Fate.LOST : List.of(Fate.values()).get(random.nextInt(Fate.values().length));
     Map<Inode, Path> places = new HashMap<>();
     locate(root, places);
-    SortedSet<Path> lost = new TreeSet<>();
+    SortedMap<Path, String> lost = new TreeMap<>();
     for (Inode inode : inodes.values()) {
       Optional<Path> place = Optional.ofNullable(places.get(inode));
       int unsynced = place.isPresent() ? batches.getOrDefault(inode, 0) : 0;
@@ -186,7 +186,12 @@ final class WriteCache implements Closeable {
       if (fate == Fate.KEPT) {
         continue;
       }
-      place.ifPresent(lost::add);
+      String loss =
+          (fate == Fate.TORN ? "some of " : "")
+              + (unsynced > 0
+                  ? "the batches written since its last sync (" + unsynced + ")"
+                  : inode.describeUnsynced());
+      place.ifPresent(path -> lost.put(path, loss));
       if (unsynced > 0) {
         boolean isTorn = fate == Fate.TORN;
         shortenLog(place.orElseThrow(), isTorn ? 1 + random.nextInt(unsynced) : unsynced, isTorn);
@@ -200,13 +205,21 @@ final class WriteCache implements Closeable {
     for (List<Binding> change : changes.reversed()) {
       if (change.stream().allMatch(one -> !settled.contains(one.name()) && holds(one, places))
           && fates.get() == Fate.LOST) {
-        lost.add(undo(change, places));
+        lost.merge(
+            undo(change, places), describe(change), (content, name) -> name + ", and " + content);
       } else {
         change.forEach(one -> settled.add(one.name()));
       }
     }
     close();
     return lost;
+  }
+
+  private static String describe(List<Binding> change) {
+    if (change.size() > 1) {
+      return "the rename to this name";
+    }
+    return change.getFirst().after().isPresent() ? "its creation" : "its deletion";
   }
 
   /** Returns whether a name is still as a change has left it. */
