@@ -3,6 +3,7 @@ package org.alphadelta.chaos;
 import org.alphadelta.app.Main;
 import org.alphadelta.chaos.cli.ChaosJoinCommand;
 import org.alphadelta.chaos.cli.ChaosRunCommand;
+import org.alphadelta.chaos.cli.CheckCommand;
 import org.alphadelta.chaos.cli.ExploreCommand;
 import org.alphadelta.chaos.cli.ListCommand;
 import org.alphadelta.chaos.cli.ReplayCommand;
@@ -23,6 +24,7 @@ import picocli.CommandLine.Command;
         "Test a network against Byzantine peers and faults, in simulation and with "
             + "real processes.",
     footer = {
+      "  adn chaos check",
       "  adn chaos list scenarios",
       "  adn chaos run one-equivocator",
       "  adn chaos run one-equivocator --on real"
@@ -31,6 +33,7 @@ import picocli.CommandLine.Command;
       ListCommand.class,
       ShowCommand.class,
       ChaosRunCommand.class,
+      CheckCommand.class,
       ReplayCommand.class,
       ShrinkCommand.class,
       ExploreCommand.class,

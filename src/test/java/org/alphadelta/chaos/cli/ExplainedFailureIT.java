@@ -70,7 +70,7 @@ class ExplainedFailureIT {
     assertThat(diagnosis.path("operation").asInt()).isOne();
     assertThat(diagnosis.at("/command/output").toString()).contains("--no-such-option");
     assertThat(diagnosis.at("/nodes/0").findValuesAsText("code")).contains("chain-stalled");
-    assertThat(terminal.type("show", run).out())
+    assertThat(terminal.type("show", run, "--details").out())
         .containsSubsequence("doubt", "--no-such-option", "chain-stalled", "Operations");
     assertThat(run.resolve("report.html"))
         .content()

@@ -206,7 +206,7 @@ class ChaosRunTest {
             Optional.empty(),
             "");
     assertThat(run.json().at("/properties/0/verdict").asText()).isEqualTo("not-checked");
-    assertThat(ResultText.lines(run.json()))
+    assertThat(ResultText.lines(run.json(), true))
         .anyMatch(line -> line.matches(" *not checked.*agreement"));
     assertThat(JunitFile.of(List.of(run))).contains("skipped=\"1\"", "\"agreement\"><skipped");
   }

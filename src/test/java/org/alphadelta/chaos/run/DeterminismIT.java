@@ -115,7 +115,10 @@ class DeterminismIT {
                 Set.of(Mode.SIM))
             .withSeed(Long.parseLong(parts[1]));
     RunDirectory directory = RunDirectory.create(scratch);
-    Result result = ScenarioRunner.of(catalog).record(scenario, Mode.SIM, directory).result();
+    Result result =
+        ScenarioRunner.of(catalog)
+            .record(scenario, Mode.SIM, directory, new Simulators(1))
+            .result();
     String digest = Hashing.sha256().hashBytes(Files.readAllBytes(directory.history())).toString();
     Directories.delete(scratch);
     return run + " " + digest + " " + result.verdict() + " " + result.summary();

@@ -4,65 +4,106 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Streams;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Locale;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.run.ResultText;
+import org.alphadelta.cli.Table;
+import org.alphadelta.core.Quantities;
 
-/** The text for the result of one or several runs: the worst run in full, and then the totals. */
+/**
+ * The text for the result of one or several runs: the worst run, unless all are valid, and then one
+ * table.
+ */
 final class BatchText {
-  private static final int MAX_LISTED_RUNS = 20;
-  private static final int MAX_DETAILED_RUNS = 4;
-  private static final String INDENT = " ".repeat(11);
+  /** Of more runs, the table has only the first of those that are not valid. */
+  private static final int MAX_LISTED_RUNS = 50;
 
   private BatchText() {}
 
-  static List<String> lines(JsonNode result) {
-    List<String> lines = new ArrayList<>(ResultText.lines(result));
+  static List<String> lines(JsonNode result, boolean details) {
     List<JsonNode> runs = Streams.stream(result.path("runs")).toList();
-    if (runs.size() > 1) {
-      lines.addAll(List.of("", totals(runs)));
-      runs.stream()
-          .filter(run -> runs.size() <= MAX_LISTED_RUNS || !verdict(run).equals("valid"))
-          .limit(MAX_LISTED_RUNS)
-          .forEach(run -> lines.addAll(listed(run, runs.size())));
+    List<JsonNode> notRun = Streams.stream(result.path("not_run")).toList();
+    List<String> lines = new ArrayList<>();
+    if (runs.isEmpty() || (runs.size() + notRun.size() == 1 && result.hasNonNull("report"))) {
+      lines.addAll(ResultText.lines(result, details));
+      lines.addAll(List.of("", ResultText.nextStep(result)));
+      return lines;
     }
-    lines.add("");
+    if (details || (!runs.stream().allMatch(BatchText::isValid) && result.hasNonNull("report"))) {
+      lines.addAll(ResultText.lines(result, details));
+      lines.add("");
+    }
+    lines.addAll(tabulate(runs, notRun));
+    lines.addAll(List.of("", totals(result, runs, notRun.size())));
     result.path("disagreements").forEach(sentence -> lines.add(sentence.asText()));
+    Table files = new Table();
+    if (isValid(result) && result.hasNonNull("report")) {
+      files.row("Report", result.path("report").asText());
+    }
+    if (result.hasNonNull("junit")) {
+      files.row("JUnit", result.path("junit").asText());
+    }
+    lines.addAll(files.lines());
     if (!result.path("disagreements").isEmpty()) {
       lines.add("Next: open the reports of both modes, and compare what fired.");
-    } else if (runs.size() > 1 && verdict(result).equals("valid")) {
-      lines.add("Next: open the report in a browser.");
-    } else {
-      lines.add(ResultText.nextStep(result));
     }
     return lines;
   }
 
-  private static List<String> listed(JsonNode run, int runs) {
-    String headline = "  " + ResultText.headline(run);
-    return runs > MAX_DETAILED_RUNS
-        ? List.of(headline)
-        : List.of(
-            headline,
-            INDENT + run.path("summary").asText(),
-            INDENT + run.path("report").asText("Its files were not kept."));
-  }
-
-  private static String totals(List<JsonNode> runs) {
-    Map<String, Long> counts =
-        runs.stream().collect(Collectors.groupingBy(BatchText::verdict, Collectors.counting()));
-    List<String> parts = new ArrayList<>();
-    for (Verdict verdict : Verdict.values()) {
-      if (counts.containsKey(verdict.label())) {
-        parts.add(counts.get(verdict.label()) + " " + verdict.label());
+  private static List<String> tabulate(List<JsonNode> runs, List<JsonNode> notRun) {
+    boolean listsAll = runs.size() + notRun.size() <= MAX_LISTED_RUNS;
+    Table table = new Table().row("scenario", "on", "seed", "verdict", "time");
+    List<JsonNode> listed =
+        runs.stream().filter(run -> listsAll || !isValid(run)).limit(MAX_LISTED_RUNS).toList();
+    for (JsonNode run : listed) {
+      addRow(table, run, isValid(run) ? verdict(run) : verdict(run).toUpperCase(Locale.ROOT));
+      if (!isValid(run)) {
+        table.row("  " + run.path("summary").asText().lines().findFirst().orElse(""));
+        table.row("  " + run.path("replay").asText());
       }
     }
-    return runs.size()
-        + " runs: "
+    if (listsAll) {
+      notRun.forEach(run -> addRow(table, run, "not run"));
+    }
+    return listsAll || !listed.isEmpty() ? table.lines() : List.of();
+  }
+
+  private static void addRow(Table table, JsonNode run, String verdict) {
+    table.row(
+        run.path("scenario").asText(),
+        run.path("mode").asText(),
+        run.path("seed").asText(),
+        verdict,
+        seconds(run));
+  }
+
+  /** A result of release 0.3.0 has no times. */
+  private static String seconds(JsonNode timed) {
+    return timed.has("wall_millis")
+        ? Math.round(timed.path("wall_millis").asLong() / 1_000.0) + " s"
+        : "";
+  }
+
+  private static String totals(JsonNode result, List<JsonNode> runs, int notRun) {
+    List<String> parts = new ArrayList<>();
+    for (Verdict verdict : Verdict.values()) {
+      long count = runs.stream().filter(run -> verdict(run).equals(verdict.label())).count();
+      if (count > 0) {
+        parts.add(count + " " + verdict.label());
+      }
+    }
+    if (notRun > 0) {
+      parts.add(notRun + " not run");
+    }
+    return Quantities.counted(runs.size() + notRun, "run")
+        + (seconds(result).isEmpty() ? "" : " in " + seconds(result))
+        + ": "
         + String.join(", ", parts)
-        + (counts.size() == 1 ? ". The first" : ". The worst")
-        + " is shown above.";
+        + ".";
+  }
+
+  private static boolean isValid(JsonNode run) {
+    return verdict(run).equals(Verdict.VALID.label());
   }
 
   private static String verdict(JsonNode run) {

@@ -38,6 +38,11 @@ public abstract class ChaosCommand extends ToolCommand {
         .forEach(line -> print(Printable.line(line)));
   }
 
+  /** Begins to show progress. Close it before the result is printed. */
+  final RunProgress showProgress() {
+    return new RunProgress(progressLine(), this::say);
+  }
+
   protected final ProgressLine progressLine() {
     return new ProgressLine(shell());
   }

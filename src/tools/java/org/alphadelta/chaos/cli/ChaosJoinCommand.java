@@ -54,6 +54,8 @@ public final class ChaosJoinCommand extends ChaosCommand {
       description = "New or empty directory for the run (default: adn-chaos/NAME-NUMBER).")
   private Optional<Path> out = Optional.empty();
 
+  @Mixin private final DetailsOption details = new DetailsOption();
+
   @Override
   public Integer call() throws IOException, InterruptedException, ConfigException {
     OwnValidator validator = OwnValidator.of(home.existing(), shell());
@@ -86,7 +88,7 @@ public final class ChaosJoinCommand extends ChaosCommand {
   }
 
   private List<String> lines(ObjectNode json, List<SignRecord> raised) {
-    List<String> lines = new ArrayList<>(ResultText.lines(json));
+    List<String> lines = new ArrayList<>(ResultText.lines(json, details.isOn()));
     lines.add("");
     for (SignRecord record : raised) {
       Position last = record.watermark();

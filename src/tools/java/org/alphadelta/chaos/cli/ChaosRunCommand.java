@@ -1,20 +1,14 @@
 package org.alphadelta.chaos.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.nodes.NetworkRun;
 import org.alphadelta.chaos.run.Batch;
 import org.alphadelta.chaos.run.ChaosCatalog;
-import org.alphadelta.chaos.run.Interruption;
 import org.alphadelta.chaos.run.Outcome;
-import org.alphadelta.chaos.run.ResultText;
-import org.alphadelta.chaos.run.RunDirectory;
 import org.alphadelta.chaos.run.ScenarioRunner;
 import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.run.ShellLine;
@@ -40,7 +34,7 @@ import picocli.CommandLine.Parameters;
       "  adn chaos run my-scenario.conf --on both",
       "  adn chaos run split-brain --runs 20 --out results -o json"
     })
-public final class ChaosRunCommand extends ChaosCommand {
+public final class ChaosRunCommand extends BatchCommand {
   private static final int MAX_RUNS = 10_000;
 
   /** Nobody has asked this command to shrink, so it takes only a tenth of the usual budget. */
@@ -53,12 +47,13 @@ public final class ChaosRunCommand extends ChaosCommand {
     REAL,
     BOTH;
 
-    List<Mode> modes() {
+    /** An empty element leaves the choice of the simulator to the scenario. */
+    List<Optional<Mode>> modes() {
       return switch (this) {
-        case SIM -> List.of(Mode.SIM);
-        case ENGINE -> List.of(Mode.ENGINE);
-        case REAL -> List.of(Mode.REAL);
-        case BOTH -> List.of(Mode.SIM, Mode.REAL);
+        case SIM -> List.of(Optional.of(Mode.SIM));
+        case ENGINE -> List.of(Optional.of(Mode.ENGINE));
+        case REAL -> List.of(Optional.of(Mode.REAL));
+        case BOTH -> List.of(Optional.empty(), Optional.of(Mode.REAL));
       };
     }
 
@@ -67,8 +62,6 @@ public final class ChaosRunCommand extends ChaosCommand {
       return label();
     }
   }
-
-  private record Job(Scenario scenario, Mode mode) {}
 
   @Parameters(
       paramLabel = "NAME|FILE",
@@ -80,9 +73,9 @@ public final class ChaosRunCommand extends ChaosCommand {
       names = "--on",
       paramLabel = "sim|engine|real|both",
       description =
-          "Whole nodes in the simulator, only their consensus engines, or real processes (default: sim). "
-              + "A scenario that needs the engine simulator gets it. With both, which is sim and real, different verdicts are a failure.")
-  private Where where = Where.SIM;
+          "Whole nodes in the simulator, only their consensus engines, or real processes (default: sim, or engine for a scenario that only it can run). "
+              + "With both, which is sim and real, different verdicts are a failure.")
+  private Optional<Where> where = Optional.empty();
 
   @Option(
       names = "--seed",
@@ -97,12 +90,6 @@ public final class ChaosRunCommand extends ChaosCommand {
   private int runs = 1;
 
   @Option(
-      names = "--out",
-      paramLabel = "DIR",
-      description = "New or empty directory for the results (default: adn-chaos/NAME-NUMBER).")
-  private Optional<Path> out = Optional.empty();
-
-  @Option(
       names = "--no-shrink",
       description = "Do not search for the smallest scenario after an invalid simulated run.")
   private boolean noShrink;
@@ -111,52 +98,28 @@ public final class ChaosRunCommand extends ChaosCommand {
   public Integer call() throws IOException {
     require(runs >= 1 && runs <= MAX_RUNS, "--runs must be from 1 to " + MAX_RUNS + ".");
     ChaosCatalog catalog = catalog();
-    List<Job> jobs = jobs(catalog);
-    RunDirectory directory = RunDirectory.create(out, jobs.getFirst().scenario().name());
-    try (Interruption interruption = new Interruption();
-        RunProgress progress = new RunProgress(progressLine())) {
-      ScenarioRunner runner =
-          new ScenarioRunner(catalog, progress, interruption, progress.before(this::say));
-      Batch batch = new Batch(runner, directory, jobs.size() == 1);
-      for (Job job : jobs) {
-        Outcome run = run(job, batch, progress);
-        if (jobs.size() > 1) {
-          String headline = ResultText.headline(run.json());
-          say("[" + batch.runs().size() + "/" + jobs.size() + "] " + headline);
-        }
-        if (interruption.getAsBoolean()) {
-          say("Interrupted. The results so far are in " + directory.path() + ".");
-          break;
-        }
-        if (!noShrink
-            && run.mode() != Mode.REAL
-            && run.verdict() == Verdict.INVALID
-            && batch.countLike(run) == 1) {
-          shrink(run, runner, progress);
-        }
-      }
-      JsonNode json = batch.finish();
-      print(BatchText.lines(json), json);
-      return batch.exitCode();
-    }
+    List<Batch.Job> jobs = jobs(catalog);
+    return runBatch(catalog, jobs, jobs.getFirst().scenario().name(), /* keepsValidRuns= */ true);
   }
 
   /** Reads all scenarios before any runs, and reports the errors of all files at once. */
-  private List<Job> jobs(ChaosCatalog catalog) {
-    List<Job> jobs = new ArrayList<>();
+  private List<Batch.Job> jobs(ChaosCatalog catalog) {
+    List<Batch.Job> jobs = new ArrayList<>();
     List<String> problems = new ArrayList<>();
     for (String name : names) {
       try {
         ScenarioSource source = ScenarioSource.find(name);
         List<Mode> modes =
-            where.modes().stream().map(mode -> catalog.choose(source, mode)).toList();
+            where.map(Where::modes).orElse(List.of(Optional.empty())).stream()
+                .map(mode -> catalog.choose(source, mode))
+                .toList();
         Scenario scenario = catalog.read(source, Set.copyOf(modes));
         if (modes.contains(Mode.REAL)) {
           NetworkRun.requirePossible(scenario);
         }
         for (int i = 0; i < runs; i++) {
           Scenario seeded = scenario.withSeed(seed.orElse(scenario.seed()) + i);
-          modes.forEach(mode -> jobs.add(new Job(seeded, mode)));
+          modes.forEach(mode -> jobs.add(new Batch.Job(name, seeded, mode)));
         }
       } catch (OperatorError e) {
         problems.addAll(e.lines());
@@ -168,30 +131,30 @@ public final class ChaosRunCommand extends ChaosCommand {
     return jobs;
   }
 
-  private Outcome run(Job job, Batch batch, RunProgress progress) throws IOException {
-    if (job.mode() == Mode.REAL) {
-      say(
-          "Running %s on real processes, in %s."
-              .formatted(job.scenario().name(), batch.place(job.scenario(), job.mode())));
+  @Override
+  void afterRuns(Batch batch, ScenarioRunner runner, RunProgress progress) throws IOException {
+    for (Outcome run : batch.shrinkable()) {
+      if (!noShrink && !runner.interrupted().getAsBoolean()) {
+        shrink(run, runner, progress);
+      }
     }
-    progress.begin(job.scenario());
-    Outcome run = batch.run(job.scenario(), job.mode());
-    progress.erase();
-    return run;
   }
 
   private void shrink(Outcome run, ScenarioRunner runner, RunProgress progress) throws IOException {
-    say("The run is invalid. Searching for the smallest scenario that fails in the same way.");
-    progress.busy("Shrinking");
+    progress.say(
+        run.scenario().name()
+            + " is invalid. Searching for the smallest scenario that fails in the same way. Ctrl-C ends the search.");
     boolean isCutShort =
         runner
-            .shrink(run, SearchCommand.shrinkingRuns(run.mode()) / SHRINK_DIVISOR)
+            .shrink(
+                run,
+                SearchCommand.shrinkingRuns(run.mode()) / SHRINK_DIVISOR,
+                search -> progress.watch("Shrinking", search))
             .filter(found -> !found.complete())
             .isPresent();
-    progress.erase();
     if (isCutShort) {
       String smallest = run.directory().orElseThrow().smallest().toString();
-      say(
+      progress.say(
           "The search has stopped early. To go on: "
               + ShellLine.chaos(
                   List.of("shrink", smallest, "--on", run.mode().label()),

@@ -122,8 +122,8 @@ public final class ExploreCommand extends SearchCommand {
     require(jobs.orElse(1) > 0, "--jobs must be at least 1.");
     ChaosCatalog catalog = catalog();
     Optional<ScenarioSource> source = name.map(ScenarioSource::find);
-    Mode wanted = on().orElse(Mode.SIM);
-    Mode mode = source.map(file -> catalog.choose(file, wanted)).orElse(wanted);
+
+    Mode mode = source.map(file -> catalog.choose(file, on())).orElse(on().orElse(Mode.SIM));
     require(
         !storms || (mode == Mode.ENGINE && name.isEmpty()),
         "--storms needs --on engine, and no file.");
@@ -138,16 +138,20 @@ public final class ExploreCommand extends SearchCommand {
     RunDirectory directory = out("explored");
     int atOnce = Math.min(jobs.orElseGet(Simulators::mostAtOnce), runs.orElse(Integer.MAX_VALUE));
     try (Interruption interruption = new Interruption();
-        Simulators simulators = new Simulators(atOnce)) {
-      Runner runner = catalog.runner(mode, directory.path(), this::say, simulators);
-      Explorer.Guide guide = guide(catalog, mode, runner, given);
-      Explorer explorer = new Explorer(runner, guide);
-      say("Exploring with seed " + seed + ", " + mode.words() + ". Ctrl-C ends the search.");
-      List<Failure> failures = search(explorer, guide, directory, interruption);
+        Simulators simulators = new Simulators(atOnce);
+        RunProgress progress = showProgress()) {
+      Runner runner = catalog.runner(mode, directory.path(), progress::say, simulators);
+      Explorer.Guide guide = guide(catalog, mode, runner, given, progress);
+      Explorer explorer = new Explorer(progress.watch("Exploring", runner), guide);
+      explorer.onRun(run -> report(run, explorer, guide, directory, progress));
+      progress.say(
+          "Exploring with seed " + seed + ", " + mode.words() + ". Ctrl-C ends the search.");
+      List<Failure> failures = search(explorer, interruption);
       if (guide instanceof LifeGuide lives) {
         Files.write(directory.path().resolve("pairs.txt"), lives.pairs());
       }
       if (keepGoing || failures.isEmpty()) {
+        progress.close();
         return summarize(explorer, guide, failures.size(), mode, directory);
       }
       ObjectNode json =
@@ -158,7 +162,9 @@ public final class ExploreCommand extends SearchCommand {
               runner,
               directory,
               shrinkRuns.orElse(shrinkingRuns(mode)),
-              interruption);
+              interruption,
+              progress);
+      progress.close();
       print(lines(json), withProgress(json, explorer, 1));
       return ExitCode.NO;
     }
@@ -170,17 +176,21 @@ public final class ExploreCommand extends SearchCommand {
   }
 
   private Explorer.Guide guide(
-      ChaosCatalog catalog, Mode mode, Runner runner, Optional<Scenario> given) {
+      ChaosCatalog catalog,
+      Mode mode,
+      Runner runner,
+      Optional<Scenario> given,
+      RunProgress progress) {
     if (given.isPresent()) {
       return Explorer.Guide.ofSeeds(seed, given.get()::withSeed);
     }
     if (mode != Mode.ENGINE) {
       LifeGuide lives = new LifeGuide(catalog.names(), runner::accepts, seed, clusters());
       if (Postgres.programs().isEmpty() && clusters() == LifeGuide.Clusters.SOME) {
-        say(
+        progress.say(
             "Lives with a cluster are skipped. To run them, install the Debian package postgresql.");
         lives.skipClusters(
-            life -> say("Seed " + life.seed() + ": skipped, because it has a cluster."));
+            life -> progress.say("Seed " + life.seed() + ": skipped, because it has a cluster."));
       }
       return lives;
     }
@@ -190,12 +200,11 @@ public final class ExploreCommand extends SearchCommand {
         : new ConsensusGuide(generator, seed);
   }
 
-  private List<Failure> search(
-      Explorer explorer, Explorer.Guide guide, RunDirectory directory, BooleanSupplier cancelled) {
+  private List<Failure> search(Explorer explorer, BooleanSupplier cancelled) {
     BooleanSupplier isOver =
         runs.<BooleanSupplier>map(most -> () -> explorer.begun() >= most)
             .orElse(Shrinker.after(time.orElse(Duration.ofMinutes(1))));
-    explorer.onRun(run -> report(run, explorer, guide, directory));
+
     List<Failure> failures = new ArrayList<>();
     Optional<Failure> found;
     try (explorer) {
@@ -209,7 +218,11 @@ public final class ExploreCommand extends SearchCommand {
 
   /** Prints a line for each life and each other run that is not valid. Saves the latter at once. */
   private void report(
-      Explorer.Run run, Explorer explorer, Explorer.Guide guide, RunDirectory directory) {
+      Explorer.Run run,
+      Explorer explorer,
+      Explorer.Guide guide,
+      RunDirectory directory,
+      RunProgress progress) {
     Scenario scenario = run.trial().scenario();
     operations += scenario.life().size();
     succeeded +=
@@ -218,19 +231,24 @@ public final class ExploreCommand extends SearchCommand {
         "Run %s, seed %s: %s".formatted(explorer.runs(), scenario.seed(), run.verdict().label());
     if (run.verdict() != Verdict.VALID) {
       String property = run.failure().map(failure -> ", violates " + failure.property()).orElse("");
-      say(
+      progress.say(
           line
               + property
               + (scenario.isLife() ? ", which ends the streak. " : ". ")
               + run.result().summary());
-      ResultText.diagnosis(HistoryJson.fields(run.result())).forEach(one -> say("  " + one));
+      run.result().violated().stream()
+          .limit(1)
+          .flatMap(one -> one.findings().getFirst().evidence().stream())
+          .forEach(one -> progress.say("  " + one));
+      ResultText.diagnosis(HistoryJson.fields(run.result()), false)
+          .forEach(one -> progress.say("  " + one));
       if (keepGoing || run.failure().isEmpty()) {
         save(scenario, directory, run.verdict().label() + "-" + explorer.runs());
       }
     } else if (scenario.isLife()) {
-      say(line + ", " + explorer.validInARow() + " in a row.");
+      progress.say(line + ", " + explorer.validInARow() + " in a row.");
     } else if (noteDue.getAsBoolean()) {
-      say(progress(explorer, guide) + " so far");
+      progress.say(progress(explorer, guide) + " so far");
       noteDue = Shrinker.after(NOTE_EVERY);
     }
   }
@@ -264,7 +282,8 @@ public final class ExploreCommand extends SearchCommand {
         .putNull("scenario")
         .put("mode", mode.label())
         .putNull("seed");
-    List.of("culprits", "properties", "operations", "rules").forEach(json::putArray);
+    List.of("culprits", "properties", "operations", "rules", "takeovers", "journals")
+        .forEach(json::putArray);
     json.put("directory", directory.path().toString()).putObject("fired");
     List.of("diagnosis", "transfers", "report", "smallest", "replay", "smallest_text")
         .forEach(json::putNull);

@@ -37,6 +37,7 @@ import org.alphadelta.cli.TimeInput;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -78,6 +79,8 @@ public final class ReplayCommand extends ChaosCommand {
       description = "New or empty directory for the replay (default: adn-chaos/NAME-NUMBER).")
   private Optional<Path> out = Optional.empty();
 
+  @Mixin private final DetailsOption details = new DetailsOption();
+
   @Override
   public Integer call() throws IOException {
     require(!checkOnly || out.isEmpty(), "--check-only writes nothing. Leave out --out.");
@@ -113,8 +116,8 @@ public final class ReplayCommand extends ChaosCommand {
 
   private int check(StoredRun stored, Scenario scenario, Mode mode, ChaosCatalog catalog) {
     Result result;
-    try (RunProgress progress = new RunProgress(progressLine())) {
-      progress.busy("Checking the history");
+    try (RunProgress progress = showProgress()) {
+      progress.show(() -> "Checking the history");
       result =
           stored.hasJoined()
               ? JoinPlan.check(scenario, stored.history(), catalog)
@@ -126,7 +129,7 @@ public final class ReplayCommand extends ChaosCommand {
                 scenario, mode, result, Optional.of(directory), directory.replay(catalog.jars()))
             .json()
             .putNull(IDENTICAL);
-    List<String> lines = new ArrayList<>(ResultText.lines(json));
+    List<String> lines = new ArrayList<>(ResultText.lines(json, details.isOn()));
     String before = stored.result().path("verdict").asText(result.verdict().label());
     lines.add("");
     lines.add(
@@ -145,20 +148,21 @@ public final class ReplayCommand extends ChaosCommand {
       NetworkRun.requirePossible(scenario);
     }
     RunDirectory directory = RunDirectory.create(out, scenario.name());
-    try (Interruption interruption = new Interruption();
-        RunProgress progress = new RunProgress(progressLine())) {
-      progress.begin(scenario);
-      Outcome run =
-          new ScenarioRunner(catalog, progress, interruption, progress.before(this::say))
-              .run(scenario, mode, directory);
-      progress.erase();
+    try (Interruption interruption = new Interruption()) {
+      Outcome run;
+      try (RunProgress progress = showProgress()) {
+        run =
+            new ScenarioRunner(
+                    catalog, progress.watch(scenario.name(), scenario), interruption, progress::say)
+                .run(scenario, mode, directory);
+      }
       ObjectNode json = run.json().putNull(IDENTICAL);
       boolean differs =
           mode != Mode.REAL && Files.mismatch(stored.history(), directory.history()) >= 0;
       if (mode != Mode.REAL) {
         json.put(IDENTICAL, !differs);
       }
-      List<String> lines = new ArrayList<>(ResultText.lines(json));
+      List<String> lines = new ArrayList<>(ResultText.lines(json, details.isOn()));
       lines.addAll(List.of("", comparison(mode, differs)));
       lines.add(
           differs
@@ -203,10 +207,10 @@ public final class ReplayCommand extends ChaosCommand {
     RunDirectory directory = RunDirectory.create(out, scenario.name());
     Result result;
     try (Interruption interruption = new Interruption();
-        RunProgress progress = new RunProgress(progressLine())) {
-      progress.begin(scenario);
+        RunProgress progress = showProgress()) {
       result =
-          new ScenarioRunner(catalog, progress, interruption, progress.before(this::say))
+          new ScenarioRunner(
+                  catalog, progress.watch(scenario.name(), scenario), interruption, progress::say)
               .runUntil(millis, scenario, directory);
     }
     if (result.diagnosis().isEmpty()) {
@@ -221,7 +225,7 @@ public final class ReplayCommand extends ChaosCommand {
     ObjectNode json = HistoryJson.fields(result).retain("diagnosis", "operations");
     json.put("directory", directory.path().toString()).put(IDENTICAL, !differs);
     Table text = new Table();
-    ResultText.diagnosis(json).forEach(text::row);
+    ResultText.diagnosis(json, true).forEach(text::row);
     text.row("")
         .row("Homes", directory.path().resolve("homes"))
         .row("Statuses", directory.path().resolve(Breakpoint.STATUSES))

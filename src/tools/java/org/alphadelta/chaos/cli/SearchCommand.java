@@ -21,10 +21,10 @@ import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.chaos.search.Failure;
 import org.alphadelta.chaos.search.Runner;
 import org.alphadelta.chaos.search.Shrinker;
-import org.alphadelta.cli.ProgressLine;
 import org.alphadelta.cli.TimeInput;
 import org.alphadelta.core.Quantities;
 import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Base class of the commands that end with the smallest failing scenario and its report. */
@@ -52,8 +52,10 @@ abstract class SearchCommand extends ChaosCommand {
       names = "--on",
       paramLabel = "sim|engine|real",
       description =
-          "Whole nodes in the simulator, only their consensus engines, or real processes (default: sim).")
+          "Whole nodes in the simulator, only their consensus engines, or real processes (default: sim, or engine for a scenario that only it can run).")
   private Optional<Mode> on = Optional.empty();
+
+  @Mixin private final DetailsOption details = new DetailsOption();
 
   final Optional<Mode> on() {
     return on;
@@ -79,12 +81,16 @@ abstract class SearchCommand extends ChaosCommand {
       Runner runner,
       RunDirectory directory,
       int budget,
-      BooleanSupplier cancelled)
+      BooleanSupplier cancelled,
+      RunProgress progress)
       throws IOException {
     Files.writeString(
         directory.path().resolve("unshrunk.conf"), ScenarioWriter.write(found.scenario()));
     Failure smallest =
-        budget == 0 || cancelled.getAsBoolean() ? found : shrink(found, runner, budget, cancelled);
+        budget == 0 || cancelled.getAsBoolean()
+            ? found
+            : shrink(found, runner, budget, cancelled, progress);
+    progress.show(() -> "Recording the smallest scenario");
     String text = ScenarioWriter.write(smallest.scenario());
     Path file = Files.writeString(directory.smallest(), text);
     Outcome outcome =
@@ -95,19 +101,23 @@ abstract class SearchCommand extends ChaosCommand {
                 smallest.result(),
                 Optional.of(directory),
                 ShellLine.chaos(List.of("run", file.toString(), "--on", "real"), catalog.jars()))
-            : ScenarioRunner.of(catalog).run(smallest.scenario(), mode, directory);
+            : new ScenarioRunner(
+                    catalog,
+                    progress.watch("seed " + smallest.scenario().seed(), smallest.scenario()),
+                    () -> false,
+                    note -> {})
+                .run(smallest.scenario(), mode, directory);
     return outcome.json().put("smallest_text", text);
   }
 
-  private Failure shrink(Failure found, Runner runner, int budget, BooleanSupplier cancelled) {
-    say("Shrinking " + size(found.scenario()) + ". Ctrl-C keeps the smallest scenario so far.");
-    Shrinker.Shrunk shrunk;
-    try (ProgressLine progress = progressLine()) {
-      progress.busy("Shrinking");
-      shrunk = Shrinker.shrink(found, runner, budget, cancelled);
-    }
+  private static Failure shrink(
+      Failure found, Runner runner, int budget, BooleanSupplier cancelled, RunProgress progress) {
+    progress.say(
+        "Shrinking " + size(found.scenario()) + ". Ctrl-C keeps the smallest scenario so far.");
+    Shrinker.Shrunk shrunk =
+        Shrinker.shrink(found, progress.watch("Shrinking", runner), budget, cancelled);
     String cut = " The search was cut short, so 'adn chaos shrink' may get further.";
-    say(
+    progress.say(
         "Shrunk to %s in %s runs.%s"
             .formatted(
                 size(shrunk.smallest().scenario()), shrunk.runs(), shrunk.complete() ? "" : cut));
@@ -125,8 +135,8 @@ abstract class SearchCommand extends ChaosCommand {
   }
 
   /** Returns the text for the JSON of {@link #shrinkAndRecord}. */
-  static List<String> lines(ObjectNode run) {
-    List<String> lines = new ArrayList<>(ResultText.lines(run));
+  final List<String> lines(ObjectNode run) {
+    List<String> lines = new ArrayList<>(ResultText.lines(run, details.isOn()));
     lines.addAll(List.of("", "The smallest failing scenario"));
     run.path("smallest_text").asText().lines().forEach(line -> lines.add("  " + line));
     lines.addAll(List.of("", ResultText.nextStep(run)));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.chaos.run.ChaosCatalog;
+import org.alphadelta.chaos.run.CheckSet;
 import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.run.ShellLine;
 import org.alphadelta.chaos.scenario.Catalog;
@@ -22,6 +23,7 @@ import org.alphadelta.config.NearestKey;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code adn chaos show}: explains a catalogue entry, a scenario or the result of a run. */
@@ -42,6 +44,8 @@ public final class ShowCommand extends ChaosCommand {
       description = "A name from 'adn chaos list', a scenario file, or the directory of a run.")
   private String name = "";
 
+  @Mixin private final DetailsOption details = new DetailsOption();
+
   @Override
   public Integer call() throws IOException {
     ChaosCatalog catalog = catalog();
@@ -51,6 +55,8 @@ public final class ShowCommand extends ChaosCommand {
       print(lines(entry.get()), Entries.json(entry.get()));
     } else if (ScenarioSource.SHIPPED.contains(name)) {
       scenario(ScenarioSource.shipped(name), catalog, true);
+    } else if (name.startsWith(CheckSet.PREFIX) && !name.contains(".") && !Files.exists(path)) {
+      scenario(CheckSet.find(name), catalog, true);
     } else if (Files.isDirectory(path) || name.matches(".*(\\.jsonl|result\\.json|\\.html)")) {
       run(StoredRun.at(path));
     } else if (Files.exists(path) || name.contains("/") || name.contains(".")) {
@@ -134,6 +140,6 @@ public final class ShowCommand extends ChaosCommand {
               + " is missing or damaged. If the run has a history, check it with 'adn chaos replay"
               + " --check-only'.");
     }
-    print(BatchText.lines(run.result()), run.result());
+    print(BatchText.lines(run.result(), details.isOn()), run.result());
   }
 }

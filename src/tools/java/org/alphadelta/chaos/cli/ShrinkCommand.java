@@ -64,7 +64,8 @@ public final class ShrinkCommand extends SearchCommand {
         ScenarioSource.find(stored.map(run -> run.directory().scenario().toString()).orElse(name));
     stored.ifPresent(run -> run.scenario(catalog, Set.of())); // names the jars that are missing
     boolean ranOnEngines = stored.isPresent() && stored.get().mode() == Mode.ENGINE;
-    Mode mode = catalog.choose(source, on().orElse(ranOnEngines ? Mode.ENGINE : Mode.SIM));
+    Mode mode =
+        catalog.choose(source, on().isEmpty() && ranOnEngines ? Optional.of(Mode.ENGINE) : on());
     Scenario scenario =
         stored
             .map(run -> run.scenario(catalog, Set.of(mode)))
@@ -73,10 +74,16 @@ public final class ShrinkCommand extends SearchCommand {
     RunDirectory directory = out(scenario.name());
     try (Interruption interruption = new Interruption()) {
       int budget = runs.orElse(shrinkingRuns(mode));
-      Runner runner = catalog.runner(mode, directory.path(), this::say);
-      Failure found = reproduce(scenario, runner, violated, interruption);
-      ObjectNode json =
-          shrinkAndRecord(found, catalog, mode, runner, directory, budget, interruption);
+      ObjectNode json;
+      try (RunProgress progress = showProgress()) {
+        Runner runner = catalog.runner(mode, directory.path(), progress::say);
+        Failure found =
+            reproduce(
+                scenario, progress.watch("Reproducing", runner), violated, interruption, progress);
+        json =
+            shrinkAndRecord(
+                found, catalog, mode, runner, directory, budget, interruption, progress);
+      }
       print(lines(json), json);
       return ExitCode.DONE;
     }
@@ -93,7 +100,11 @@ public final class ShrinkCommand extends SearchCommand {
    * Makes the scenario fail in the simulator, with one of the wanted properties if any is given.
    */
   private Failure reproduce(
-      Scenario scenario, Runner runner, List<String> wanted, BooleanSupplier cancelled) {
+      Scenario scenario,
+      Runner runner,
+      List<String> wanted,
+      BooleanSupplier cancelled,
+      RunProgress progress) {
     Predicate<String> counts = property -> wanted.isEmpty() || wanted.contains(property);
     int tried = 0;
     for (; tried < Math.min(SEEDS, runs.orElse(SEEDS)) && !cancelled.getAsBoolean(); tried++) {
@@ -104,7 +115,7 @@ public final class ShrinkCommand extends SearchCommand {
         return found.get();
       }
       if (tried == 0) {
-        say("Seed " + scenario.seed() + " has not failed. Trying the next seeds.");
+        progress.say("Seed " + scenario.seed() + " has not failed. Trying the next seeds.");
       }
     }
     String property = wanted.isEmpty() ? "a property" : String.join(" or ", wanted);

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -194,12 +195,23 @@ public record ChaosCatalog(
   }
 
   /**
-   * Returns the mode in which a scenario runs. The engine stands in for whole nodes if only it can
-   * simulate the scenario.
+   * Returns the mode in which a scenario runs. If none is wanted, that is the simulator of whole
+   * nodes, unless only the engine simulator can run the scenario.
+   *
+   * @throws OperatorError with exit code 2 if whole nodes are wanted for such a scenario
    */
-  public Mode choose(ScenarioSource source, Mode wanted) {
-    Set<Mode> possible = wanted == Mode.SIM ? modes(read(source, Set.of())) : Set.of();
-    return !possible.contains(Mode.SIM) && possible.contains(Mode.ENGINE) ? Mode.ENGINE : wanted;
+  public Mode choose(ScenarioSource source, Optional<Mode> wanted) {
+    Mode mode = wanted.orElse(Mode.SIM);
+    Set<Mode> possible = mode == Mode.SIM ? modes(read(source, Set.of())) : Set.of();
+    if (possible.contains(Mode.SIM) || !possible.contains(Mode.ENGINE)) {
+      return mode;
+    }
+    if (wanted.isPresent()) {
+      throw OperatorError.usage(
+          source.name()
+              + " runs only in the engine simulator, not on whole nodes. Type --on engine in place of --on sim.");
+    }
+    return Mode.ENGINE;
   }
 
   private static List<String> refusals(Scenario scenario, Mode mode) {

@@ -6,6 +6,7 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -31,17 +32,17 @@ import org.alphadelta.harness.Directories;
  *     .assertValid();
  * }</pre>
  *
- * <p>Instances are immutable. The default is {@code --on sim} with the scenario's own seed. An
- * error in the scenario is thrown as an {@link OperatorError} that lists each problem with its
- * line.
+ * <p>Instances are immutable. The defaults are those of {@code adn chaos run}. An error in the
+ * scenario is thrown as an {@link OperatorError} that lists each problem with its line.
  */
 public final class ChaosRun {
   private final ScenarioSource source;
   private final ChaosCatalog catalog;
-  private final Mode mode;
+  private final Optional<Mode> mode;
   private final OptionalLong seed;
 
-  private ChaosRun(ScenarioSource source, ChaosCatalog catalog, Mode mode, OptionalLong seed) {
+  private ChaosRun(
+      ScenarioSource source, ChaosCatalog catalog, Optional<Mode> mode, OptionalLong seed) {
     this.source = source;
     this.catalog = catalog;
     this.mode = mode;
@@ -49,7 +50,7 @@ public final class ChaosRun {
   }
 
   private static ChaosRun of(ScenarioSource source) {
-    return new ChaosRun(source, ChaosCatalog.builtIn(), Mode.SIM, OptionalLong.empty());
+    return new ChaosRun(source, ChaosCatalog.builtIn(), Optional.empty(), OptionalLong.empty());
   }
 
   public static ChaosRun text(String scenario) {
@@ -66,7 +67,7 @@ public final class ChaosRun {
   }
 
   public ChaosRun on(Mode other) {
-    return new ChaosRun(source, catalog, other, seed);
+    return new ChaosRun(source, catalog, Optional.of(other), seed);
   }
 
   public ChaosRun seed(long other) {
@@ -129,7 +130,7 @@ public final class ChaosRun {
 
   private Outcome run(Scenario scenario, Path directory) {
     try {
-      if (mode == Mode.REAL) {
+      if (mode.equals(Optional.of(Mode.REAL))) {
         NetworkRun.requirePossible(scenario);
       }
       return ScenarioRunner.of(catalog)

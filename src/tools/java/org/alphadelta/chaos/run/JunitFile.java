@@ -1,10 +1,16 @@
 package org.alphadelta.chaos.run;
 
 import com.google.common.xml.XmlEscapers;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.core.Printable;
 
 /**
  * Writes results in the JUnit XML format that CI servers show. A run is a suite, with a test for
@@ -12,27 +18,47 @@ import org.alphadelta.chaos.history.Verdict;
  * a property that was not checked is skipped.
  */
 final class JunitFile {
-  private record Case(String name, Verdict verdict, String message) {}
+  private record Case(String name, Verdict verdict, String message, List<String> evidence) {}
 
   private JunitFile() {}
 
   static String of(List<Outcome> runs) {
+    return of(runs.stream().map(run -> new Batch.Run(run, Duration.ZERO)).toList(), List.of());
+  }
+
+  /** A job that was not run is a suite with one skipped test. */
+  static String of(List<Batch.Run> runs, List<Batch.Job> notRun) {
     StringBuilder xml =
         new StringBuilder("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n");
-    runs.forEach(run -> suite(run, xml));
+    for (Batch.Run run : runs) {
+      Outcome outcome = run.outcome();
+      appendSuite(
+          name(outcome.scenario(), outcome.mode()),
+          cases(outcome.result()),
+          outcome.replay(),
+          run.took(),
+          xml);
+    }
+    for (Batch.Job job : notRun) {
+      Case skipped = new Case("verdict", Verdict.NOT_CHECKED, "It was not run.", List.of());
+      appendSuite(name(job.scenario(), job.mode()), List.of(skipped), "", Duration.ZERO, xml);
+    }
     return xml.append("</testsuites>\n").toString();
   }
 
-  private static void suite(Outcome run, StringBuilder xml) {
-    String name =
-        run.scenario().name() + "." + run.mode().label() + ".seed" + run.scenario().seed();
-    List<Case> cases = cases(run.result());
+  private static String name(Scenario scenario, Mode mode) {
+    return scenario.name() + "." + mode.label() + ".seed" + scenario.seed();
+  }
+
+  private static void appendSuite(
+      String name, List<Case> cases, String replay, Duration took, StringBuilder xml) {
     xml.append("  <testsuite")
         .append(attribute("name", name))
         .append(attribute("tests", cases.size()))
         .append(attribute("failures", count(cases, Verdict.INVALID)))
         .append(attribute("errors", count(cases, Verdict.UNKNOWN)))
         .append(attribute("skipped", count(cases, Verdict.NOT_CHECKED)))
+        .append(took.isZero() ? "" : attribute("time", took.toMillis() / 1_000.0))
         .append(">\n");
     for (Case test : cases) {
       xml.append("    <testcase")
@@ -46,7 +72,12 @@ final class JunitFile {
       } else {
         String tag = test.verdict() == Verdict.INVALID ? "failure" : "error";
         xml.append("><" + tag + attribute("message", test.message()) + ">")
-            .append(XmlEscapers.xmlContentEscaper().escape(run.replay()))
+            .append(
+                XmlEscapers.xmlContentEscaper()
+                    .escape(
+                        Stream.concat(test.evidence().stream(), Stream.of(replay))
+                            .map(Printable::line)
+                            .collect(Collectors.joining("\n"))))
             .append("</" + tag + "></testcase>\n");
       }
     }
@@ -55,20 +86,39 @@ final class JunitFile {
 
   private static List<Case> cases(Result result) {
     List<Case> cases = new ArrayList<>();
-    cases.add(new Case("verdict", result.verdict(), result.summary()));
+    cases.add(
+        new Case(
+            "verdict",
+            result.verdict(),
+            result.summary(),
+            result.violated().stream()
+                .limit(1)
+                .flatMap(property -> property.findings().stream().limit(1))
+                .flatMap(finding -> finding.evidence().stream())
+                .toList()));
     for (Result.PropertyResult property : result.properties()) {
       List<String> findings = property.findings().stream().map(Result.Finding::sentence).toList();
-      cases.add(new Case(property.name(), property.verdict(), String.join(" ", findings)));
+      cases.add(
+          new Case(
+              property.name(),
+              property.verdict(),
+              String.join(" ", findings),
+              property.findings().stream().flatMap(JunitFile::describe).toList()));
     }
     for (Result.RuleCount rule : result.rules()) {
       // A violation ends the run, so later rules had no chance to fire.
       boolean missed = rule.fired() == 0 && result.verdict() == Verdict.UNKNOWN;
       if (missed || rule.fired() > 0) {
         Verdict verdict = missed ? Verdict.UNKNOWN : Verdict.VALID;
-        cases.add(new Case(rule.id() + " fires", verdict, "The rule never fired."));
+        cases.add(new Case(rule.id() + " fires", verdict, "The rule never fired.", List.of()));
       }
     }
     return cases;
+  }
+
+  private static Stream<String> describe(Result.Finding finding) {
+    return Stream.concat(
+        Stream.of(finding.sentence()), finding.evidence().stream().map(line -> "  " + line));
   }
 
   private static long count(List<Case> cases, Verdict verdict) {

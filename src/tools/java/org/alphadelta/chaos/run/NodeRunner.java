@@ -100,7 +100,9 @@ record NodeRunner(
     MergedLog.of(run).write(target);
     try (Stream<Path> files =
         Files.find(
-            run, 2, (file, attributes) -> file.toString().matches(".*(\\.log|commands\\.sh)"))) {
+            run,
+            2,
+            (file, attributes) -> file.toString().matches(".*(\\.log|\\.jsonl|commands\\.sh)"))) {
       for (Path file : files.toList()) {
         Files.copy(file, target.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
       }

@@ -2,25 +2,35 @@ package org.alphadelta.chaos.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Strings;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Streams;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Diagnosis;
+import org.alphadelta.chaos.history.OperationOutcome;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.cli.Table;
 import org.alphadelta.core.Labeled;
+import org.alphadelta.core.Quantities;
 
 /**
- * Says in a screen of text what a run did and found. It reads the JSON of {@link Outcome#json}, so
- * that a stored result is shown like a fresh one.
+ * Says in a few lines what a run has found. It reads the JSON of {@link Outcome#json}, so that a
+ * stored result is shown like a fresh one.
  */
 public final class ResultText {
-  private static final int MAX_FINDINGS = 3;
+  private static final String MORE = " (see --details)";
+  private static final int MAX_DOUBTS = 3;
+  private static final int MAX_EVIDENCE_LINES = 20;
+  private static final int MAX_TAKEOVERS = 3;
+  private static final int MAX_NODES = 4;
   private static final int MAX_OUTPUT_LINES = 8;
 
   private ResultText() {}
@@ -35,12 +45,86 @@ public final class ResultText {
         + run.path("seed").asText();
   }
 
+  /** Returns the verdict, its evidence, and the files and commands with which to go on. */
   public static List<String> lines(JsonNode run) {
-    Table table = new Table().row(headline(run)).row(run.path("summary").asText());
+    return lines(run, false);
+  }
+
+  /**
+   * With {@code details}, nothing is left out, and the tables of operations, rules and properties
+   * follow.
+   */
+  public static List<String> lines(JsonNode run, boolean details) {
+    List<String> lines = new ArrayList<>(List.of(headline(run)));
+    List<String> findings = describeFindings(run, details);
+    lines.addAll(findings.isEmpty() ? List.of(run.path("summary").asText()) : findings);
+    lines.addAll(
+        shorten(
+            texts(run.path("takeovers").findValues("sentence")),
+            details ? Integer.MAX_VALUE : MAX_TAKEOVERS,
+            ""));
     if (run.hasNonNull("diagnosis")) {
-      table.row("");
-      diagnosis(run).forEach(table::row);
+      lines.add("");
+      lines.addAll(diagnosis(run, details));
     }
+    if (details) {
+      lines.addAll(tabulate(run));
+    }
+    lines.addAll(listFiles(run));
+    return lines;
+  }
+
+  /**
+   * Later findings of a property are usually consequences of its first, and properties often share
+   * their evidence.
+   */
+  private static List<String> describeFindings(JsonNode run, boolean details) {
+    String verdict = run.path("verdict").asText();
+    boolean isInvalid = verdict.equals(Verdict.INVALID.label());
+    List<String> lines = new ArrayList<>();
+    Set<String> shown = new HashSet<>();
+    for (JsonNode property : run.path("properties")) {
+      if (verdict.equals(Verdict.VALID.label())
+          || !property.path("verdict").asText().equals(verdict)) {
+        continue;
+      }
+      List<JsonNode> findings = Streams.stream(property.path("findings")).toList();
+      int most = details ? findings.size() : isInvalid ? 1 : MAX_DOUBTS;
+      lines.add("");
+      for (JsonNode finding : Iterables.limit(findings, most)) {
+        lines.add(name(property) + ": " + finding.path("sentence").asText());
+        List<String> evidence = new ArrayList<>();
+        boolean isNew = true;
+        for (String line : texts(finding.path("evidence"))) {
+          isNew = line.startsWith(" ") ? isNew : shown.add(line);
+          if (isNew) {
+            evidence.add("  " + line);
+          }
+        }
+        lines.addAll(shorten(evidence, details ? Integer.MAX_VALUE : MAX_EVIDENCE_LINES, "  "));
+      }
+      if (findings.size() > most) {
+        lines.add("  " + Quantities.counted(findings.size() - most, "more finding") + MORE);
+      }
+    }
+    return lines;
+  }
+
+  private static List<String> shorten(List<String> lines, int most, String indent) {
+    return lines.size() <= most
+        ? lines
+        : Stream.concat(
+                lines.stream().limit(most),
+                Stream.of(indent + (lines.size() - most) + " more" + MORE))
+            .toList();
+  }
+
+  private static List<String> texts(Iterable<JsonNode> values) {
+    return Streams.stream(values).map(JsonNode::asText).toList();
+  }
+
+  private static List<String> tabulate(JsonNode run) {
+    Table table = new Table();
     if (!run.path("operations").isEmpty()) {
       table.row("").row("Operations");
       run.path("operations").forEach(one -> operation(one, table));
@@ -70,6 +154,10 @@ public final class ResultText {
     }
     idle.forEach(
         (why, names) -> table.row("", "not checked (" + why + "): " + String.join(", ", names)));
+    return table.lines();
+  }
+
+  private static List<String> listFiles(JsonNode run) {
     Table files = new Table().row("");
     if (!run.path("culprits").isEmpty()) {
       List<String> names = Streams.stream(run.path("culprits")).map(JsonNode::asText).toList();
@@ -81,15 +169,22 @@ public final class ResultText {
         files.row(key, value.asText());
       }
     }
+    for (String journal : texts(run.path("journals"))) {
+      files.row("Journal", ShellLine.adn(List.of("journal", "show", "--file", journal)));
+    }
     if (run.hasNonNull("diagnosis") && run.hasNonNull("report") && mode(run) == Mode.SIM) {
       files.row(
           "Inspect", run.path("replay").asText() + " --until " + moment(run.path("diagnosis")));
     }
-    return Stream.concat(table.lines().stream(), files.lines().stream()).toList();
+    return files.lines();
   }
 
-  /** Returns the lines for the {@link Diagnosis} of a result, or none if it has none. */
-  public static List<String> diagnosis(JsonNode result) {
+  /**
+   * Returns the lines for the {@link Diagnosis} of a result, or none if it has none. Without {@code
+   * details}, it leaves out the command of an operation that is done, and the nodes without
+   * conditions that no finding names.
+   */
+  public static List<String> diagnosis(JsonNode result, boolean details) {
     JsonNode found = result.path("diagnosis");
     if (!found.isObject()) {
       return List.of();
@@ -103,7 +198,7 @@ public final class ResultText {
                 operation.path("outcome").asText());
     Table table = new Table().row("At " + moment(found) + (operation.isObject() ? during : ""));
     JsonNode command = found.path("command");
-    if (command.isObject()) {
+    if (command.isObject() && (details || isOpen(operation))) {
       table.row(
           "  Last command ("
               + moment(command)
@@ -114,7 +209,16 @@ public final class ResultText {
       List<String> output = Streams.stream(command.path("output")).map(JsonNode::asText).toList();
       Diagnosis.excerpt(output, MAX_OUTPUT_LINES).forEach(line -> table.row("  | " + line));
     }
-    for (JsonNode node : found.path("nodes")) {
+    Set<String> named = new HashSet<>();
+    result.path("properties").findValues("nodes").forEach(nodes -> named.addAll(texts(nodes)));
+    List<JsonNode> nodes =
+        Streams.stream(found.path("nodes"))
+            .filter(
+                node -> details || named.contains(name(node)) || !node.path("conditions").isEmpty())
+            .sorted(Comparator.comparing(node -> !details && !named.contains(name(node))))
+            .toList();
+    int most = details ? nodes.size() : MAX_NODES;
+    for (JsonNode node : Iterables.limit(nodes, most)) {
       JsonNode conditions = node.path("conditions");
       table.row(
           "",
@@ -131,7 +235,14 @@ public final class ResultText {
                     one.path("sentence").asText()));
       }
     }
+    if (nodes.size() > most) {
+      table.row("  " + Quantities.counted(nodes.size() - most, "more node") + MORE);
+    }
     return table.lines();
+  }
+
+  private static boolean isOpen(JsonNode operation) {
+    return !operation.path("outcome").asText().equals(OperationOutcome.DONE.label());
   }
 
   private static String moment(JsonNode timed) {
@@ -167,9 +278,10 @@ public final class ResultText {
           default -> "UNKNOWN";
         };
     table.row("", mark, name(property), checked == 0 ? "" : times(checked));
-    Streams.stream(property.path("findings"))
-        .limit(MAX_FINDINGS)
-        .forEach(finding -> table.row("", "", "  " + finding.path("sentence").asText()));
+    if (mark.equals("UNKNOWN")) {
+      texts(property.path("findings").findValues("sentence"))
+          .forEach(why -> table.row("", "", "  " + why));
+    }
   }
 
   private static String name(JsonNode row) {
@@ -196,10 +308,10 @@ public final class ResultText {
               "open the report in a browser. It shows the messages around the failure."
                   + (mode(run) == Mode.ENGINE ? "" : " All logs are beside it, in merged.log.");
           default ->
-              "see the lines marked UNKNOWN. "
+              "open the report in a browser. "
                   + (run.path("operations").isEmpty()
                       ? "More heights, a higher chance or a longer end.at-most usually let a run test all that it should."
-                      : "What the operators typed, and why it was refused, is in merged.log beside the report.");
+                      : "What the operators typed, and the answers, are beside it in merged.log.");
         };
   }
 }

@@ -49,7 +49,7 @@ public record ScenarioRunner(
 
   /** Runs a scenario, and writes all files of its directory. */
   public Outcome run(Scenario scenario, Mode mode, RunDirectory directory) throws IOException {
-    return write(record(scenario, mode, directory));
+    return write(record(scenario, mode, directory, new Simulators(1)));
   }
 
   /**
@@ -69,23 +69,27 @@ public record ScenarioRunner(
   public Outcome narrate(
       Scenario scenario, RunDirectory directory, Function<Checker, Narrator> narrators)
       throws IOException {
-    return write(record(scenario, Mode.REAL, directory, narrators));
+    return write(record(scenario, Mode.REAL, directory, new Simulators(1), narrators));
   }
 
   /** Runs a scenario, and writes only the scenario and the history. */
-  Outcome record(Scenario scenario, Mode mode, RunDirectory directory) throws IOException {
-    return record(scenario, mode, directory, checker -> Narrator.SILENT);
+  Outcome record(Scenario scenario, Mode mode, RunDirectory directory, Simulators simulators)
+      throws IOException {
+    return record(scenario, mode, directory, simulators, checker -> Narrator.SILENT);
   }
 
   private Outcome record(
-      Scenario scenario, Mode mode, RunDirectory directory, Function<Checker, Narrator> narrators)
+      Scenario scenario,
+      Mode mode,
+      RunDirectory directory,
+      Simulators simulators,
+      Function<Checker, Narrator> narrators)
       throws IOException {
     Files.writeString(directory.scenario(), ScenarioWriter.write(scenario));
     Result result =
         switch (mode) {
           case SIM ->
-              SimulatedRun.run(
-                  this, scenario, directory, true, Optional.empty(), new Simulators(1));
+              SimulatedRun.run(this, scenario, directory, true, Optional.empty(), simulators);
           case ENGINE -> withHistory(directory, reader -> simulate(scenario, reader));
           case REAL ->
               withHistory(directory, reader -> launch(scenario, reader, directory, narrators));
@@ -169,11 +173,13 @@ public record ScenarioRunner(
    * run's directory.
    *
    * @param budget the most runs to make
+   * @param watched wraps the runner of the search, for example to show progress
    * @return empty if the run was not invalid
    */
-  public Optional<Shrinker.Shrunk> shrink(Outcome run, int budget) throws IOException {
+  public Optional<Shrinker.Shrunk> shrink(Outcome run, int budget, UnaryOperator<Runner> watched)
+      throws IOException {
     RunDirectory directory = run.directory().orElseThrow();
-    Runner simulator = catalog.runner(run.mode(), directory.path(), notes);
+    Runner simulator = watched.apply(catalog.runner(run.mode(), directory.path(), notes));
     Failure.Watch watch = new Failure.Watch();
     HistoryFile.read(directory.history(), watch);
     Optional<Shrinker.Shrunk> shrunk =

@@ -59,7 +59,8 @@ public record ScenarioSource(String name, String text) {
   private static final int MAX_BYTES_PER_CHARACTER = 4;
 
   /**
-   * Returns the file with this path, or else the shipped scenario with this name.
+   * Returns the file with this path, or else the shipped scenario or the life of the {@link
+   * CheckSet} with this name.
    *
    * @throws OperatorError if there is neither
    */
@@ -67,6 +68,11 @@ public record ScenarioSource(String name, String text) {
     Path path = Path.of(nameOrFile);
     if (SHIPPED.contains(nameOrFile) && !Files.isRegularFile(path)) {
       return shipped(nameOrFile);
+    }
+    if (nameOrFile.startsWith(CheckSet.PREFIX)
+        && !nameOrFile.contains(".")
+        && !Files.exists(path)) {
+      return CheckSet.find(nameOrFile);
     }
     boolean isPath = nameOrFile.contains("/") || nameOrFile.contains(".") || Files.exists(path);
     return isPath ? file(path) : shipped(nameOrFile);

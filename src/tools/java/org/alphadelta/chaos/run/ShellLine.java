@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.alphadelta.harness.SystemCommand;
 
 /** Builds command lines that work when they are pasted into a shell. */
@@ -16,10 +17,15 @@ public final class ShellLine {
 
   /** Returns {@code adn chaos} with these arguments, and a {@code --with} for each jar. */
   public static String chaos(List<String> arguments, List<Path> jars) {
-    List<String> words = new ArrayList<>(List.of(launcher(), "chaos"));
+    List<String> words = new ArrayList<>(List.of("chaos"));
     words.addAll(arguments);
     jars.forEach(jar -> words.addAll(List.of("--with", jar.toString())));
-    return SystemCommand.quoted(words);
+    return adn(words);
+  }
+
+  /** Returns {@code adn} with these arguments. */
+  static String adn(List<String> arguments) {
+    return SystemCommand.quoted(Stream.concat(Stream.of(launcher()), arguments.stream()).toList());
   }
 
   /** Returns "adn" if that name starts this launcher, and otherwise the launcher's path. */

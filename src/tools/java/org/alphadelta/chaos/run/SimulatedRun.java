@@ -188,7 +188,11 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
     if (!isFrequent) {
       unreported.add(new Reported(entry.index(), entry.millis(), HistoryJson.write(event)));
     }
-    if (!unreported.isEmpty() && entry.millis() >= unreported.getFirst().millis() + BATCH_MILLIS) {
+    // The clock stands still while a run starts and closes.
+    boolean isMilestone = event instanceof Event.RunStarted || event instanceof Event.NodeStopped;
+    if (isMilestone
+        || (!unreported.isEmpty()
+            && entry.millis() >= unreported.getFirst().millis() + BATCH_MILLIS)) {
       flush(outside);
     }
   }

@@ -1,0 +1,140 @@
+package org.alphadelta.chaos.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.chaos.run.ChaosCatalog;
+import org.alphadelta.chaos.run.CheckSet;
+import org.alphadelta.chaos.run.ScenarioSource;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.cli.ProgressLine;
+import org.alphadelta.cli.Shell;
+import org.alphadelta.core.ExitCode;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The lives here have a signer and no operators, so they run in the quick engine simulator. */
+class CheckCommandTest {
+  private static final String TINY =
+      "network { delta-starts-at = never, remote-signers = [v1] }, end.height = 3\n";
+  private static final String FORK =
+      """
+      byzantine.v3 = [{ does = equivocate-votes }]
+      byzantine.v4 = [{ does = equivocate-votes }]
+      """;
+
+  private final ChaosTerminal terminal = new ChaosTerminal();
+
+  @TempDir private Path directory;
+
+  private Path life(String name, String rules) throws IOException {
+    return Files.writeString(directory.resolve(name + ".conf"), TINY + rules);
+  }
+
+  @Test
+  @Tag("slow")
+  void onlyAFailureKeepsItsFilesAndEveryFormatHasItsEvidence() throws IOException {
+    Path out = directory.resolve("out");
+    JsonNode all =
+        terminal.json(
+            ExitCode.NO,
+            "check",
+            life("good", ""),
+            life("bad", FORK),
+            life("late", ""),
+            "--fail-fast",
+            "--out",
+            out);
+    String evidence =
+        all.path("properties").findValues("evidence").getFirst().path(1).asText().strip();
+
+    assertThat(evidence).matches("signature [0-9a-f]{128}");
+    assertThat(all.path("runs"))
+        .extracting(run -> run.path("verdict").asText())
+        .containsExactly("valid", "invalid");
+    assertThat(all.path("not_run").findValuesAsText("scenario")).containsExactly("late");
+    assertThat(out.toFile().list())
+        .containsExactlyInAnyOrder("bad-engine-seed1", "junit.xml", "result.json");
+    assertThat(out.resolve("junit.xml")).content().contains("good.engine", evidence, "late.engine");
+    assertThat(Path.of(all.path("report").asText())).content().contains(evidence);
+    assertThat(terminal.type("show", out).out())
+        .containsSubsequence(
+            evidence,
+            "good",
+            "valid",
+            "bad",
+            "INVALID",
+            all.path("replay").asText(),
+            "late",
+            "not run")
+        .doesNotContain(" ok ");
+  }
+
+  @Test
+  @Tag("slow")
+  void aValidRunPrintsAFewLinesAndNamesItsSimulator() throws IOException {
+    Path file = life("good", "");
+    Path out = directory.resolve("out");
+
+    terminal
+        .type("run", file, "--on", "sim", "--out", out)
+        .isRefused(ExitCode.USAGE, "--on engine");
+    assertThat(terminal.type("run", file, "--out", out).exitsWith(0).out())
+        .contains(Mode.ENGINE.words())
+        .hasLineCount(7);
+    assertThat(terminal.type("show", out, "--details").out()).contains("agreement");
+  }
+
+  @Test
+  @Tag("slow")
+  void everyLifeOfTheSetReadsAndStatesItsTime() {
+    JsonNode lives =
+        Json.parse(
+                "{\"all\":"
+                    + terminal.type("check", "--list", "-o", "json").exitsWith(0).out()
+                    + "}")
+            .path("all");
+
+    assertThat(lives.findValues("seconds"))
+        .extracting(JsonNode::asInt)
+        .isNotEmpty()
+        .doesNotContain(0)
+        .isSortedAccordingTo(Comparator.reverseOrder());
+    assertThat(CheckSet.jobs(ChaosCatalog.builtIn(), CheckSet.all()))
+        .allMatch(job -> job.mode() != Mode.REAL);
+    terminal.type("show", "check/" + lives.at("/0/name").asText()).exitsWith(0);
+    terminal.type("check", "no-such-life").isRefused(ExitCode.USAGE, "--list");
+  }
+
+  @Test
+  @Tag("slow")
+  void aPipeGetsPlainLinesAlthoughTheRunRecordsNothing() throws InterruptedException {
+    BlockingQueue<String> lines = new LinkedBlockingQueue<>();
+    PrintWriter unused = new PrintWriter(new StringWriter());
+    Shell pipe = new Shell(unused, unused, Map.of(), Optional.empty(), Shell.ofProcess().random());
+    Scenario scenario = ChaosCatalog.builtIn().read(new ScenarioSource("quiet", ""), Set.of());
+
+    try (RunProgress progress =
+        new RunProgress(new ProgressLine(pipe), lines::add, Duration.ofMillis(1))) {
+      progress.watch("quiet", scenario);
+      lines.clear();
+      assertThat(lines.poll(1, TimeUnit.MINUTES)).contains("quiet");
+    }
+  }
+}

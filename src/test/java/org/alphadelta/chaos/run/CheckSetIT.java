@@ -1,0 +1,46 @@
+package org.alphadelta.chaos.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.consensus.SourceEdit;
+import org.alphadelta.consensus.engine.EditedProduct;
+import org.alphadelta.harness.Simulated;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
+/** A seeded bug grades a life of a check, and the failure brings what a person needs. */
+@Tag("full")
+@NotInMainnetBuild
+@ResourceLock(Simulated.SANDBOX)
+class CheckSetIT {
+  @Test
+  void unsyncedBlocksAreFoundWithTheLostWritesAndTheSharedJournal(@TempDir Path directory)
+      throws IOException {
+    SourceEdit bug = SourceEdit.edit("store.leveldb.LevelDatabase", ".sync(true)", ".sync(false)");
+    Path classes = EditedProduct.of(List.of(bug)).writeTo(directory.resolve("classes"));
+    ScenarioSource life =
+        new ScenarioSource(
+            "cut",
+            """
+        network { governors = 2, clustered = [v1] }
+        faults = [{ does = total-power-loss, at.height = 8, for = 1s }]
+        """);
+
+    Outcome run =
+        CheckSet.grade(List.of(classes), List.of(life), 1, directory.resolve("out")).getFirst();
+
+    String text = String.join("\n", ResultText.lines(run.json()));
+
+    assertThat(run.verdict()).as(text).isEqualTo(Verdict.INVALID);
+    assertThat(text)
+        .containsSubsequence("final-is-kept", "power cut", "batches", "journal show --file");
+    assertThat(run.directory().orElseThrow().journal("v1")).content().contains("node.seat-taken");
+  }
+}

@@ -1,0 +1,87 @@
+package org.alphadelta.chaos.cli;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.alphadelta.chaos.run.ChaosCatalog;
+import org.alphadelta.chaos.run.CheckSet;
+import org.alphadelta.chaos.run.ScenarioSource;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.cli.Table;
+import org.alphadelta.core.ExitCode;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code adn chaos check}: runs the lives of the {@link CheckSet}. */
+@Command(
+    name = "check",
+    description = {
+      "Test this build with a fixed set of short simulated lives, in a few minutes.",
+      "Only a life that is not valid keeps its files. Exits with 0 if all lives are valid, 3 if one is invalid, and 4 if one is unknown or could not run."
+    },
+    footer = {
+      "  adn chaos check",
+      "  adn chaos check --list",
+      "  adn chaos check --fail-fast --out results -o json"
+    })
+public final class CheckCommand extends BatchCommand {
+  @Parameters(
+      paramLabel = "NAME|FILE",
+      arity = "0..*",
+      description =
+          "Run only these lives of the set, or these scenario files (default: the whole set).")
+  private List<String> names = new ArrayList<>();
+
+  @Option(names = "--list", description = "List the lives, and run nothing.")
+  private boolean list;
+
+  @Override
+  public Integer call() throws IOException {
+    ChaosCatalog catalog = catalog();
+    List<ScenarioSource> lives =
+        names.isEmpty()
+            ? CheckSet.all()
+            : names.stream().distinct().map(CheckCommand::find).toList();
+    if (list) {
+      printList(lives, catalog);
+      return ExitCode.DONE;
+    }
+    return runBatch(catalog, CheckSet.jobs(catalog, lives), "check", /* keepsValidRuns= */ false);
+  }
+
+  private static ScenarioSource find(String name) {
+    return name.contains(".") || name.contains("/")
+        ? ScenarioSource.find(name)
+        : CheckSet.find(name);
+  }
+
+  private void printList(List<ScenarioSource> lives, ChaosCatalog catalog) {
+    Table table = new Table().row("life", "time", "needs", "about");
+    ArrayNode json = JsonNodeFactory.instance.arrayNode();
+    for (ScenarioSource life : lives) {
+      Scenario scenario = catalog.read(life, Set.of());
+      boolean needsDatabase = !scenario.network().clustered().isEmpty();
+      table.row(
+          scenario.name(),
+          CheckSet.seconds(life) + " s",
+          needsDatabase ? "PostgreSQL" : "-",
+          scenario.about());
+      json.addObject()
+          .put("name", scenario.name())
+          .put("seconds", CheckSet.seconds(life))
+          .put("needs_postgresql", needsDatabase)
+          .put("about", scenario.about());
+    }
+    table
+        .row("")
+        .row(
+            "Next: 'adn chaos show "
+                + CheckSet.PREFIX
+                + "NAME' prints a life, and 'adn chaos check NAME' runs it.");
+    print(table.lines(), json);
+  }
+}
