@@ -74,17 +74,20 @@ public final class Simulation {
     return simulation.result.join();
   }
 
+  /** Counts the seconds one by one, so that a JVM that was stopped for long does not seem stuck. */
   private void awaitEnd() {
-    for (long seen = -1; carrier.isAlive(); ) {
-      if (seen == scheduled.get()) {
-        throw SimulatedThread.stuck("has not returned for " + LONGEST_STEP.toSeconds() + " s");
+    long seen = -1;
+    long idleSeconds = 0;
+    while (carrier.isAlive()) {
+      idleSeconds = seen == scheduled.get() ? idleSeconds + 1 : 0;
+      if (idleSeconds == LONGEST_STEP.toSeconds()) {
+        throw SimulatedThread.stuck("has not returned for " + idleSeconds + " s");
       }
       seen = scheduled.get();
       try {
-        carrier.join(LONGEST_STEP);
+        carrier.join(Duration.ofSeconds(1));
       } catch (InterruptedException e) {
         fail(e);
-        seen = -1;
       }
     }
   }
