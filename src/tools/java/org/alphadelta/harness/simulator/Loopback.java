@@ -122,11 +122,11 @@ final class Loopback {
   static final class End extends OutputStream {
     final SocketAddress address;
 
-    /**
-     * Those who wait for this end to become readable or writable. A selector puts its own list
-     * here.
-     */
-    WaitList changes = new WaitList();
+    /** Those who wait for this end to become readable or writable. */
+    final WaitList changes = new WaitList();
+
+    /** Called when this end may have become readable or writable. A selector replaces it. */
+    Runnable onChange = changes::wakeAll;
 
     long timeoutNanos = WaitList.FOREVER;
     private final End peer;
@@ -174,7 +174,7 @@ final class Loopback {
         return peer.hasStoppedWriting ? -1 : 0;
       }
       if (roomBytes == 0) {
-        peer.changes.wakeAll();
+        peer.onChange.run();
       }
       int count = 0;
       while (into.hasRemaining() && !unread.isEmpty()) {
@@ -195,7 +195,7 @@ final class Loopback {
       if (move(from, packet) > 0) {
         peer.unread.add(packet.flip());
         peer.roomBytes -= packet.capacity();
-        peer.changes.wakeAll();
+        peer.onChange.run();
       }
       return packet.capacity();
     }
@@ -246,14 +246,14 @@ final class Loopback {
 
     void stopWriting() {
       hasStoppedWriting = true;
-      peer.changes.wakeAll();
+      peer.onChange.run();
     }
 
     @Override
     public void close() {
       isClosed = true;
       stopWriting();
-      changes.wakeAll();
+      onChange.run();
       owner.ifPresent(process -> process.open.remove(this));
     }
   }

@@ -8,8 +8,12 @@ import java.nio.channels.spi.AbstractSelectableChannel;
 import java.nio.channels.spi.AbstractSelectionKey;
 import java.nio.channels.spi.AbstractSelector;
 import java.nio.channels.spi.SelectorProvider;
+import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -18,7 +22,13 @@ import java.util.concurrent.TimeUnit;
 final class SimulatedSelector extends AbstractSelector {
   private final Set<SelectionKey> keys = new LinkedHashSet<>();
   private final Set<SelectionKey> selected = new LinkedHashSet<>();
+
+  /** The keys that may be ready. Asking all of them at each message is slow in a large network. */
+  private final NavigableSet<Key> candidates =
+      new TreeSet<>(Comparator.comparingLong(key -> key.number));
+
   private final WaitList changes = new WaitList();
+  private long registrations;
   private boolean isWoken;
 
   SimulatedSelector() {
@@ -31,6 +41,7 @@ final class SimulatedSelector extends AbstractSelector {
     Key key = new Key((SimulatedChannel) channel);
     key.interestOps(interests).attach(attachment);
     keys.add(key);
+    candidates.add(key);
     return key;
   }
 
@@ -56,9 +67,14 @@ final class SimulatedSelector extends AbstractSelector {
   }
 
   private boolean poll() {
-    keys.removeIf(key -> !key.isValid());
-    for (SelectionKey key : keys) {
-      if (key.readyOps() != 0) {
+    for (Iterator<Key> all = candidates.iterator(); all.hasNext(); ) {
+      Key key = all.next();
+      if (!key.isValid()) {
+        keys.remove(key);
+        all.remove();
+      } else if (key.readyOps() == 0) {
+        all.remove();
+      } else {
         selected.add(key);
       }
     }
@@ -88,11 +104,18 @@ final class SimulatedSelector extends AbstractSelector {
   }
 
   private final class Key extends AbstractSelectionKey {
+    private final long number = registrations++;
+    private final Runnable onChange = this::wakeSelector;
     private final SimulatedChannel channel;
     private int interests;
 
     Key(SimulatedChannel channel) {
       this.channel = channel;
+    }
+
+    private void wakeSelector() {
+      candidates.add(this);
+      changes.wakeAll();
     }
 
     @Override
@@ -115,6 +138,9 @@ final class SimulatedSelector extends AbstractSelector {
       if (!isValid()) {
         throw new CancelledKeyException();
       }
+      if (wanted != interests) {
+        candidates.add(this);
+      }
       interests = wanted;
       return this;
     }
@@ -122,7 +148,7 @@ final class SimulatedSelector extends AbstractSelector {
     @Override
     public int readyOps() {
       Loopback.End end = channel.end();
-      end.changes = changes;
+      end.onChange = onChange;
       return interests & ((end.isReadable() ? OP_READ : 0) | (end.isWritable() ? OP_WRITE : 0));
     }
   }
