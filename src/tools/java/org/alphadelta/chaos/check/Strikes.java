@@ -141,14 +141,14 @@ final class Strikes {
   }
 
   private void started(Operation operation) {
-    String source = operation.kind() == Operation.Kind.LAG ? LAG : operation.describe();
-    if (operation.kind() == Operation.Kind.SETTLE || operation.kind() == Operation.Kind.RESTART) {
+    String source = operation.name().equals("lag") ? LAG : operation.describe();
+    if (operation.name().equals("settle") || operation.name().equals("restart")) {
       end(key -> key.source().equals(LAG));
     }
     List<String> nodes =
-        operation.kind() == Operation.Kind.CUSTOM
-                || operation.kind() == Operation.Kind.DRILL
-                || operation.kind() == Operation.Kind.RESTART
+        !operation.isBuiltIn()
+                || operation.name().equals("drill")
+                || operation.name().equals("restart")
             ? scenario.validators()
             : List.of(operation.arguments().text("fails-over").orElse(operation.node()));
     nodes.stream()
@@ -183,15 +183,15 @@ final class Strikes {
   }
 
   private List<Part> parts(Operation operation, String node) {
-    return switch (operation.kind()) {
-      case FAIL_OVER -> parts(operation.fault().orElseThrow());
-      case RESTORE, LOSE_DISK, HIJACK, MOVE, ACTIVATE, FOLLOW ->
+    return switch (operation.isBuiltIn() ? operation.name() : "custom") {
+      case "fail-over" -> parts(operation.fault().orElseThrow());
+      case "restore", "lose-disk", "hijack", "move", "activate", "follow" ->
           present(node, Part.STATE, Part.SIGNER, Part.SEAT);
-      case LOSE_SIGNER, RESTART -> present(node, Part.STATE, Part.SIGNER);
-      case ROTATE, DRILL -> present(node, Part.SIGNER);
-      case UPDATE, ROLL_BACK -> present(node, Part.SIGNER, Part.SEAT);
-      case LAG -> List.of(Part.NETWORK);
-      case CUSTOM -> present(node, EnumSet.range(Part.PAUSE, Part.STATE).toArray(Part[]::new));
+      case "lose-signer", "restart" -> present(node, Part.STATE, Part.SIGNER);
+      case "rotate", "drill" -> present(node, Part.SIGNER);
+      case "update", "roll-back" -> present(node, Part.SIGNER, Part.SEAT);
+      case "lag" -> List.of(Part.NETWORK);
+      case "custom" -> present(node, EnumSet.range(Part.PAUSE, Part.STATE).toArray(Part[]::new));
       default -> List.of();
     };
   }

@@ -319,6 +319,15 @@ public record Operation(Kind kind, Arguments arguments, Optional<Custom> custom)
     return custom.map(Custom::entry).orElse(kind.entry());
   }
 
+  /** Returns the name that scenarios use. */
+  public String name() {
+    return entry().name();
+  }
+
+  public boolean isBuiltIn() {
+    return custom.isEmpty();
+  }
+
   /** Returns all settings that the scenario gives. */
   public Arguments given() {
     return custom.map(Custom::arguments).orElse(arguments);
