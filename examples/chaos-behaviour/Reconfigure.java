@@ -1,11 +1,11 @@
 import java.util.List;
-import org.alphadelta.chaos.nodes.CustomOperation;
+import org.alphadelta.chaos.nodes.LifeOperation;
 import org.alphadelta.chaos.nodes.Operator;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Parameter;
 
 /** Restarts a node with another setting. reconfigure.conf uses it. */
-public final class Reconfigure implements CustomOperation {
+public final class Reconfigure implements LifeOperation {
   @Override
   public List<Parameter> parameters() {
     return List.of(

@@ -28,7 +28,7 @@ class PlanTest {
     String options = "--validators " + members + " --stay " + staying;
     Scenario approved = scenario(options);
     Stage first = approved.firstStage();
-    List<String> yes = first.supporters(approved.life().get(1));
+    List<String> yes = first.supporters(approved.life().get(1).upgrade().orElseThrow());
 
     assertThat(approved.network().governors()).hasSize(governors);
     assertThat(first.approves(yes)).isTrue();
@@ -47,7 +47,7 @@ class PlanTest {
     Scenario scenario = scenario(options);
     ScenarioSource written = new ScenarioSource(scenario.name(), ScenarioWriter.write(scenario));
 
-    assertThat(scenario.life()).map(one -> one.kind().label()).containsExactly(life.split(" ", -1));
+    assertThat(scenario.life()).map(one -> one.name()).containsExactly(life.split(" ", -1));
     assertThat(ChaosCatalog.builtIn().read(written, Set.of())).isEqualTo(scenario);
   }
 

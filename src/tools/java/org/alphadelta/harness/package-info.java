@@ -10,9 +10,9 @@
  * docs/adr/0151-a-simulated-machine.md}). One queue of events runs all its threads in an order that
  * follows from a seed. The real start-up, actors, LevelDB, TLS, signer and commands run there, and
  * so does a test marked {@code @Simulated}. {@code chaos/search/Explorer} draws whole lives for it.
- * Its {@code LifeModel} forecasts outcomes only to choose operations; no verdict depends on it.
- * {@code chaos/nodes/PowerCuts} cuts the power of a {@code harness/simulator/Computer}, which then
- * loses unsynced changes to its files. A cluster's machines connect to a {@code
+ * It forecasts outcomes only to choose operations; no verdict depends on it. {@code
+ * chaos/nodes/PowerCuts} cuts the power of a {@code harness/simulator/Computer}, which then loses
+ * unsynced changes to its files. A cluster's machines connect to a {@code
  * harness/SimulatedDatabase}, which runs their SQL on a real PostgreSQL, one request at a time.
  * {@code chaos/nodes/ClusterFaults} strikes holders, standbys and databases. It records the seat
  * twice a second, for {@code chaos/check/FailsOver} and {@code DatabaseRemembers}.

@@ -17,6 +17,7 @@ import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.RunDirectory;
 import org.alphadelta.chaos.run.ScenarioRunner;
 import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.core.Hash;
@@ -130,26 +131,30 @@ final class Mission implements Narrator {
     String node = operation.node();
     List<String> members = scene.stage().committee().members();
     log.step(
-        operation.kind().label(),
-        switch (operation.kind()) {
-          case TRANSFER -> node + " sends credits to a new account";
-          case PROPOSE -> "Derive the new genesis from the running network";
-          case ACTIVATE ->
+        operation.name(),
+        switch (operation.name()) {
+          case "transfer" -> node + " sends credits to a new account";
+          case "propose" -> "Derive the new genesis from the running network";
+          case "activate" ->
               "Wait for the activation height "
                   + upgrade.orElseThrow().activation()
                   + ", and for blocks after it";
-          case JOIN -> node + " joins with an empty home and the " + operation.pins() + " pin file";
-          case ADD -> node + " applies, and the governors " + members + " admit it";
-          case ROTATE -> node + " rotates its key while it keeps running";
-          case REMOVE -> "The others remove " + node + ", which does not vote";
-          case UPGRADE -> members + " upgrade without any founder";
+          case "join" ->
+              node
+                  + " joins with an empty home and the "
+                  + operation.request(Request.Join.class).orElseThrow().pins()
+                  + " pin file";
+          case "add" -> node + " applies, and the governors " + members + " admit it";
+          case "rotate" -> node + " rotates its key while it keeps running";
+          case "remove" -> "The others remove " + node + ", which does not vote";
+          case "upgrade" -> members + " upgrade without any founder";
           default -> operation.describe();
         });
   }
 
   @Override
   public void submitted(Operation operation, Hash proposal, long activation, Scene scene) {
-    if (operation.kind() == Operation.Kind.PROPOSE) {
+    if (operation.name().equals("propose")) {
       upgrade =
           Optional.of(
               new UpgradeChecks(
@@ -162,10 +167,10 @@ final class Mission implements Narrator {
   public void after(Operation operation, Scene scene) {
     Inspector check = inspector(scene);
     try {
-      switch (operation.kind()) {
-        case PROPOSE -> upgrade.orElseThrow().counted();
-        case ACTIVATE -> upgrade.orElseThrow().activated(directory.root().resolve("genesis1"));
-        case JOIN -> check.agreed("join");
+      switch (operation.name()) {
+        case "propose" -> upgrade.orElseThrow().counted();
+        case "activate" -> upgrade.orElseThrow().activated(directory.root().resolve("genesis1"));
+        case "join" -> check.agreed("join");
         default -> {}
       }
       if (++operations == scenario.life().size()) {

@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.history.OperationOutcome;
+import org.alphadelta.chaos.scenario.OperationOutcome;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.core.ExitCode;
 

@@ -52,7 +52,7 @@ record UpgradeChecks(
   private static final long FURTHER = 2;
 
   List<String> yes() {
-    return voted.supporters(upgrade);
+    return voted.supporters(upgrade.upgrade().orElseThrow());
   }
 
   private List<String> no() {

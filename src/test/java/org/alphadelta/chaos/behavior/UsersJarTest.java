@@ -11,7 +11,7 @@ import java.util.List;
 import javax.tools.ToolProvider;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
-import org.alphadelta.chaos.nodes.CustomOperation;
+import org.alphadelta.chaos.nodes.LifeOperation;
 import org.alphadelta.chaos.nodes.Operator;
 import org.alphadelta.chaos.run.ChaosRun;
 import org.alphadelta.chaos.scenario.Arguments;
@@ -110,7 +110,7 @@ class UsersJarTest {
   }
 
   /** It is not public, so that no other test finds it among the test classes. */
-  private record Named(String name) implements CustomOperation {
+  private record Named(String name) implements LifeOperation {
     @Override
     public void perform(Operator operator, Arguments arguments) {}
   }

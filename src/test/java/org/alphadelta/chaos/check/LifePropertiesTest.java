@@ -16,7 +16,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.history.OperationOutcome;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.run.ChaosCatalog;
@@ -25,6 +24,8 @@ import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationList;
+import org.alphadelta.chaos.scenario.OperationOutcome;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.core.Hash;
 import org.alphadelta.governance.Ballot;
@@ -42,7 +43,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LifePropertiesTest {
   private static final String OPERATIONS = "operations-succeed";
   private static final String HEALTH = "honest-health";
-  private final HandMadeRun run = life(Operation.of(Operation.Kind.BACKUP, "v1"));
+  private final HandMadeRun run = life(Operation.of("backup", "v1"));
 
   private static HandMadeRun life(Operation operation, String... liars) {
     HandMadeRun life = new HandMadeRun(Mode.REAL, liars);
@@ -60,7 +61,7 @@ class LifePropertiesTest {
   @ParameterizedTest
   @CsvSource({"v4, v4, INVALID", "v3, v4, UNKNOWN", "v1, v1, UNKNOWN"})
   void liarsExcuseAnOperationOnlyIfItNeedsThem(String one, String other, Verdict verdict) {
-    HandMadeRun life = life(Operation.of(Operation.Kind.ROTATE, "v1"), one, other);
+    HandMadeRun life = life(Operation.of("rotate", "v1"), one, other);
     giveUp(life);
     assertThat(life.verdict(OPERATIONS)).isEqualTo(verdict);
     assertThat(life.result().operations())
@@ -145,18 +146,16 @@ class LifePropertiesTest {
   @CsvSource({"v4, UNKNOWN", "v3, INVALID"})
   void aJoinerNeedsAnHonestPeer(String peer, Verdict verdict) {
     Arguments given =
-        Operation.of(Operation.Kind.JOIN, "j")
-            .arguments()
-            .with("peers", new Arguments.Words(List.of(peer)));
-    HandMadeRun life = life(new Operation(Operation.Kind.JOIN, given), "v4");
+        Operation.of("join", "j").arguments().with("peers", new Arguments.Words(List.of(peer)));
+    HandMadeRun life = life(Operation.of("join", given), "v4");
     giveUp(life);
     assertThat(life.verdict("joiner-gets-in")).isEqualTo(verdict);
   }
 
   @ParameterizedTest
-  @CsvSource({"START, VALID", "ROTATE, UNKNOWN"})
-  void onlyAnImpossibleOperationMayBeSkipped(Operation.Kind kind, Verdict verdict) {
-    run.living(Operation.of(Operation.Kind.BACKUP, "v1"), Operation.of(kind, "v1"));
+  @CsvSource({"start, VALID", "rotate, UNKNOWN"})
+  void onlyAnImpossibleOperationMayBeSkipped(String kind, Verdict verdict) {
+    run.living(Operation.of("backup", "v1"), Operation.of(kind, "v1"));
     run.add(new Event.OperationEnded(1, Optional.empty()));
     run.add(new Event.OperationStarted(2));
     run.add(
@@ -166,11 +165,27 @@ class LifePropertiesTest {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "DONE, DONE, VALID",
+    "DONE, LAPSED, UNKNOWN",
+    "REFUSED, DONE, UNKNOWN",
+    "LAPSED, LAPSED, VALID"
+  })
+  void aLifePassesOnlyWithTheExpectedOutcome(
+      OperationOutcome expected, OperationOutcome outcome, Verdict verdict) {
+    HandMadeRun life =
+        life(
+            new Operation(OperationList.named("rotate"), Arguments.ofNode("v1"), Set.of(expected)));
+    life.add(new Event.OperationEnded(1, outcome, "", Optional.empty(), Optional.empty()));
+    assertThat(life.verdict("expected-outcomes")).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
   @CsvSource({"j, UNKNOWN", "v4, INVALID"})
   void aPrivateValidatorNeedsARunningSentry(String stopped, Verdict verdict) {
     run.deployment =
         Records.with(run.deployment, "sentries", new TreeMap<>(Map.of("v1", List.of("j"))));
-    run.living(Operation.of(Operation.Kind.STOP, stopped));
+    run.living(Operation.of("stop", stopped));
     giveUp(run);
     assertThat(run.verdict(OPERATIONS)).isEqualTo(verdict);
   }
@@ -190,7 +205,7 @@ class LifePropertiesTest {
 
   @Test
   void aJoinerMustGetIn() {
-    HandMadeRun life = life(Operation.of(Operation.Kind.JOIN, "j"), "v4");
+    HandMadeRun life = life(Operation.of("join", "j"), "v4");
     giveUp(life);
     assertThat(life.violated()).containsExactly("joiner-gets-in");
     assertThat(run.verdict("joiner-gets-in")).isEqualTo(Verdict.NOT_CHECKED);
@@ -211,7 +226,7 @@ class LifePropertiesTest {
   @Test
   void aLifeThatEndsWithoutAQuorumIsNotValid() {
     HandMadeRun life = new HandMadeRun(Mode.REAL);
-    life.living(Operation.of(Operation.Kind.STOP, "v1"), Operation.of(Operation.Kind.STOP, "v2"));
+    life.living(Operation.of("stop", "v1"), Operation.of("stop", "v2"));
     life.add(new Event.OperationStarted(1));
     life.add(new Event.OperationStarted(2));
     life.add(new Event.CalmStarted());
@@ -296,7 +311,7 @@ class LifePropertiesTest {
 
   /** Gives v4 ten credits before the split and ten after it. The split is reported last. */
   static HandMadeRun upgraded(String... liars) {
-    HandMadeRun life = life(new Operation(Operation.Kind.UPGRADE, Arguments.NONE), liars);
+    HandMadeRun life = life(Operation.of("upgrade", Arguments.NONE), liars);
     propose(life, 3);
     Payload pay = new Payload.TransferPublic(key("v4"), 10);
     life.grow(ALPHA, 12);
@@ -345,11 +360,8 @@ class LifePropertiesTest {
     HandMadeRun life = left ? upgraded() : run;
     life.withBehaviour("retired-keys", "thief");
     life.living(
-        new Operation(
-            Operation.Kind.JOIN,
-            Operation.of(Operation.Kind.JOIN, "j")
-                .arguments()
-                .with("pins", new Arguments.Text(pins))));
+        Operation.of(
+            "join", Operation.of("join", "j").arguments().with("pins", new Arguments.Text(pins))));
     giveUp(life);
     assertThat(life.verdict("joiner-gets-in")).isEqualTo(verdict);
   }
@@ -375,8 +387,7 @@ class LifePropertiesTest {
   private static HandMadeRun leftToALiar(Operation next) {
     HandMadeRun life = upgraded("v4");
     life.living(
-        new Operation(
-            Operation.Kind.UPGRADE, Arguments.NONE.with("no", new Arguments.Words(List.of("v4")))),
+        Operation.of("upgrade", Arguments.NONE.with("no", new Arguments.Words(List.of("v4")))),
         next);
     life.add(new Event.OperationEnded(1, Optional.empty()));
     life.add(new Event.OperationStarted(2));
@@ -386,7 +397,7 @@ class LifePropertiesTest {
   @ParameterizedTest
   @CsvSource({"j, 10, false", "j, 1, true", "v1, 10, true"})
   void liarsOnOldChainsExcuseOnlyASafetyStopThere(String node, int exitCode, boolean blamed) {
-    HandMadeRun life = leftToALiar(Operation.of(Operation.Kind.BACKUP, "v1"));
+    HandMadeRun life = leftToALiar(Operation.of("backup", "v1"));
     life.add(
         new Event.NodeStopped(
             node, Event.StopCause.CRASHED, "exit code " + exitCode + ": invalid block"));
@@ -395,7 +406,7 @@ class LifePropertiesTest {
 
   @Test
   void liarsOnOldChainsExcuseNoRunbookOnTheNewOnes() {
-    HandMadeRun life = leftToALiar(Operation.of(Operation.Kind.LOSE_DISK, "v1"));
+    HandMadeRun life = leftToALiar(Operation.of("lose-disk", "v1"));
     life.add(new Event.OperationEnded(2, Optional.of("refused")));
     assertThat(life.verdict(OPERATIONS)).isEqualTo(Verdict.INVALID);
   }
@@ -438,7 +449,7 @@ class LifePropertiesTest {
   @ParameterizedTest
   @CsvSource({"v4, UNKNOWN", "v2, INVALID"})
   void onlyTheAwaitedNodeExcusesAFailureWhateverItsWords(String awaited, Verdict verdict) {
-    HandMadeRun life = life(Operation.of(Operation.Kind.ROTATE, "v1"), "v4");
+    HandMadeRun life = life(Operation.of("rotate", "v1"), "v4");
     life.add(
         new Event.OperationEnded(
             1, OperationOutcome.FAILED, "see v4", Optional.of(awaited), Optional.empty()));
@@ -456,8 +467,8 @@ class LifePropertiesTest {
       int votes, String absent, OperationOutcome outcome, Verdict verdict) {
     HandMadeRun life =
         life(
-            new Operation(
-                Operation.Kind.UPGRADE,
+            Operation.of(
+                "upgrade",
                 Arguments.NONE.with(
                     "absent", new Arguments.Words(List.of(absent.split(" ", -1))))));
     Hash id = propose(life, votes);
@@ -475,7 +486,7 @@ class LifePropertiesTest {
   })
   void criticalConditionsMustEndOnChainsWithAnHonestQuorum(
       String node, String code, int seconds, Verdict verdict) {
-    HandMadeRun life = leftToALiar(Operation.of(Operation.Kind.STOP, "v4"));
+    HandMadeRun life = leftToALiar(Operation.of("stop", "v4"));
     life.add(new Event.CalmStarted());
     for (int i = 0; i < 2 * seconds; i++) {
       life.pass(1_000);

@@ -37,7 +37,7 @@ class PaymentPropertiesTest {
 
   PaymentPropertiesTest() {
     run.withRelays(false);
-    run.living(Operation.of(Operation.Kind.PAY, "v1"));
+    run.living(Operation.of("pay", "v1"));
     run.add(new Event.OperationStarted(1));
   }
 

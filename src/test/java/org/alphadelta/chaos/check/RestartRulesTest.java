@@ -26,8 +26,8 @@ class RestartRulesTest {
   RestartRulesTest() {
     run.withRelays(false);
     run.living(
-        new Operation(
-            Operation.Kind.RESTART,
+        Operation.of(
+            "restart",
             Arguments.NONE
                 .with("lost", new Arguments.Words(List.of("v1", "v2")))
                 .with("founders", new Arguments.Words(List.of("j")))));

@@ -45,7 +45,7 @@ class UpgradePropertiesTest {
   private long anchored;
 
   UpgradePropertiesTest() {
-    run.living(new Operation(Operation.Kind.UPGRADE, Arguments.NONE));
+    run.living(Operation.of("upgrade", Arguments.NONE));
     Payload proposal =
         new Payload.SubmitProposal(Pairs.terms(HandMadeRun.SOURCE, HandMadeRun.TARGET, ACTIVATION));
     Payload yes = new Payload.CastVote(A, Ballot.YES);

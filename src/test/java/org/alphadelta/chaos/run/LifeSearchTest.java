@@ -227,8 +227,7 @@ class LifeSearchTest {
   private Runner buggy() {
     return new Fake(
         (life, n) ->
-            life.life().get(n - 1).kind() == Operation.Kind.MOVE
-                && Features.planned(life).containsAll(BUG),
+            life.life().get(n - 1).name().equals("move") && Features.planned(life).containsAll(BUG),
         Verdict.INVALID);
   }
 

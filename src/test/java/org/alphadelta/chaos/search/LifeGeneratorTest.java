@@ -18,9 +18,11 @@ import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationList;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
+import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.chaos.scenario.Trigger;
 import org.alphadelta.runtime.UpgradeStep;
 import org.junit.jupiter.api.Tag;
@@ -52,10 +54,10 @@ class LifeGeneratorTest {
           .isEqualTo(life)
           .isEqualTo(LifeGenerator.draw(names, seed, seed % 3 == 2));
       assertThat(NetworkRun.refusals(life.withRules(List.of()))).as(text).isEmpty();
-      assertThat(4 * LifeModel.of(life, life.life().size()).past.size())
+      assertThat(4 * life.expectedStageAfter(life.life().size()).forecast().past().size())
           .isGreaterThanOrEqualTo(3 * life.life().size());
       assertThat(Tolerance.holds(life)).as(text).isTrue();
-      assertThat(LifeModel.of(life, life.life().size()).hasQuorum()).isTrue();
+      assertThat(life.expectedStageAfter(life.life().size()).hasQuorum()).isTrue();
       assertThat(life.faults())
           .allMatch(
               fault -> fault.duration().isPresent() || fault.does().equals("command-power-loss"));
@@ -101,9 +103,13 @@ class LifeGeneratorTest {
         .containsOnly(1, 2, 3, 4, 5, 6, 7);
     assertThat(lives)
         .flatMap(Scenario::life)
-        .map(Operation::kind)
+        .map(Operation::name)
+        .contains("drill")
         .containsAll(
-            Operation.Kind.builtIn().stream().filter(kind -> !kind.changesRelease()).toList());
+            OperationList.builtIn().stream()
+                .filter(one -> one.weight() > 0)
+                .map(one -> one.type().name())
+                .toList());
     Set<String> drawn = new TreeSet<>();
     lives.forEach(life -> drawn.addAll(traits(life)));
     assertThat(drawn)
@@ -141,19 +147,19 @@ class LifeGeneratorTest {
 
   private static Set<String> traits(Scenario life) {
     Set<String> traits = new TreeSet<>(Features.planned(life));
-    LifeModel model = LifeModel.of(life, 0);
+    Stage model = life.expectedStageAfter(0);
     boolean rejected = false;
     for (Operation operation : life.life()) {
-      String kind = operation.kind().label();
-      traits.add(kind + " among " + model.committee.members().size());
-      if (model.refuses(operation)) {
+      String kind = operation.name();
+      traits.add(kind + " among " + model.committee().members().size());
+      if (operation.willComeToNothing(model)) {
         traits.add("refused " + kind);
-      } else if (!model.succeeds(operation)) {
+      } else if (!operation.willSucceed(model)) {
         rejected |= kind.equals("upgrade");
       } else if (rejected) {
         traits.add(kind + " after a rejection");
       }
-      model = model.after(operation);
+      model = operation.expectedAfter(model);
     }
     if (life.byzantine().stream().anyMatch(life.network()::hasSigner)) {
       traits.add("liar with a signer");

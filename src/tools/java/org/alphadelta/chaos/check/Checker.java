@@ -126,6 +126,7 @@ public final class Checker implements Consumer<Entry> {
         new FailsOver(),
         OperationsSucceed.ofJoiners(),
         OperationsSucceed.ofOperators(),
+        new ExpectedOutcomes(),
         new ChainsGoOn(),
         new NoFalseAlarm(),
         new TrueConditions(),

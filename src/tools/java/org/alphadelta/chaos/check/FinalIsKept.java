@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationType.Trait;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.ledger.Transaction;
@@ -44,7 +44,7 @@ final class FinalIsKept extends NamedProperty {
     } else if (event instanceof Event.NodeRebuilt e) {
       run.chains().forEach(chain -> rebuilt.add(new Copy(e.node(), chain.name())));
     } else if (event instanceof Event.OperationStarted(int number)
-        && run.scenario().life().get(number - 1).kind() == Operation.Kind.MOVE) {
+        && run.scenario().life().get(number - 1).has(Trait.SETS_HOME_ASIDE)) {
       // If the run ends during a move, the audit finds no home.
       String node = run.scenario().life().get(number - 1).node();
       run.chains().forEach(chain -> rebuilt.add(new Copy(node, chain.name())));

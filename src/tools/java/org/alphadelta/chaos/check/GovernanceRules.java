@@ -17,9 +17,10 @@ import java.util.function.ToLongFunction;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.TallyServed.Tally;
 import org.alphadelta.chaos.history.Event.TallyServed.Votes;
-import org.alphadelta.chaos.history.OperationOutcome;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationOutcome;
+import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
@@ -115,8 +116,8 @@ final class GovernanceRules extends NamedProperty {
             activation,
             subject + " lapsed, although nothing was approved before it.");
       }
-    } else if (operation.kind().proposes() && ended.outcome() != OperationOutcome.STALLED) {
-      checkTurnout(operation, count, run, findings);
+    } else if (operation.upgrade().isPresent() && ended.outcome() != OperationOutcome.STALLED) {
+      checkTurnout(operation.upgrade().get(), count, run, findings);
     }
   }
 
@@ -125,7 +126,7 @@ final class GovernanceRules extends NamedProperty {
    * entails.
    */
   private static void checkTurnout(
-      Operation upgrade, Count count, RunFacts run, PropertyFindings findings) {
+      Request.Upgrade upgrade, Count count, RunFacts run, PropertyFindings findings) {
     LifeFacts life = run.life();
     ChainParameters periods = run.chain(count.chain()).parameters(count.created());
     for (String node : life.before().signing()) {
@@ -135,9 +136,7 @@ final class GovernanceRules extends NamedProperty {
           voted
               ? count.terms().activationHeight() - periods.freeze()
               : count.created() + periods.votingPeriod();
-      if (life.isFaulty(node)
-          || !count.voters().contains(key)
-          || upgrade.arguments().list("absent").contains(node)) {
+      if (life.isFaulty(node) || !count.voters().contains(key) || upgrade.absent().contains(node)) {
         continue;
       }
       if (voted && count.hasYes(key) != life.before().supporters(upgrade).contains(node)) {

@@ -17,6 +17,7 @@ import org.alphadelta.chaos.scenario.ClusterFault;
 import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Stage;
@@ -148,9 +149,15 @@ final class LifeFacts {
         .boxed()
         .filter(
             i ->
-                scenario.life().get(i).kind() == Operation.Kind.JOIN
-                    && scenario.life().get(i).node().equals(node))
-        .filter(i -> trustsRetiredQuorum(scenario.life().get(i).pins(), starts.get(i).pair()))
+                scenario
+                    .life()
+                    .get(i)
+                    .request(Request.Join.class)
+                    .filter(
+                        join ->
+                            join.node().equals(node)
+                                && trustsRetiredQuorum(join.pins(), starts.get(i).pair()))
+                    .isPresent())
         .findFirst()
         .map(any -> "a retired quorum lied, and " + node + " had no recent pin");
   }

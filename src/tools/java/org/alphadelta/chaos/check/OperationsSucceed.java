@@ -7,9 +7,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.history.OperationOutcome;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationOutcome;
+import org.alphadelta.chaos.scenario.OperationType.Trait;
+import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Stage;
 
@@ -55,7 +57,7 @@ final class OperationsSucceed extends NamedProperty {
       }
     } else if (event instanceof Event.OperationEnded ended) {
       Operation operation = run.scenario().life().get(ended.number() - 1);
-      if (joins == (operation.kind() == Operation.Kind.JOIN)) {
+      if (joins == operation.asks(Request.Join.class)) {
         findings.checked();
         judge(operation, ended, run, findings);
       }
@@ -135,9 +137,9 @@ final class OperationsSucceed extends NamedProperty {
     Stage before = life.before();
     if (outcome == OperationOutcome.SKIPPED) {
       // The proposal of a stalled operation may be open, but it has no votes.
-      return operation.kind() == Operation.Kind.ACTIVATE
+      return operation.asks(Request.Activation.class)
           ? before.proposed().stream().noneMatch(one -> before.approves(one.yes()))
-          : before.obstacle(operation).isPresent();
+          : operation.findObstacle(before).isPresent();
     }
     return Stream.of(before, life.stage())
         .anyMatch(
@@ -150,10 +152,12 @@ final class OperationsSucceed extends NamedProperty {
       Operation operation, Event.OperationEnded ended, LifeFacts life) {
     Stage before = life.before();
     Scenario.Network now = life.stage().committee();
-    if (operation.kind() == Operation.Kind.UPGRADE && ended.proposal().isPresent()) {
+    Optional<Request.Upgrade> decided = operation.upgrade().filter(Request.Upgrade::awaitsDecision);
+    if (decided.isPresent() && ended.proposal().isPresent()) {
       return Set.copyOf(now.members())
           .equals(
-              Sets.union(Set.copyOf(before.listed(operation)), Set.copyOf(operation.newcomers())));
+              Sets.union(
+                  Set.copyOf(before.listed(decided.get())), Set.copyOf(operation.newcomers())));
     }
     return operation.change().map(change -> change.applyTo(before.committee())).stream()
         .allMatch(
@@ -167,14 +171,7 @@ final class OperationsSucceed extends NamedProperty {
     LifeFacts life = run.life();
     Stage after = life.stage();
     // Nobody waits for chains that the operators have stopped, so those excuse no local command.
-    boolean isLocal =
-        Set.of(
-                Operation.Kind.BACKUP,
-                Operation.Kind.STOP,
-                Operation.Kind.START,
-                Operation.Kind.FOLLOW,
-                Operation.Kind.MOVE)
-            .contains(operation.kind());
+    boolean isLocal = operation.has(Trait.LOCAL);
     if ((!life.canDecide(after.pair(), after) && (after.hasQuorum() || !isLocal))
         || needsFaultyVotes(life)) {
       return Optional.of("too many validators were faulty or stopped");
@@ -202,8 +199,9 @@ final class OperationsSucceed extends NamedProperty {
                 && !life.isFaulty(peer)
                 && life.stage().running().contains(run.scenario().nodeOf(peer));
     return run.scenario().life().stream()
-        .filter(one -> one.node().equals(node))
-        .map(one -> one.arguments().list("peers"))
+        .flatMap(one -> one.request(Request.Join.class).stream())
+        .filter(join -> join.node().equals(node))
+        .map(Request.Join::peers)
         .filter(peers -> !peers.isEmpty() && peers.stream().noneMatch(serves))
         .findFirst()
         .map(any -> "all the peers that " + node + " was given were faulty or stopped");

@@ -11,6 +11,7 @@ import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.chain.ChainKind;
@@ -36,37 +37,50 @@ record RefusalGrounds(Operation operation, RunFacts run) {
   /** Returns why every node had to refuse the operation. */
   Optional<String> binding() {
     Stage before = run.life().before();
-    if (operation.kind() == Operation.Kind.SET_PARAMETERS) {
+    if (operation.asks(Request.NewParameters.class)) {
       return unless(
           allowsParameters(before.committee().members().size()),
           "its values are out of bounds or already in force");
     }
-    return operation.kind().proposes()
-        ? ofUpgrade(before)
+    return operation.upgrade().isPresent()
+        ? ofUpgrade(operation.upgrade().get(), before)
         : operation.change().flatMap(change -> ofChange(change, before));
   }
 
   /** Returns whether a node had to refuse the operation, or was free to at that moment. */
   boolean allowRefusalBy(String node) {
-    Stage now = run.life().stage();
-    boolean hasSplit = now.pair() != run.life().before().pair();
     return binding().isPresent()
-        || hasLookAlikes(now)
-        || switch (operation.kind()) {
-          case UPGRADE, PROPOSE ->
-              hasSplit
-                  || outgrowsNotice()
-                  || now.open().stream().anyMatch(one -> one.proposer().equals(node));
-          case ADD, REMOVE, REPLACE, ROLE, ROTATE, LEAVE, SET_PARAMETERS ->
-              hasSplit
-                  || isFrozen(now)
-                  || rotatesTooOften()
-                  || operation.change().filter(change -> !now.runsQuorumOf(change)).isPresent()
-                  || (needsVotes() && !now.committee().governors().contains(node));
-          case FOLLOW -> run.life().before().place(node) == run.life().before().pair();
-          case TRANSFER -> lacksCredits(node);
-          default -> false;
-        };
+        || hasLookAlikes(run.life().stage())
+        || operation.request().filter(request -> mayRefuse(request, node)).isPresent();
+  }
+
+  private boolean mayRefuse(Request request, String node) {
+    Stage now = run.life().stage();
+    Stage before = run.life().before();
+    boolean hasSplit = now.pair() != before.pair();
+    return switch (request) {
+      case Request.Upgrade upgrade ->
+          hasSplit
+              || outgrowsNotice(upgrade)
+              || now.open().stream().anyMatch(one -> one.proposer().equals(node));
+      case Request.CommitteeChange asked ->
+          hasSplit
+              || isFrozen(now)
+              || rotatesTooOften()
+              || !now.runsQuorumOf(asked.change())
+              || (needsVotes() && !now.committee().governors().contains(node));
+      case Request.NewParameters parameters ->
+          hasSplit || isFrozen(now) || !now.committee().governors().contains(node);
+      case Request.Follow follow -> before.place(node) == before.pair();
+      case Request.Transfer(long credits) -> lacksCredits(node, credits);
+      case Request.Activation activation -> false;
+      case Request.Join join -> false;
+      case Request.Restart restart -> false;
+    };
+  }
+
+  private boolean changes(Change.Kind kind) {
+    return operation.change().filter(change -> change.kind() == kind).isPresent();
   }
 
   /** The table of similar letters is the node's own. A successor keeps its predecessor's name. */
@@ -76,22 +90,22 @@ record RefusalGrounds(Operation operation, RunFacts run) {
             .distinct()
             .flatMap(node -> DisplayName.parse(node).stream())
             .toList();
-    return operation.kind() != Operation.Kind.REPLACE
+    return !changes(Change.Kind.REPLACE)
         && operation.newcomers().stream()
             .flatMap(node -> DisplayName.parse(node).stream())
             .anyMatch(name -> names.stream().filter(name::resembles).count() > 1);
   }
 
   /** A genesis needs one block of notice for each validator, besides the freeze. */
-  private boolean outgrowsNotice() {
-    return run.life().before().listed(operation).size() + operation.newcomers().size()
+  private boolean outgrowsNotice(Request.Upgrade upgrade) {
+    return run.life().before().listed(upgrade).size() + operation.newcomers().size()
         > inForce().notice() - inForce().freeze();
   }
 
   private boolean rotatesTooOften() {
     ObservedChain alpha = run.life().alpha();
     long first = Math.max(1, run.life().startHeight() - LAG_BLOCKS - inForce().votingPeriod());
-    return operation.kind() == Operation.Kind.ROTATE
+    return changes(Change.Kind.ROTATE)
         && LongStream.rangeClosed(first, alpha.height() + 1)
                 .mapToObj(height -> run.node(operation.node()).keyIn(alpha.committee(height)))
                 .distinct()
@@ -136,7 +150,7 @@ record RefusalGrounds(Operation operation, RunFacts run) {
     return run.life().alpha().parameters(run.life().startHeight());
   }
 
-  private boolean lacksCredits(String node) {
+  private boolean lacksCredits(String node, long credits) {
     ObservedChain alpha = run.chain(ChainName.of(run.life().place(node), ChainKind.ALPHA));
     ChainParameters fees = alpha.parameters(alpha.height() + 1);
     return run.node(node).part() == Roster.Part.JOINER
@@ -144,7 +158,7 @@ record RefusalGrounds(Operation operation, RunFacts run) {
             .allMatch(
                 state ->
                     state.account(run.node(node).key()).balance()
-                        < Operation.TRANSFER_CREDITS + fees.transferFee() + fees.newAccountFee());
+                        < credits + fees.transferFee() + fees.newAccountFee());
   }
 
   private static Optional<String> ofChange(Change change, Stage stage) {
@@ -169,11 +183,11 @@ record RefusalGrounds(Operation operation, RunFacts run) {
                 unless(!change.applyTo(committee).governors().isEmpty(), "it leaves no governor"));
   }
 
-  private Optional<String> ofUpgrade(Stage stage) {
+  private Optional<String> ofUpgrade(Request.Upgrade upgrade, Stage stage) {
     NetworkId target = operation.target().orElse(stage.network());
-    List<String> listed = stage.listed(operation);
+    List<String> listed = stage.listed(upgrade);
     long governors = listed.stream().filter(stage.committee().governors()::contains).count();
-    long least = operation.arguments().number("min-governors").orElse(1);
+    long least = upgrade.minGovernors();
     return unless(
             stage.network() != NetworkId.MAINNET
                 && NETWORKS.indexOf(target) >= NETWORKS.indexOf(stage.network()),
@@ -183,8 +197,7 @@ record RefusalGrounds(Operation operation, RunFacts run) {
                 unless(
                     least >= 1
                         && least <= governors
-                        && operation.arguments().number("min-public").orElse(0)
-                            <= listed.size() - governors
+                        && upgrade.minPublic() <= listed.size() - governors
                         && listed.size() > 2 * operation.newcomers().size(),
                     "no votes could meet its terms"));
   }

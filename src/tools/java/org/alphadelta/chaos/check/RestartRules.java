@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.VoteSignature;
@@ -43,11 +43,18 @@ final class RestartRules extends NamedProperty {
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.OperationStarted(int number)
-        && run.scenario().life().get(number - 1).kind() == Operation.Kind.RESTART) {
+        && run.scenario().life().get(number - 1).asks(Request.Restart.class)) {
       Stage before = run.life().before();
       survivors.put(
           before.pair(),
-          before.survivors(run.scenario().life().get(number - 1)).stream()
+          before
+              .survivors(
+                  run.scenario()
+                      .life()
+                      .get(number - 1)
+                      .request(Request.Restart.class)
+                      .orElseThrow())
+              .stream()
               .filter(run::isHonest)
               .toList());
     } else if (event instanceof Event.ChainOpened e

@@ -2,9 +2,9 @@ package org.alphadelta.chaos.check;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import org.alphadelta.chaos.history.OperationOutcome;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.scenario.OperationOutcome;
 
 /** Says in one sentence why a run has its verdict. */
 final class VerdictSentence {

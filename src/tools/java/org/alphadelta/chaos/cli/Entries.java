@@ -11,10 +11,10 @@ import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.chaos.scenario.Mode;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationList;
+import org.alphadelta.chaos.scenario.OperationType.Trait;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.core.Labeled;
 
 /** Describes catalogue entries and scenarios for {@code list}, {@code show} and the documents. */
 final class Entries {
@@ -125,9 +125,12 @@ final class Entries {
           default -> "";
         };
     boolean settles =
-        Labeled.of(Operation.Kind.class, entry.name())
-            .filter(Operation.Kind::needsSettling)
-            .isPresent();
+        OperationList.builtIn().stream()
+            .map(OperationList.Weighted::type)
+            .anyMatch(
+                type ->
+                    type.name().equals(entry.name())
+                        && type.traits().contains(Trait.IN_BACKGROUND));
     String life = "life = [" + before + operation + (settles ? ", { does = settle }]" : "]");
     return switch (entry.name()) {
       case "lose-signer", "hijack" -> List.of("network.remote-signers = [v3]", life);

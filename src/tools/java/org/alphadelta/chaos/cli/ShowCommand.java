@@ -126,7 +126,7 @@ public final class ShowCommand extends ChaosCommand {
 
   private static List<String> parts(Scenario scenario, Catalog names) {
     Table table = new Table();
-    scenario.life().forEach(one -> table.row(one.describe(), one.entry().description()));
+    scenario.life().forEach(one -> table.row(one.describe(), one.type().description()));
     for (Rule rule : scenario.rules()) {
       table.row(rule.id(), names.find(rule.does()).orElseThrow().description());
     }

@@ -1,27 +1,24 @@
 package org.alphadelta.chaos.history;
 
-import com.google.common.collect.ImmutableMap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationOutcome;
 import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Ballot;
@@ -39,30 +36,16 @@ import org.alphadelta.ledger.Transaction;
 public final class ObservedLife {
   private final Scenario scenario;
   private final Map<PairName, GenesisPair> geneses = new EnumMap<>(PairName.class);
-  private final Map<PairName, Stage.OlderChains> older = new EnumMap<>(PairName.class);
   private final Map<Hash, Stage.Proposal> open = new LinkedHashMap<>();
   private final List<ValidatorChange> asked = new ArrayList<>();
-  private final Map<String, PairName> places;
-  private final Set<String> following;
-  private final Set<String> stopped = new HashSet<>();
-  private final Set<String> backups = new HashSet<>();
   private Roster roster = new Roster(List.of());
-  private PairName pair = PairName.SOURCE;
   private Committee keys = Committee.EMPTY;
-  private NetworkId network;
-  private Scenario.Network committee;
-  private Deployment deployment;
   private Optional<Operation> current = Optional.empty();
   private Stage stage;
 
   public ObservedLife(Scenario scenario) {
     this.scenario = scenario;
     this.stage = scenario.firstStage();
-    this.places = new LinkedHashMap<>(stage.places());
-    this.following = new HashSet<>(stage.following());
-    this.network = stage.network();
-    this.committee = stage.committee();
-    this.deployment = stage.deployment();
   }
 
   public Stage stage() {
@@ -77,81 +60,52 @@ public final class ObservedLife {
   /** Takes each event of the history. Blocks count only through {@link #advance}. */
   public void follow(Event event) {
     roster = roster.after(event);
-    if (event instanceof Event.OperationStarted(int number)) {
-      current =
-          Optional.of(scenario.life().get(number - 1)).filter(one -> stage.obstacle(one).isEmpty());
-      current.ifPresent(this::begin);
-    } else if (event instanceof Event.NodePlaced(String node, PairName place)) {
-      cross(node, place);
-      current = Optional.empty();
-    } else if (event instanceof Event.OperationEnded e && e.outcome() == OperationOutcome.DONE) {
+    switch (event) {
+      case Event.OperationStarted(int number) -> {
+        current =
+            Optional.of(scenario.life().get(number - 1))
+                .filter(one -> one.findObstacle(stage).isEmpty());
+        current.ifPresent(one -> stage = one.type().begin(one.arguments(), stage));
+      }
+      case Event.NodePlaced(String node, PairName place) -> {
+        stage = stage.afterFollowing(node, place);
+        current = Optional.empty();
+      }
       // A history of 0.2.0 has no event for the place of a late follower.
-      current
-          .filter(one -> one.kind() == Operation.Kind.FOLLOW)
-          .ifPresent(one -> cross(one.node(), pair));
-    } else if (event instanceof Event.GenesisCreated(PairName name, GenesisPair genesis)) {
-      geneses.put(name, genesis);
-      if (name == PairName.SOURCE) {
-        keys = genesis.committee();
-      } else {
-        current
-            .filter(
-                one ->
-                    one.kind() == Operation.Kind.RESTART
-                        && genesis.alpha().parameters().restart().isPresent())
-            .ifPresent(one -> restart(name, genesis, one.newcomers()));
-      }
-    } else {
-      return;
-    }
-    publish();
-  }
-
-  private void begin(Operation operation) {
-    String node = operation.node();
-    switch (operation.kind()) {
-      case STOP -> stopped.add(node);
-      case START, RESTORE, LOSE_DISK, MOVE -> {
-        stopped.remove(node);
-        placeSentries(false);
-      }
-      case BACKUP -> backups.add(operation.backup());
-      case JOIN, ADD, REPLACE -> {
-        if (operation.arguments().flag("stays")) {
-          places.put(node, stage.pinned(operation));
-        } else {
-          arrive(operation.arrivals());
-        }
-      }
+      case Event.OperationEnded ended when ended.outcome() == OperationOutcome.DONE ->
+          current
+              .filter(one -> one.asks(Request.Follow.class))
+              .ifPresent(one -> stage = stage.afterFollowing(one.node(), stage.pair()));
+      case Event.GenesisCreated(PairName name, GenesisPair genesis) -> onGenesis(name, genesis);
       default -> {}
     }
   }
 
-  private void arrive(List<String> nodes) {
-    nodes.forEach(node -> places.put(node, pair));
-    following.addAll(nodes);
-  }
-
-  private void restart(PairName next, GenesisPair genesis, List<String> founders) {
-    pair = next;
-    deployment = deployment.withoutSentries();
-    stopped.addAll(places.keySet());
-    following.clear();
-    backups.clear();
-    older.clear();
-    arrive(founders);
-    seat(genesis.committee());
+  private void onGenesis(PairName name, GenesisPair genesis) {
+    geneses.put(name, genesis);
+    Optional<Request.Restart> restart = current.flatMap(one -> one.request(Request.Restart.class));
+    if (name == PairName.SOURCE) {
+      keys = genesis.committee();
+    } else if (restart.isPresent() && genesis.alpha().parameters().restart().isPresent()) {
+      stage = stage.afterRestart(restart.get().founders());
+      seat(genesis.committee());
+    }
+    publishProposals();
   }
 
   /** Takes the next final block of a chain. */
   public void advance(ChainName chain, Block block) {
-    if (chain != ChainName.of(pair, ChainKind.ALPHA)) {
+    if (chain != ChainName.of(stage.pair(), ChainKind.ALPHA)) {
       return;
     }
     Header header = block.header();
     block.transactions().forEach(signed -> note(signed.transaction(), header.height()));
     if (header.upgrade().isPresent()) {
-      header.upgrade().map(open::get).filter(any -> pair.next().isPresent()).ifPresent(this::split);
+      header
+          .upgrade()
+          .map(open::get)
+          .filter(any -> stage.pair().next().isPresent())
+          .ifPresent(this::split);
     } else if (!header.committee().equals(header.nextCommittee())) {
       asked.stream()
           .flatMap(change -> applied(change).stream())
@@ -160,7 +114,7 @@ public final class ObservedLife {
           .ifPresent(this::seat);
     }
     open.values().removeIf(one -> one.terms().activationHeight() <= header.height());
-    publish();
+    publishProposals();
   }
 
   private void note(Transaction sent, long height) {
@@ -200,7 +154,7 @@ public final class ObservedLife {
   /** A proposal ends with the committee in which it was made. */
   private void seat(Committee next) {
     keys = next;
-    committee = committee.withCommittee(names(Role.GOVERNOR), names(Role.PUBLIC));
+    stage = stage.afterChange(names(Role.GOVERNOR), names(Role.PUBLIC));
     open.clear();
   }
 
@@ -212,72 +166,15 @@ public final class ObservedLife {
   }
 
   private void split(Stage.Proposal upgrade) {
-    older.put(
-        pair,
-        new Stage.OlderChains(
-            network,
-            committee.members().stream().filter(node -> !upgrade.yes().contains(node)).toList()));
-    pair = pair.next().orElseThrow();
-    network = upgrade.terms().targetNetwork();
-    stage.observers().stream()
-        .filter(node -> network != NetworkId.MAINNET && stage.place(node) == stage.pair())
-        .forEach(node -> move(node, pair));
-    upgrade.yes().forEach(node -> move(node, pair));
+    stage = stage.afterSplit(upgrade.terms().targetNetwork(), upgrade.yes());
     seat(upgrade.terms().successor());
-    placeSentries(false);
   }
 
-  private void cross(String node, PairName place) {
-    move(node, place);
-    placeSentries(true);
-  }
-
-  /** A handover ends a cluster, and the use of its backups. */
-  private void move(String node, PairName place) {
-    places.put(node, place);
-    if (isMainnet(place) && committee.clustered().contains(node)) {
-      backups.remove(node);
-      committee =
-          committee.with(
-              committee.clustered().stream().filter(one -> !one.equals(node)).toList(),
-              committee.signers());
-    }
-  }
-
-  private boolean isMainnet(PairName place) {
-    return place == pair && network == NetworkId.MAINNET;
-  }
-
-  /**
-   * Puts sentries on the chains of their validator. They get new homes if it follows late, or once
-   * it has handed over.
-   */
-  private void placeSentries(boolean late) {
-    for (var guarded : deployment.sentries().entrySet()) {
-      PairName place = places.getOrDefault(guarded.getKey(), pair);
-      if (!isMainnet(place) || !stopped.contains(guarded.getKey())) {
-        for (String sentry : guarded.getValue()) {
-          if (places.put(sentry, place) != place && (late || isMainnet(place))) {
-            backups.remove(sentry);
-          }
-        }
-      }
-    }
-  }
-
-  private void publish() {
-    Optional<Hash> next = pair.next().map(geneses::get).map(genesis -> genesis.alpha().hash());
+  private void publishProposals() {
+    Optional<Hash> next =
+        stage.pair().next().map(geneses::get).map(genesis -> genesis.alpha().hash());
     stage =
-        new Stage(
-            pair,
-            network,
-            committee,
-            deployment,
-            ImmutableMap.copyOf(places),
-            Set.copyOf(following),
-            ImmutableMap.copyOf(older),
-            Set.copyOf(stopped),
-            Set.copyOf(backups),
+        stage.withProposals(
             List.copyOf(open.values()),
             open.values().stream()
                 .filter(one -> next.equals(Optional.of(one.terms().alphaExpectedHash())))

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.OperationOutcome;
 
 /**
  * What the checker concludes from a history.

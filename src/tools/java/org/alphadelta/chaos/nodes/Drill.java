@@ -35,6 +35,7 @@ final class Drill {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
   private static final int PATIENCE_BLOCKS = 30;
 
+  private final Operator operator;
   private final RunContext run;
   private final OperatorDriver driver;
   private final Stage stage;
@@ -46,9 +47,10 @@ final class Drill {
 
   private final List<String> stopped = new ArrayList<>();
 
-  Drill(RunContext run, OperatorDriver driver) {
-    this.run = run;
-    this.driver = driver;
+  Drill(Operator operator) {
+    this.operator = operator;
+    this.run = operator.run();
+    this.driver = operator.driver();
     this.stage = driver.stage();
     this.members = stage.committee().members();
     this.quorum = 2 * members.size() / 3 + 1;
@@ -125,10 +127,12 @@ final class Drill {
     if (!Waiting.until(patience, POLL, () -> findFlaw(ask).isEmpty())) {
       findFlaw(ask)
           .ifPresent(
-              why -> {
-                throw new MissionFailed(
-                    node + " misreported the absence of " + absent() + ": " + why);
-              });
+              why ->
+                  operator.check(
+                      node,
+                      "drill.alarms",
+                      false,
+                      "it misreported the absence of " + absent() + ": " + why));
     }
   }
 

@@ -15,11 +15,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.GovernanceApi.ProposalJson;
@@ -27,18 +24,16 @@ import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeJson;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.history.OperationOutcome;
-import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Change;
-import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationOutcome;
 import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Quorum;
-import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.NetworkId;
@@ -71,9 +66,6 @@ final class GovernanceOperations {
 
   /** How long the operators try one voter before they turn to the next. */
   private static final long TURN_BLOCKS = 3;
-
-  private static final Pattern KEY_REQUEST =
-      Pattern.compile("'adn keys generate (.+) --passphrase-file (.+)', copy");
 
   /** The refusals that last for good, or for up to a voting period. */
   private static final Predicate<Terminal.Outcome> FINAL =
@@ -169,11 +161,12 @@ final class GovernanceOperations {
   /**
    * Returns when both chains have changed their committee. A newcomer must be running.
    *
+   * @param prepare returns how to put the change on chain with all its votes, which yields its id
    * @param rivalFee a transfer fee that wins its vote first, and may lapse the change
    */
-  void change(Change change, OptionalLong rivalFee) {
+  void change(Change change, Supplier<Supplier<Hash>> prepare, OptionalLong rivalFee) {
     begin();
-    Supplier<Hash> asking = asking(change);
+    Supplier<Hash> asking = prepare.get();
     if (rivalFee.isEmpty()) {
       awaitEffect(decision(asking.get()));
       return;
@@ -195,40 +188,9 @@ final class GovernanceOperations {
     awaitEffect(decision(asking.get()));
   }
 
-  /** Returns how to put a change on chain with all its votes. The result is the change's id. */
-  private Supplier<Hash> asking(Change change) {
-    String node = change.node();
-    Address address = driver.addressOf(node, driver.stage().network());
-    Function<List<Object>, Supplier<Hash>> proposal =
-        words -> () -> elect(voters(node).getFirst(), words, Optional.of(change));
-    return switch (change.kind()) {
-      case ADD ->
-          proposal.apply(
-              List.of(
-                  "add",
-                  application(node, HomeSetup.nameOptions(node)),
-                  "--role",
-                  change.role().label()));
-      case REMOVE -> proposal.apply(List.of("remove", address));
-      case REPLACE ->
-          proposal.apply(
-              List.of(
-                  "replace", address, application(change.successor().orElseThrow(), List.of())));
-      case ROLE -> proposal.apply(List.of("role", address, change.role().label()));
-      case LEAVE ->
-          () -> ask(node, endangers(change), () -> typeChange(node, "validator leave --yes"));
-      case ROTATE -> () -> rotate(node);
-    };
-  }
-
   /** Returns when both chains have the new values. Some transfers wait while they take effect. */
-  void setParameters(Arguments values) {
+  void setParameters(List<Object> options) {
     begin();
-    List<Object> options = new ArrayList<>();
-    for (String name : values.values().keySet()) {
-      String unit = Deployment.PARAMETERS.contains(name) ? "blocks" : "";
-      options.addAll(List.of("--" + name, values.number(name).orElseThrow() + unit));
-    }
     Optional<ChangeJson> decided =
         decision(elect(voters("").getFirst(), parameters(options), Optional.empty()));
     clients.surge();
@@ -326,17 +288,9 @@ final class GovernanceOperations {
   }
 
   /** A node that sees no quorum for a change may see one later, unless the operators run none. */
-  private Predicate<Terminal.Outcome> endangers(Change change) {
+  Predicate<Terminal.Outcome> endangers(Change change) {
     return OperatorDriver.hasCode(ChangeOutlook.NO_QUORUM)
         .and(any -> !driver.stage().runsQuorumOf(change));
-  }
-
-  private Path application(String node, List<String> options) {
-    Path file = run.homes().node(node).beside("application.json");
-    driver.insist(
-        "the application of " + node,
-        () -> driver.type(node, "validator apply --out %s %s", file, options));
-    return file;
   }
 
   /**
@@ -382,8 +336,7 @@ final class GovernanceOperations {
   }
 
   /** Types a command until a block holds its change, and returns the id of that change. */
-  private Hash ask(
-      String node, Predicate<Terminal.Outcome> alsoFinal, Supplier<Terminal.Outcome> command) {
+  Hash ask(String node, Predicate<Terminal.Outcome> alsoFinal, Supplier<Terminal.Outcome> command) {
     Transaction sent = send(node, Payload.ProposeChange.class, alsoFinal, command);
     return ((Payload.ProposeChange) sent.payload())
         .change()
@@ -391,7 +344,7 @@ final class GovernanceOperations {
   }
 
   /** These commands wait for a block, by default for longer than the operators' patience. */
-  private Terminal.Outcome typeChange(String node, String line, Object... values) {
+  Terminal.Outcome typeChange(String node, String line, Object... values) {
     return driver.type(
         node, line + " --timeout " + (driver.stage().hasQuorum() ? "30s" : "5s"), values);
   }
@@ -440,37 +393,17 @@ final class GovernanceOperations {
     return id;
   }
 
-  private Hash rotate(String node) {
-    driver.services().signer(node).ifPresent(SignerHost::addKey);
-    rotating.add(node);
-    return ask(
-        node,
-        any -> false,
-        () -> {
-          Terminal.Outcome outcome = typeChange(node, "validator rotate-key --yes");
-          Matcher request = KEY_REQUEST.matcher(outcome.err());
-          if (request.find()) {
-            distribute(node, Path.of(request.group(1)), request.group(2));
-          }
-          return outcome;
-        });
+  /**
+   * Lets a governor propose a change with these words of 'adn validator propose', and lets the
+   * others vote. Returns its id.
+   */
+  Hash elect(Change change, List<Object> words) {
+    return elect(voters(change.node()).getFirst(), words, Optional.of(change));
   }
 
-  /**
-   * Generates a cluster's next key where a refusal has asked for it, copies it, and restarts the
-   * standbys.
-   */
-  private void distribute(String node, Path key, String passphrase) {
-    if (Files.notExists(key)) {
-      run.terminal().adn("keys generate %s --passphrase-file %s", key, passphrase);
-    }
-    for (NodeHome machine : driver.machines(node)) {
-      if (!key.startsWith(machine.path())) {
-        run.terminal().shell("cp -p %s %s", key, machine.path().resolve("keys"));
-      }
-    }
-    NodeHome holder = driver.holder(node);
-    driver.machines(node).stream().filter(one -> !one.equals(holder)).forEach(driver::restart);
+  /** Saves the keys of a validator anew, once the chain has decided its change. */
+  void saveKeysAfterChange(String node) {
+    rotating.add(node);
   }
 
   /**
@@ -482,7 +415,7 @@ final class GovernanceOperations {
   void propose(Operation upgrade, long spareBlocks) {
     begin();
     Stage before = driver.stage();
-    List<String> yes = before.supporters(upgrade);
+    List<String> yes = before.supporters(terms(upgrade));
     Predicate<String> isBusy =
         node -> before.open().stream().anyMatch(one -> one.proposer().equals(node));
     String proposer =
@@ -503,20 +436,27 @@ final class GovernanceOperations {
                     run.terminal()
                         .type(
                             "genesis create --from %s --yes --out %s %s",
-                            driver.desk(proposer).path(), folder, differences(before, upgrade))));
+                            driver.desk(proposer).path(),
+                            folder,
+                            differences(before, terms(upgrade)))));
     GenesisPair genesis = run.homes().drafted(folder);
     PairName target = driver.nextPair();
     if (before.proposed().isEmpty()) {
       driver.record(new Event.GenesisCreated(target, genesis));
     }
     clients.pauseAlpha(true);
-    Transaction sent =
-        send(
-            proposer,
-            Payload.SubmitProposal.class,
-            OperatorDriver.hasCode(GovernanceRejections.OPEN_PROPOSAL)
-                .and(any -> isBusy.test(proposer)),
-            () -> submit(proposer, upgrade, folder, spareBlocks));
+    Transaction sent;
+    try {
+      sent =
+          send(
+              proposer,
+              Payload.SubmitProposal.class,
+              OperatorDriver.hasCode(GovernanceRejections.OPEN_PROPOSAL)
+                  .and(any -> isBusy.test(proposer)),
+              () -> submit(proposer, upgrade, folder, spareBlocks));
+    } catch (MissionFailed failure) {
+      throw blameHorizon(failure);
+    }
     ProposalTerms terms = ((Payload.SubmitProposal) sent.payload()).terms();
     Submitted proposal =
         new Submitted(
@@ -530,6 +470,23 @@ final class GovernanceOperations {
     }
   }
 
+  private static Request.Upgrade terms(Operation upgrade) {
+    return upgrade.upgrade().orElseThrow();
+  }
+
+  /**
+   * A proposal that got into no block is the scenario's mistake if the horizon left no time to send
+   * it.
+   */
+  private RuntimeException blameHorizon(MissionFailed failure) {
+    ChainParameters periods = driver.inForce();
+    return periods.horizon() >= periods.votingPeriod() + periods.notice() + MARGIN_BLOCKS
+        ? failure
+        : NotDone.mistake(
+            "The operators %s. They need a 'horizon' of %s blocks more than the voting period and the notice. Raise it."
+                .formatted(failure.getMessage(), MARGIN_BLOCKS));
+  }
+
   private Optional<Stage.Proposal> open(Submitted proposal) {
     return driver.stage().open().stream().filter(one -> one.id().equals(proposal.id())).findFirst();
   }
@@ -537,7 +494,7 @@ final class GovernanceOperations {
   /** Liars vote last, so that their silence cannot use up the voting period of the others. */
   private void vote(Operation upgrade, Submitted proposal, Stage before) {
     String id = proposal.id().hex();
-    List<String> yes = before.supporters(upgrade);
+    List<String> yes = before.supporters(terms(upgrade));
     Predicate<String> isHonest = run.homes().roster()::isHonest;
     if (upgrade.arguments().flag("preflight")) {
       yes.forEach(
@@ -546,7 +503,7 @@ final class GovernanceOperations {
                   "the preflight of " + node, () -> driver.type(node, "upgrade preflight %s", id)));
     }
     List<String> voters = new ArrayList<>(before.signing());
-    voters.removeAll(upgrade.arguments().list("absent"));
+    voters.removeAll(terms(upgrade).absent());
     Collections.shuffle(voters, new Random(run.scenario().seed()));
     voters.sort(Comparator.comparing(isHonest.negate()::test));
     BooleanSupplier isOver =
@@ -626,7 +583,7 @@ final class GovernanceOperations {
   }
 
   /** Returns the options of {@code adn genesis create --from} for an upgrade. */
-  private List<Object> differences(Stage before, Operation upgrade) {
+  private List<Object> differences(Stage before, Request.Upgrade upgrade) {
     NetworkId network = upgrade.target().orElse(before.network());
     List<String> members =
         Stream.concat(before.listed(upgrade).stream(), upgrade.newcomers().stream()).toList();
@@ -637,9 +594,7 @@ final class GovernanceOperations {
     each.accept(
         "--remove",
         before.committee().members().stream().filter(node -> !members.contains(node)).toList());
-    each.accept(
-        "--governor",
-        upgrade.arguments().list("promoted").stream().filter(members::contains).toList());
+    each.accept("--governor", upgrade.promoted().stream().filter(members::contains).toList());
     for (String node : upgrade.newcomers()) {
       options.addAll(List.of("--public", HomeSetup.named(node, driver.addressOf(node, network))));
     }
@@ -657,12 +612,6 @@ final class GovernanceOperations {
   private Terminal.Outcome submit(
       String proposer, Operation upgrade, Path folder, long spareBlocks) {
     ChainParameters periods = driver.inForce();
-    if (periods.horizon() < periods.votingPeriod() + periods.notice() + MARGIN_BLOCKS) {
-      throw NotDone.mistake(
-          "The operators need a 'horizon' of "
-              + MARGIN_BLOCKS
-              + " blocks more than the voting period and the notice. Raise it.");
-    }
     // Proposals are decided in the order in which they were made.
     long earliest =
         driver.stage().open().stream()
@@ -684,8 +633,8 @@ final class GovernanceOperations {
             terms,
             folder,
             height,
-            upgrade.arguments().number("min-governors").orElse(1),
-            upgrade.arguments().number("min-public").orElse(0));
+            terms(upgrade).minGovernors(),
+            terms(upgrade).minPublic());
     return drafted.exitCode() == ExitCode.DONE
         ? driver.type(proposer, "proposal submit %s --yes", terms)
         : drafted;

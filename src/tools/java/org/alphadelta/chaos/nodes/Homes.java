@@ -24,6 +24,7 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.Hash;
@@ -120,7 +121,7 @@ final class Homes {
                 .map(actor -> actor + Adversary.TWIN_SUFFIX),
             scenario.joiners().stream().map(Scenario.Joiner::name),
             scenario.life().stream()
-                .filter(one -> one.kind() == Operation.Kind.JOIN)
+                .filter(one -> one.asks(Request.Join.class))
                 .map(Operation::node))
         .flatMap(Function.identity())
         .distinct()
@@ -298,7 +299,7 @@ final class Homes {
   /** Returns whether a node arrives in a restart or after one. */
   private boolean comesWithRestart(String name) {
     return scenario.life().stream()
-        .dropWhile(one -> one.kind() != Operation.Kind.RESTART)
+        .dropWhile(one -> !one.asks(Request.Restart.class))
         .anyMatch(one -> one.arrivals().contains(name));
   }
 

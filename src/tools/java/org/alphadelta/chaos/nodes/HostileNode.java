@@ -48,18 +48,18 @@ import org.alphadelta.store.signing.FileConsensusLog;
  * votes against final blocks, and for the {@link HostileRequests}. It sends no signature to a peer.
  * The signer must refuse the forbidden requests, and must serve the next node as before.
  */
-record HostileNode(RunContext run, OperatorDriver driver, NodeHome node) {
+record HostileNode(Operator operator, NodeHome node) {
   private static final int ACCEPT_MILLIS = 1_000;
   private static final int MAX_LURK_MILLIS = 4_000;
   private static final int MAX_REQUESTS = 40;
 
   /** Kills the node, and takes its place for one connection of the signer. */
   void attack(Draws draws) {
-    driver.kill(node);
-    long until = run.loop().nowMillis() + draws.of("lurk").below(MAX_LURK_MILLIS);
-    driver.await("votes to overhear", () -> run.loop().nowMillis() >= until);
-    int port = driver.services().signer(node.name()).orElseThrow().portNumber(node);
-    driver.await("the signer of " + node.name(), () -> serve(port, draws));
+    driver().kill(node);
+    long until = run().loop().nowMillis() + draws.of("lurk").below(MAX_LURK_MILLIS);
+    driver().await("votes to overhear", () -> run().loop().nowMillis() >= until);
+    int port = driver().services().signer(node.name()).orElseThrow().portNumber(node);
+    driver().await("the signer of " + node.name(), () -> serve(port, draws));
   }
 
   private boolean serve(int port, Draws draws) {
@@ -73,7 +73,7 @@ record HostileNode(RunContext run, OperatorDriver driver, NodeHome node) {
         secure.startHandshake();
         PublicKey key = ((SignerMessage.Hello) signer.read().message()).keys().getLast();
         for (ChainName chain : ChainName.values()) {
-          if (driver.chains().height(chain) > 0) {
+          if (driver().chains().height(chain) > 0) {
             attack(signer, key, chain, draws.of(chain.label()));
           }
         }
@@ -86,7 +86,7 @@ record HostileNode(RunContext run, OperatorDriver driver, NodeHome node) {
 
   private void attack(SignerConnection signer, PublicKey key, ChainName chain, Draws draws)
       throws IOException {
-    GenesisPair pair = Objects.requireNonNull(run.homes().pairs().get(chain.pair()));
+    GenesisPair pair = Objects.requireNonNull(run().homes().pairs().get(chain.pair()));
     GenesisHeader genesis = pair.of(chain.kind()).header();
     Function<Optional<OwnMessage>, SignerMessage> recall =
         seen -> new SignerMessage.Recall(genesis, pair.committee(), List.of(), seen);
@@ -137,12 +137,12 @@ record HostileNode(RunContext run, OperatorDriver driver, NodeHome node) {
           ask(
               signer,
               new SignerMessage.SignConsensus(
-                  run.homes().id(chain), request, Optional.of(requests.head())));
+                  run().homes().id(chain), request, Optional.of(requests.head())));
       if (answer instanceof SignerMessage.Refused refused) {
         refusals.add(refused.code());
       } else if (answer instanceof SignerMessage.Signed signed) {
         OwnMessage message = request.signed(signed.signature());
-        driver.record(new Event.SignerMisused(node.name(), chain, message));
+        driver().record(new Event.SignerMisused(node.name(), chain, message));
         watermark = Comparators.max(watermark, message.position());
         if (message instanceof OwnMessage.OfVote own) {
           requests.votes().add(own.signed());
@@ -163,13 +163,14 @@ record HostileNode(RunContext run, OperatorDriver driver, NodeHome node) {
   /** Returns the votes that peers would send, from copies of their write-ahead logs. */
   private List<SignedVote> overhear(ChainName chain) {
     List<SignedVote> votes = new ArrayList<>();
-    Path copy = run.homes().scratch("overheard");
-    for (String peer : driver.stage().running()) {
+    Path copy = run().homes().scratch("overheard");
+    for (String peer : driver().stage().running()) {
       Path path =
-          run.homes()
+          run()
+              .homes()
               .node(peer)
               .layout()
-              .consensusLog(run.homes().pair(chain.pair()), chain.kind());
+              .consensusLog(run().homes().pair(chain.pair()), chain.kind());
       try {
         Files.createDirectories(copy.getParent());
         Files.copy(path, copy, StandardCopyOption.REPLACE_EXISTING);
@@ -192,18 +193,18 @@ record HostileNode(RunContext run, OperatorDriver driver, NodeHome node) {
   }
 
   private CertifiedHeader head(ChainName chain) {
-    CertifiedBlock last = driver.chains().ends(chain).getLast();
+    CertifiedBlock last = driver().chains().ends(chain).getLast();
     return new CertifiedHeader(last.block().header(), last.certificate());
   }
 
   private void inspect(String check, boolean ok, String detail) {
-    driver.record(new Event.Inspected(node.name(), check, ok, detail));
+    operator.check(node.name(), check, ok, detail);
   }
 
   private void voteAgainstFinalBlocks(SignerConnection signer, PublicKey key, ChainName chain)
       throws IOException {
-    ChainId id = run.homes().id(chain);
-    for (CertifiedBlock block : driver.chains().ends(chain)) {
+    ChainId id = run().homes().id(chain);
+    for (CertifiedBlock block : driver().chains().ends(chain)) {
       CommitCertificate commit = block.certificate();
       if (commit.signatures().stream().anyMatch(one -> one.validator().equals(key))) {
         boolean signed = false;
@@ -233,5 +234,13 @@ record HostileNode(RunContext run, OperatorDriver driver, NodeHome node) {
       throws IOException {
     signer.write(new SignerFrame(1, request));
     return signer.read().message();
+  }
+
+  private RunContext run() {
+    return operator.run();
+  }
+
+  private OperatorDriver driver() {
+    return operator.driver();
   }
 }

@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.chain.NetworkId;
@@ -41,12 +40,12 @@ final class Keepers {
     } else if (event instanceof Event.NodeRebuilt e) {
       begun.removeAll(e.node());
       ended.removeAll(e.node());
-    } else if (event instanceof Event.OperationStarted e) {
-      Operation operation = run.scenario().life().get(e.number() - 1);
-      if (operation.kind() == Operation.Kind.DROP_CHAINS) {
-        ended.removeAll(operation.node());
-      }
     }
+  }
+
+  /** Notes that a node drops the chains that it has left. */
+  synchronized void forgetOldChains(String node) {
+    ended.removeAll(node);
   }
 
   /** Returns the honest running nodes of the newest chains, or none if these cannot decide. */

@@ -1,36 +1,18 @@
 package org.alphadelta.chaos.nodes;
 
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
-import org.alphadelta.chaos.attack.Attacks;
 import org.alphadelta.chaos.check.NoFalseAlarm;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.history.OperationOutcome;
-import org.alphadelta.chaos.history.Roster;
-import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.Change;
-import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Operation;
-import org.alphadelta.chaos.scenario.PairName;
-import org.alphadelta.chaos.scenario.Rule;
-import org.alphadelta.chaos.scenario.Span;
+import org.alphadelta.chaos.scenario.OperationOutcome;
+import org.alphadelta.chaos.scenario.OperationType.Trait;
 import org.alphadelta.chaos.scenario.Stage;
-import org.alphadelta.core.chain.Address;
-import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.simulator.Simulation;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.log.LogCode;
-import org.alphadelta.store.chain.SnapshotFiles;
-import org.alphadelta.store.disk.FileDisk;
 
 /**
  * Carries out the operations of a scenario's life, one after the other, on a thread of its own. An
@@ -38,20 +20,9 @@ import org.alphadelta.store.disk.FileDisk;
  */
 final class Life {
 
-  /**
-   * The Alpha blocks, and about the seconds, that each operation between a proposal and its
-   * activation gets.
-   */
-  private static final long BLOCKS_PER_OPERATION = 15;
-
   private static final Duration ALARM_DELAY = Duration.ofSeconds(8);
   private static final Duration ALARM_POLL = Duration.ofSeconds(1);
   private static final int TRACE_FRAMES = 3;
-  private static final long WAIT_BLOCKS = 10;
-
-  /** The number of the operation is added, so that the fee differs from the one in force. */
-  private static final long RIVAL_FEE = 20;
-
   private final RunContext run;
   private final OperatorDriver driver;
   private final GovernanceOperations governance;
@@ -59,8 +30,7 @@ final class Life {
   private final Scene scene;
   private final Clients clients;
   private final Trading trading;
-  private final Restart restart;
-  private final List<Operation> done = new ArrayList<>();
+  private final Operator operator;
 
   /** The stage for which the operators have last done the work that follows an upgrade. */
   private Stage attended;
@@ -70,11 +40,11 @@ final class Life {
   Life(RunContext run, OperatorDriver driver, Clients clients, Narrator narrator) {
     this.run = run;
     this.driver = driver;
-    this.governance = new GovernanceOperations(run, driver, clients, narrator);
+    this.operator = new Operator(run, driver, clients, narrator);
+    this.governance = operator.governance();
     this.scene = new Scene(run, driver);
     this.clients = clients;
-    this.trading = new Trading(run, driver);
-    this.restart = new Restart(run, driver, clients, trading.cashier());
+    this.trading = operator.trading();
     this.narrator = narrator;
     this.attended = driver.stage();
   }
@@ -154,40 +124,22 @@ final class Life {
 
   private void begin(Operation operation, int number) {
     if (number == 1) {
-      driver.stage().running().forEach(this::start);
+      driver.stage().running().forEach(node -> operator.maintenance(node).startFirstTime());
       driver.awaitWorking(driver.stage().running());
     }
     narrator.before(operation, scene);
     run.say(number + "/" + run.scenario().life().size() + " " + operation.describe());
     run.terminal().comment(operation.describe());
-    Optional<String> obstacle = driver.stage().obstacle(operation);
+    Optional<String> obstacle = operation.findObstacle(driver.stage());
     driver.record(new Event.OperationStarted(number));
     if (obstacle.isPresent()) {
       throw new NotDone(OperationOutcome.SKIPPED, obstacle.get());
     }
-    if (operation.recoversReplacedKey(done)) {
-      throw NotDone.mistake(
-          "A replaced key must not be recovered. Name the node that has taken its place.");
+    if (operation.has(Trait.NEEDS_BLOCKS)) {
+      driver.onChain(driver.stage().pair(), () -> operator.perform(number));
+    } else {
+      operator.perform(number);
     }
-    switch (operation.kind()) {
-      case ADD,
-          REMOVE,
-          REPLACE,
-          ROLE,
-          ROTATE,
-          LEAVE,
-          SET_PARAMETERS,
-          UPGRADE,
-          PROPOSE,
-          ACTIVATE,
-          WAIT,
-          PAY,
-          EXCHANGE,
-          SETTLE ->
-          driver.onChain(driver.stage().pair(), () -> perform(operation, number));
-      default -> perform(operation, number);
-    }
-    done.add(operation);
   }
 
   /** An upgrade may activate or fail during any operation. */
@@ -201,7 +153,8 @@ final class Life {
           .filter(before.signing()::contains)
           .forEach(
               node ->
-                  maintenance(node)
+                  operator
+                      .maintenance(node)
                       .recoverIfBarred(
                           before.pair(),
                           attended.pair(),
@@ -209,10 +162,7 @@ final class Life {
     }
     new Sentries(run).handOver(driver);
     new Sentries(run).holdBack(driver);
-    if (operation.kind() != Operation.Kind.PROPOSE
-        && operation.kind() != Operation.Kind.BACKUP
-        && !operation.kind().needsSettling()
-        && operation.kind() != Operation.Kind.SETTLE) {
+    if (!operation.has(Trait.AWAITS_NO_BLOCKS)) {
       driver.awaitWorking(
           driver.stage().running().stream()
               .filter(node -> !trading.lags(node))
@@ -227,240 +177,5 @@ final class Life {
     new Sentries(run).recordLinks(driver);
     driver.awaitClusters(); // a late step of an upgrade may have started one
     narrator.after(operation, scene);
-  }
-
-  private void perform(Operation operation, int number) {
-    String node = operation.node();
-    trading.prepareFor(operation);
-    switch (operation.kind()) {
-      case ADD, REMOVE, REPLACE, ROLE, ROTATE, LEAVE ->
-          change(
-              operation.change().orElseThrow(),
-              operation.races() ? OptionalLong.of(RIVAL_FEE + number) : OptionalLong.empty());
-      case SET_PARAMETERS -> governance.setParameters(operation.arguments());
-      case RESTART -> restart.perform(operation, number);
-      case UPGRADE -> governance.upgrade(operation);
-      case PROPOSE ->
-          governance.propose(
-              operation,
-              BLOCKS_PER_OPERATION
-                  * run.scenario().life().stream()
-                      .skip(number)
-                      .takeWhile(later -> later.kind() != Operation.Kind.ACTIVATE)
-                      .count());
-      case ACTIVATE -> {
-        operation
-            .arguments()
-            .text("fails-over")
-            .ifPresent(
-                cluster ->
-                    new SwapFailover(driver, governance, clients, cluster)
-                        .run(maintenance(cluster)));
-        governance.activate();
-      }
-      case JOIN -> {
-        List<String> peers = operation.arguments().list("peers");
-        if (!peers.isEmpty()
-            && driver.stage().hasQuorum()
-            && driver.stage().stopped().containsAll(peers)) {
-          throw NotDone.mistake("All its 'peers' are stopped. Start one first.");
-        }
-        if (operation.arguments().flag("stays")) {
-          maintenance(node).listArchives();
-        }
-        boolean needsSnapshot = mustJoinFromSnapshot(operation, number);
-        join(node, driver.stage().pinned(operation), pins(operation));
-        if (needsSnapshot) {
-          driver.awaitWorking(List.of(node));
-          boolean hasOne = run.logged(node).contains(LogCode.GENESIS_SNAPSHOT_FETCHED.code());
-          driver.record(
-              new Event.Inspected(
-                  node,
-                  "join.snapshot",
-                  hasOne,
-                  hasOne ? "" : "it prunes, but took none of its peers' snapshots"));
-        }
-        if (driver.stage().joinsBehind(operation)) {
-          driver.awaitLeftBehind(node);
-          maintenance(node).cross();
-        }
-      }
-      case TRANSFER -> driver.onChain(driver.place(node), () -> transfer(operation));
-      case LAG -> trading.lag(node);
-      case PAY -> trading.pay(node, number);
-      case EXCHANGE -> trading.exchange(node, number);
-      case SETTLE -> trading.settle();
-      case DRILL -> {
-        clients.pauseAlpha(true);
-        try {
-          new Drill(run, driver).perform(new Draws(run.scenario().seed()).of(number));
-        } finally {
-          clients.pauseAlpha(false);
-        }
-      }
-      case BACKUP -> {
-        if (operation.isCopy()) {
-          maintenance(node).copy();
-        } else {
-          maintenance(node).backUp();
-        }
-      }
-      case RESTORE -> {
-        if (operation.isCopy()) {
-          maintenance(node).tryCopy();
-        } else {
-          maintenance(node).restore();
-        }
-      }
-      case LOSE_DISK -> maintenance(node).loseDisk();
-      case LOSE_SIGNER -> maintenance(node).loseSigner();
-      case FOLLOW -> maintenance(node).follow();
-      case HIJACK -> {
-        new HostileNode(run, driver, run.homes().node(node))
-            .attack(new Draws(run.scenario().seed()).of(number));
-        maintenance(node).rebuild();
-      }
-      case MOVE -> maintenance(node).move();
-      case UPDATE, ROLL_BACK -> new NewBinary(run, driver, operation).perform();
-      case DROP_CHAINS -> maintenance(node).drop();
-      case FAIL_OVER -> {
-        if (!driver.stage().hasQuorum(driver.place(node))) {
-          throw NotDone.stalled();
-        }
-        new FailOver(run, driver, node).perform(operation);
-      }
-      case STOP ->
-          driver
-              .machines(node)
-              .reversed()
-              .forEach(operation.arguments().flag("kill") ? driver::kill : driver::stop);
-      case START -> {
-        if (operation.arguments().flag("without-parameters")) {
-          run.terminal().shell("rm -rf %s", run.homes().node(node).layout().parameters());
-        }
-        driver.machines(node).forEach(driver::start);
-      }
-      case CUSTOM -> new Operator(run, driver).perform(operation, run.jars());
-      case WAIT -> {
-        operation.arguments().number("before-activation").ifPresent(governance::approach);
-        ChainName alpha = ChainName.of(driver.stage().pair(), ChainKind.ALPHA);
-        driver.awaitHeight(
-            alpha,
-            driver.chains().height(alpha)
-                + operation.arguments().number("blocks").orElse(WAIT_BLOCKS));
-        Duration until = operation.arguments().duration("until").orElse(Duration.ZERO);
-        Waiting.until(until, ALARM_POLL, () -> run.loop().nowMillis() >= until.toMillis());
-      }
-    }
-  }
-
-  /** An undisturbed observer that prunes takes a snapshot if all validators offer one. */
-  private boolean mustJoinFromSnapshot(Operation join, int number) {
-    Stage now = driver.stage();
-    return Simulation.isActive()
-        && run.homes().isPruned(join.node())
-        && !now.committee().members().contains(join.node())
-        && !join.arguments().flag("stays")
-        && join.arguments().list("peers").isEmpty()
-        && now.hasQuorum()
-        && now.open().isEmpty()
-        && now.deployment().settings().isEmpty()
-        && now.deployment().sentries().isEmpty()
-        && run.scenario().rules().stream()
-            .noneMatch(
-                rule ->
-                    rule.does().equals(Rule.RETIRED_KEYS)
-                        || (Attacks.aimsAtJoiners(rule.does())
-                            && rule.during().orElse(Span.ALL).contains(number)))
-        && run.scenario().faults().stream()
-            .noneMatch(rule -> rule.during().orElse(Span.ALL).contains(number))
-        && now.signing().stream().anyMatch(run.homes().roster()::isHonest)
-        && now.signing().stream()
-            .allMatch(node -> snapshots(node).offered(run.homes().pair(now.pair())).isPresent());
-  }
-
-  private SnapshotFiles snapshots(String node) {
-    return new SnapshotFiles(new FileDisk(), run.homes().node(node).layout());
-  }
-
-  private Maintenance maintenance(String node) {
-    return new Maintenance(run, driver, run.homes().node(node));
-  }
-
-  private void start(String node) {
-    maintenance(node).saveKeys();
-    driver.machines(node).forEach(driver::start);
-  }
-
-  private void change(Change change, OptionalLong rivalFee) {
-    change
-        .newcomer()
-        .ifPresent(
-            node -> {
-              join(node, driver.place(node), run.homes().pins(driver.place(node)));
-              if (!run.homes().isFirst(node)) {
-                driver.awaitWorking(List.of(node));
-              }
-            });
-    governance.change(change, rivalFee);
-  }
-
-  private void join(String node, PairName pinned, Path pins) {
-    run.homes().prepare(node, driver.stage().network(pinned), driver.stage());
-    run.homes().pin(run.homes().node(node), pins);
-    start(node);
-  }
-
-  private Path pins(Operation join) {
-    PairName pair = driver.stage().pair();
-    if (!join.pins().equals("recent")) {
-      return run.homes().pins(driver.stage().pinned(join));
-    }
-    if (driver.stage().running().stream()
-        .noneMatch(node -> !node.equals(join.node()) && driver.place(node) == pair)) {
-      throw NotDone.mistake("No node runs that could give a recent pin. Start one first.");
-    }
-    Path file = run.homes().node(join.node()).beside("pins.json");
-    driver.insist(
-        "a recent pin",
-        () ->
-            run.terminal()
-                .type(
-                    "genesis pin %s --pins %s --node %s",
-                    file,
-                    run.homes().pins(pair),
-                    driver
-                        .witnesses(driver.place(join.node()))
-                        .limit(1)
-                        .map(NodeHome::rest)
-                        .toList()));
-    return file;
-  }
-
-  private void transfer(Operation transfer) {
-    String node = transfer.node();
-    NetworkId network = driver.stage().network(driver.place(node));
-    Address from = new Address(network, run.homes().node(node).node().key());
-    Address to =
-        transfer
-            .arguments()
-            .text("to")
-            .map(name -> driver.addressOf(name, network))
-            .orElse(new Address(network, Scene.payee(node)));
-    driver.send(
-        node,
-        Payload.TransferPublic.class,
-        () ->
-            driver.ask(
-                node,
-                OperatorDriver.hasCode("insufficient-balance")
-                    .or(any -> run.homes().node(node).node().part() == Roster.Part.JOINER),
-                () ->
-                    driver.type(
-                        node,
-                        "tx transfer --after-split --chain alpha --from %s --to %s --amount %s",
-                        from,
-                        to,
-                        Operation.TRANSFER_CREDITS)));
   }
 }

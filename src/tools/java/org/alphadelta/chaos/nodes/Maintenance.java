@@ -8,9 +8,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.Json;
@@ -20,38 +21,45 @@ import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Stage;
-import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.signing.SigningOrigin;
 
-/**
- * The operations on one node's machines. Each follows its page in docs/runbooks, and returns once
- * the node has been started again.
- */
+/** The steps of docs/runbooks that several operations take on one node's machines. */
 record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
 
-  private static final int DROP_ATTEMPTS = 5;
+  private static final Pattern WATERMARK =
+      Pattern.compile("will continue on .* (alpha|delta) \\w+ after height (\\d+)");
 
   private static final Duration WITNESS_PATIENCE = Duration.ofSeconds(30);
 
-  /** A node leaves barred chains after 15 s without a block. */
-  private static final long WATCH_MILLIS = 20_000;
+  /**
+   * Returns whether operators can work on a node's home. A cluster needs its other machines for
+   * that.
+   */
+  static boolean hasHome(String node, Stage now) {
+    return now.places().containsKey(node) && findStoppedCluster(node, now).isEmpty();
+  }
+
+  static Optional<String> findStoppedCluster(String node, Stage now) {
+    return now.isClustered(node) ? now.findStopped(node) : Optional.empty();
+  }
 
   private Terminal build() {
     return run.terminal().on(node.build());
   }
 
-  private Optional<SignerHost> signer() {
+  Optional<SignerHost> signer() {
     return driver.services().signer(node.name());
   }
 
@@ -59,7 +67,7 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     return driver.stage().isClustered(node.name());
   }
 
-  private boolean ownsSigningState() {
+  boolean ownsSigningState() {
     return node.node().part() != Roster.Part.JOINER && signer().isEmpty() && !isClustered();
   }
 
@@ -68,55 +76,30 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     run.terminal().shell("cp -pRT %s %s", node.path().resolve("keys"), node.beside("saved-keys"));
   }
 
-  private void copyKeys() {
+  void copyKeys() {
     run.terminal().shell("cp -pRT %s %s", node.beside("saved-keys"), node.path().resolve("keys"));
   }
 
-  void backUp() {
-    backUp(node.beside("backup"));
-    build().adn("backup verify %s", node.beside("backup"));
+  /** Gives a new node the pin file of some chains, and starts it. */
+  void startNew(PairName pinned, Path pins) {
+    run.homes().prepare(node.name(), driver.stage().network(pinned), driver.stage());
+    run.homes().pin(node, pins);
+    startFirstTime();
+  }
+
+  void startFirstTime() {
+    saveKeys();
+    driver.machines(node.name()).forEach(driver::start);
   }
 
   /** The new backup shares files with the one that it replaces. */
-  private void backUp(Path backup) {
+  void backUp(Path backup) {
     Path next = node.beside("next-backup");
     build().adn("backup create %s --home %s", next, node.path());
     run.terminal().shell("rm -rf %s; mv %s %s", backup, next, backup);
   }
 
-  void restore() {
-    // Without a witness on its own chains, the runbook lets a late follower name the newest ones.
-    boolean crosses = isLastCopy() && Files.exists(followed()) && place() != driver.stage().pair();
-    if (!crosses) {
-      requireOtherCopy();
-    }
-    restore(node.beside("backup"));
-    if (crosses) {
-      driver.record(new Event.NodePlaced(node.name(), driver.stage().pair()));
-      new Sentries(run).replace(node.name(), driver);
-    }
-    // The nodes of mainnet serve nothing from before the upgrade that led to it.
-    if (driver.stage().network(driver.stage().place(node.name())) == NetworkId.MAINNET
-        && driver.stage().older().size() > 1
-        && !isBehindMainnetSentries()) {
-      listArchives();
-    }
-    new Sentries(run).configure(node.name(), driver.stage());
-    if (ownsSigningState()) {
-      recover();
-    }
-    resume();
-    Stage now = driver.stage();
-    // Nothing tells a node with a signer of the handover if its only peers are sentries of mainnet.
-    boolean isCutOff = signer().isPresent() && isBehindMainnetSentries();
-    if (now.place(node.name()) == now.pair()
-        && (Files.exists(followed()) || (signer().isPresent() && blocksSoon(now)) || isCutOff)) {
-      driver.bringAbout(
-          node.name() + " to follow again", () -> isOn(now.pair()), () -> typeFollow(now));
-    }
-  }
-
-  private boolean isLastCopy() {
+  boolean isLastCopy() {
     return driver.isMember(node.name()) && !isClustered() && !hasOtherCopy(place());
   }
 
@@ -126,68 +109,11 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
         .anyMatch(other -> !other.equals(own) && driver.place(other) == pair);
   }
 
-  /** A validator that lost the only copy of its chains would have to sign their heights again. */
-  private void requireOtherCopy() {
-    if (isLastCopy()) {
-      throw NotDone.mistake(
-          "No other node runs the chains of "
-              + node.name()
-              + ", so their blocks would be lost for good. Let an observer join them first.");
-    }
-  }
-
-  /** Watches a node on its way to the newest chains. Its peers may refuse it their files. */
-  private boolean blocksSoon(Stage now) {
-    long endMillis = run.loop().nowMillis() + WATCH_MILLIS;
-    BooleanSupplier isBlocked =
-        () -> OperatorDriver.conditions(node).anyMatch(ConditionCode.SWAP_BLOCKED.label()::equals);
-    driver.await(
-        node.name() + " to move on, or to say why not",
-        () -> isOn(now.pair()) || isBlocked.getAsBoolean() || run.loop().nowMillis() >= endMillis);
-    return isBlocked.getAsBoolean();
-  }
-
-  private void restore(Path backup) {
+  void restore(Path backup) {
     Terminal build = build();
     driver.wipe(node);
     build.adn("backup restore %s --home %s", backup, node.path());
     copyKeys();
-  }
-
-  /** Copies the whole home with its signing state, which the runbook forbids. */
-  void copy() {
-    driver.stop(node);
-    run.terminal()
-        .shell("rm -rf %s; cp -a %s %s", node.beside("copy"), node.path(), node.beside("copy"));
-    driver.start(node);
-  }
-
-  /** Starts the stale copy, which must refuse to sign. The node then gets its newest home back. */
-  void tryCopy() {
-    driver.awaitWorking(List.of(node.name())); // Only a newer signature makes the copy stale.
-    driver.stop(node);
-    Path newest = node.beside("newest");
-    run.terminal()
-        .shell("mv %s %s; cp -a %s %s", node.path(), newest, node.beside("copy"), node.path());
-    int first = runToExit();
-    int exitCode = first == ExitCode.OTHER_BUILD ? runToExit() : first;
-    driver.record(
-        new Event.Inspected(
-            node.name(),
-            "late.refused",
-            exitCode == ExitCode.SAFETY_STOP,
-            "the stale copy of " + node.name() + " exited with code " + exitCode));
-    run.terminal().shell("rm -r %s; mv %s %s", node.path(), newest, node.path());
-    driver.start(node);
-  }
-
-  private int runToExit() {
-    String name = node.name() + "-copy";
-    Process process =
-        build().start(run.processes(), name, run.log(name), "start --home %s", node.path());
-    driver.await(
-        "the stale copy of " + node.name() + " to refuse to sign", () -> !process.isAlive());
-    return process.exitValue();
   }
 
   /** Adds the archives to the peers of a node that is to read the chains from before a handover. */
@@ -199,23 +125,6 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
             .map(one -> "127.0.0.1:" + one.p2pPort())
             .toList())) {
       run.terminal().configure(node.path(), List.of("adn.p2p.peers=" + Json.tree(peers)));
-    }
-  }
-
-  void loseDisk() {
-    driver.seat(node);
-    rebuild();
-  }
-
-  /** Follows docs/runbooks/left-behind.md. */
-  void follow() {
-    if (place() == driver.stage().pair()) {
-      driver.insist(
-          node.name() + " to follow",
-          () -> driver.ask(node.name(), any -> true, () -> typeFollow(driver.stage())));
-    } else {
-      recoverIfBarred(place(), driver.stage().pair(), false);
-      cross();
     }
   }
 
@@ -240,7 +149,7 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     }
   }
 
-  private Terminal.Outcome typeFollow(Stage next) {
+  Terminal.Outcome typeFollow(Stage next) {
     signer().ifPresent(SignerHost::approveAll);
     List<String> options = new ArrayList<>();
     driver
@@ -257,7 +166,7 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     return driver.witnesses(pair).filter(other -> !other.node().key().equals(node.node().key()));
   }
 
-  private boolean isOn(PairName pair) {
+  boolean isOn(PairName pair) {
     return node.member()
         .status()
         .flatMap(StatusJson::pair)
@@ -271,6 +180,10 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     return node.beside("followed");
   }
 
+  boolean hasFollowed() {
+    return Files.exists(followed());
+  }
+
   /** A cluster hands over on one machine, which here is its first. */
   void endCluster() {
     driver.seat(node);
@@ -279,9 +192,32 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
   }
 
   void rebuild() {
-    requireOtherCopy();
-    replaceHome();
-    resume();
+    tryWithoutDisk(
+        () -> {
+          replaceHome();
+          resume();
+        });
+  }
+
+  /**
+   * Does work that begins with the loss of the node's disk, and ends with its start. If no other
+   * node runs a validator's chains, the runbooks promise nothing. The operators still try, because
+   * nodes that have left those chains may serve their blocks, but a failure is then the scenario's
+   * mistake.
+   */
+  void tryWithoutDisk(Runnable work) {
+    if (!isLastCopy()) {
+      work.run();
+      return;
+    }
+    try {
+      work.run();
+      driver.awaitWorking(List.of(node.name()));
+    } catch (MissionFailed failure) {
+      throw NotDone.mistake(
+          "%s did not recover, and no other node runs its chains: %s. Let an observer join them first."
+              .formatted(node.name(), failure.getMessage()));
+    }
   }
 
   private Path pins() {
@@ -370,70 +306,15 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
         : Stream.empty();
   }
 
-  /** Follows docs/runbooks/full-disk.md. A node that still needs its old chains runs on first. */
-  void drop() {
-    for (NodeHome machine : driver.machines(node.name())) {
-      Terminal.Outcome outcome = tryDrop(machine);
-      for (int i = 1; i < DROP_ATTEMPTS && outcome.exitCode() == ExitCode.NO; i++) {
-        outcome = tryDrop(machine);
-      }
-      outcome.orThrow();
-    }
-  }
-
-  private Terminal.Outcome tryDrop(NodeHome machine) {
-    driver.awaitWorking(List.of(node.name()));
-    driver.stop(machine);
-    Terminal.Outcome outcome = build().type("block drop --home %s --yes", machine.path());
-    if (outcome.exitCode() == ExitCode.DONE) {
-      PairName kept = driver.place(node.name());
-      driver.tell(machine, process -> process.record().dropped(kept));
-    }
-    driver.start(machine);
-    return outcome;
-  }
-
-  void loseSigner() {
+  /** Destroys the disk of the node's signer, and recovers the signer from its saved keys. */
+  void replaceSigner() {
     SignerHost host = signer().orElseThrow();
     recover(host);
     host.serve();
   }
 
-  void move() {
-    driver.stop(node);
-    if (isClustered()) {
-      rebuild();
-      return;
-    }
-    Path backup = node.beside("move");
-    if (ownsSigningState()) {
-      moveWithTicket(backup);
-    } else {
-      backUp(backup);
-      restore(backup);
-      signer().filter(SignerHost::isLocal).ifPresent(any -> loseSigner());
-    }
-    resume();
-  }
-
-  /** The new machine has the old one's path and address, so the old home is set aside first. */
-  private void moveWithTicket(Path backup) {
-    Terminal build = build();
-    Path old = node.beside("old");
-    run.terminal().shell("rm -rf %s %s; mv %s %s", old, backup, node.path(), old);
-    String ticket = build.adn("backup ticket --home %s", node.path()).path("ticket").asText();
-    copyKeys();
-    build.adn("backup create %s --home %s --move-to %s --yes", backup, old, ticket);
-    String next =
-        build.adn("backup restore %s --home %s", backup, node.path()).path("next").asText();
-    // A restore that is repeated after a power cut may have used up its ticket.
-    if (next.contains("signer recover") && run.computers().hasRepeatedRestore(node.path())) {
-      recover();
-    }
-  }
-
   /** Starts the node. A cluster's machine then gets the seat, to show that it can sign. */
-  private void resume() {
+  void resume() {
     driver.start(node);
     if (isClustered()) {
       driver.awaitWorking(List.of(node.name()));
@@ -442,7 +323,28 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
   }
 
   void recover() {
-    recover(this::place);
+    Terminal.Outcome recovered = recover(this::place);
+    if (isLastCopy()) {
+      compareWatermarks(recovered);
+    }
+  }
+
+  /**
+   * Without a witness, a recovery continues where the home's records end. The runbook lets the
+   * operator compare those heights first.
+   */
+  private void compareWatermarks(Terminal.Outcome recovered) {
+    for (MatchResult line :
+        WATERMARK.matcher(recovered.out() + recovered.err()).results().toList()) {
+      ChainName chain =
+          ChainName.of(place(), Labeled.of(ChainKind.class, line.group(1)).orElseThrow());
+      long signed = driver.signed(chain, node.name());
+      if (signed > Long.parseLong(line.group(2))) {
+        throw new MissionFailed(
+            "'signer recover' lets it sign %s after height %s, but it has signed height %s"
+                .formatted(chain.words(), line.group(2), signed));
+      }
+    }
   }
 
   private PairName place() {
@@ -450,10 +352,16 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
   }
 
   /** An upgrade may activate between two attempts, so each one asks for the chains. */
-  private void recover(Supplier<PairName> pair) {
+  private Terminal.Outcome recover(Supplier<PairName> pair) {
+    List<Terminal.Outcome> attempts = new ArrayList<>();
     driver.insist(
         "the recovery of " + node.name(),
-        () -> build().type("signer recover --home %s %s --yes", node.path(), evidence(pair.get())));
+        () -> {
+          attempts.add(
+              build().type("signer recover --home %s %s --yes", node.path(), evidence(pair.get())));
+          return endIfReplaced(attempts.getLast());
+        });
+    return attempts.getLast();
   }
 
   private void recover(SignerHost host) {
@@ -464,7 +372,23 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
   private void recover(SignerHost host, Supplier<PairName> pair) {
     driver.insist(
         "the recovery of the signer of " + node.name(),
-        () -> host.recover(pins(), evidence(pair.get())));
+        () -> endIfReplaced(host.recover(pins(), evidence(pair.get()))));
+  }
+
+  /**
+   * No second attempt helps once the command has found that another key has taken the validator's
+   * place.
+   */
+  private Terminal.Outcome endIfReplaced(Terminal.Outcome recovery) {
+    boolean isReplaced =
+        !driver.isMember(node.name())
+            && run.scenario().life().stream()
+                .flatMap(one -> one.change().stream())
+                .anyMatch(change -> change.replaces(node.name()));
+    if (isReplaced && recovery.err().contains("has replaced you")) {
+      throw NotDone.mistake(recovery.complaint() + " Name the node that has taken its place.");
+    }
+    return recovery;
   }
 
   /**
@@ -549,7 +473,7 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     return driver.choose(others(pair).filter(other -> runs.apply(other).equals(id)));
   }
 
-  private boolean isBehindMainnetSentries() {
+  boolean isBehindMainnetSentries() {
     return driver.stage().network(place()) == NetworkId.MAINNET
         && driver.stage().deployment().sentries().containsKey(node.name());
   }

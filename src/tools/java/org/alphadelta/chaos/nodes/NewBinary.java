@@ -12,28 +12,53 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.NodeApi.StatusJson;
-import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.OperationType;
+import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Release;
+import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.harness.Terminal;
 
-/** Follows docs/runbooks/new-binary.md for one {@code update} or {@code roll-back}. */
-record NewBinary(RunContext run, OperatorDriver driver, Operation operation) {
+/**
+ * Follows docs/runbooks/new-binary.md for one {@code update} or {@code roll-back}.
+ *
+ * @param release the release to install, or empty for the one that each host ran before
+ */
+record NewBinary(Operator operator, Arguments given, Optional<String> release) {
+  static final Parameter ONLY =
+      Parameter.optional(
+          "only",
+          Parameter.Type.WORDS,
+          "Some of its machines or its signer, as in [v1b, v1-signer]. The default is all.");
+  static final Parameter KILL =
+      Parameter.optional("kill", Parameter.Type.FLAG, "Kills each machine instead of stopping it.");
+
+  static Optional<String> findUnknownHost(Arguments given, Stage first) {
+    List<String> hosts = first.hosts(given.node());
+    return OperationType.unless(
+        hosts.containsAll(given.list("only")),
+        "Choose 'only' from " + String.join(", ", hosts) + ".");
+  }
+
+  /** Returns whether {@code only} is absent, or names this machine or signer. */
+  static boolean covers(Arguments given, String host) {
+    return given.list("only").isEmpty() || given.list("only").contains(host);
+  }
 
   /** Takes the standbys first, then the signing machine, and then the signer. */
   void perform() {
-    String node = operation.node();
-    NodeHome holder = driver.holder(node);
+    String node = given.node();
+    NodeHome holder = driver().holder(node);
     List<NodeHome> machines =
-        driver.machines(node).stream()
+        driver().machines(node).stream()
             .filter(one -> target(one.name()).isPresent())
             .sorted(Comparator.comparing(holder::equals))
             .toList();
     Optional<SignerHost> signer =
-        driver
+        driver()
             .services()
             .signer(node)
             .filter(any -> target(Release.signerOf(node)).isPresent() && !has("refused"));
@@ -56,33 +81,34 @@ record NewBinary(RunContext run, OperatorDriver driver, Operation operation) {
   }
 
   private boolean has(String flag) {
-    return operation.arguments().flag(flag);
+    return given.flag(flag);
   }
 
   /** Returns the release that a host gets, or empty if it keeps its own. */
   private Optional<String> target(String host) {
-    return (operation.kind() == Operation.Kind.UPDATE
-            ? Optional.of(operation.release())
-            : run.installations().previous(host))
-        .filter(release -> !release.equals(run.installations().release(host)))
-        .filter(any -> operation.covers(host));
+    if (!covers(given, host)) {
+      return Optional.empty();
+    }
+    return release
+        .or(() -> run().installations().previous(host))
+        .filter(other -> !other.equals(run().installations().release(host)));
   }
 
   private void install(String host) {
-    String release = target(host).orElseThrow();
-    run.terminal().comment("Install the release '" + release + "' on " + host + ".");
-    run.installations().install(host, release);
+    String name = target(host).orElseThrow();
+    run().terminal().comment("Install the release '" + name + "' on " + host + ".");
+    run().installations().install(host, name);
   }
 
   private Terminal terminal(NodeHome machine) {
-    return run.terminal(machine.name()).on(machine.build());
+    return run().terminal(machine.name()).on(machine.build());
   }
 
   private void replace(NodeHome machine) {
-    if (driver.stage().isClustered(operation.node())) {
+    if (driver().stage().isClustered(given.node())) {
       insist(machine, "cluster status");
     }
-    if (operation.kind() == Operation.Kind.UPDATE) {
+    if (release.isPresent()) {
       install(machine.name());
       terminal(machine).adn("config validate --home %s", machine.path());
       stop(machine);
@@ -94,74 +120,72 @@ record NewBinary(RunContext run, OperatorDriver driver, Operation operation) {
       expectRefusal(machine, ExitCode.WRONG_BUILD);
       install(machine.name()); // goes back once more, to the newer release
     }
-    driver.start(machine);
+    driver().start(machine);
     confirm(machine);
   }
 
   /** A standby signs first, so that only the database can tell it what has been signed. */
   private void migrate(List<NodeHome> machines) {
-    Cluster cluster = driver.services().cluster(operation.node());
+    Cluster cluster = driver().services().cluster(given.node());
     NodeHome first = machines.getFirst();
     machines.forEach(this::stop);
     machines.forEach(machine -> install(machine.name()));
     String before = cluster.contents();
     expectRefusal(first, ExitCode.USAGE);
     cluster.migrate();
-    check(
-        first,
+    operator.check(
+        first.name(),
         "schema.keeps-data",
         cluster.contents().equals(before),
         "the migration must keep the journal and the signing state");
     if (cluster.lacksMacs()) {
       terminal(first).adn("cluster trust-records --yes --home %s", first.path());
     }
-    driver.start(first);
-    driver.await(first.name() + " to take the seat", () -> Cluster.holdsSeat(first));
-    machines.forEach(driver::start);
+    driver().start(first);
+    driver().await(first.name() + " to take the seat", () -> Cluster.holdsSeat(first));
+    machines.forEach(driver()::start);
     machines.forEach(this::confirm);
   }
 
   private void stop(NodeHome machine) {
-    driver.end(machine, has("kill") ? SupervisedNode::kill : SupervisedNode::stop);
+    driver().end(machine, has("kill") ? SupervisedNode::kill : SupervisedNode::stop);
   }
 
   private void confirm(NodeHome machine) {
     String version = terminal(machine).adn("version").path("version").asText();
-    driver.await(
-        operation.node(),
-        machine.name() + " to run version " + version,
-        () -> machine.member().status().map(StatusJson::version).equals(Optional.of(version)));
-    driver.awaitWorking(List.of(operation.node()));
-    if (driver.isMember(operation.node())) {
+    driver()
+        .await(
+            given.node(),
+            machine.name() + " to run version " + version,
+            () -> machine.member().status().map(StatusJson::version).equals(Optional.of(version)));
+    driver().awaitWorking(List.of(given.node()));
+    if (driver().isMember(given.node())) {
       insist(machine, "signer status");
     }
   }
 
   private void insist(NodeHome machine, String command) {
-    driver.insist(
-        "'adn " + command + "' to succeed on " + machine.name(),
-        () -> driver.type(machine, command));
+    driver()
+        .insist(
+            "'adn " + command + "' to succeed on " + machine.name(),
+            () -> driver().type(machine, command));
   }
 
   /** Starts a stopped machine, which must exit with one line and leave its home as it was. */
   private void expectRefusal(NodeHome machine, int exitCode) {
-    String name = machine.name() + "-refused-" + run.loop().nowMillis();
+    String name = machine.name() + "-refused-" + run().loop().nowMillis();
     Set<String> before = files(machine.path());
     Process process =
         terminal(machine)
-            .start(run.processes(), name, run.log(name), "start --home %s", machine.path());
-    driver.await(machine.name() + " to refuse its start", () -> !process.isAlive());
-    List<String> lines = run.logged(name).lines().toList();
+            .start(run().processes(), name, run().log(name), "start --home %s", machine.path());
+    driver().await(machine.name() + " to refuse its start", () -> !process.isAlive());
+    List<String> lines = run().logged(name).lines().toList();
     Set<String> changed = Sets.symmetricDifference(before, files(machine.path()));
-    check(
-        machine,
+    operator.check(
+        machine.name(),
         "release.refused",
         process.exitValue() == exitCode && lines.size() == 1 && changed.isEmpty(),
         "exit code %s, output %s, changed files %s".formatted(process.exitValue(), lines, changed));
-  }
-
-  private void check(NodeHome machine, String promise, boolean holds, String detail) {
-    driver.record(new Event.Inspected(machine.name(), promise, holds, detail));
   }
 
   /** Returns each file's name and checksum. Every start writes its process id into the lock. */
@@ -176,5 +200,13 @@ record NewBinary(RunContext run, OperatorDriver driver, Operation operation) {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private RunContext run() {
+    return operator.run();
+  }
+
+  private OperatorDriver driver() {
+    return operator.driver();
   }
 }

@@ -11,7 +11,6 @@ import org.alphadelta.chaos.behavior.ProcessHost;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.nodes.agent.ChaosNodeSetup;
 import org.alphadelta.chaos.nodes.agent.NodeAgent;
-import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Release;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Labeled;
@@ -66,11 +65,13 @@ final class NodeLauncher implements AutoCloseable {
     Stream<String> updated =
         scenario.life().stream()
             .filter(
-                one -> one.kind() == Operation.Kind.UPDATE && !one.release().equals(Release.THIS))
+                one ->
+                    one.type() instanceof UpdateOperation
+                        && !UpdateOperation.release(one.arguments()).equals(Release.THIS))
             .flatMap(
                 one ->
                     scenario.deployment().machinesOf(one.node(), scenario.network()).stream()
-                        .filter(one::covers));
+                        .filter(host -> NewBinary.covers(one.arguments(), host)));
     return Stream.concat(
             scenario.deployment().releases().values().stream().flatMap(one -> one.nodes().stream()),
             updated)

@@ -1,6 +1,6 @@
 package org.alphadelta.chaos.nodes;
 
-import org.alphadelta.chaos.history.OperationOutcome;
+import org.alphadelta.chaos.scenario.OperationOutcome;
 
 /**
  * Ends an operation with another outcome than {@link OperationOutcome#DONE}. The message is the

@@ -1,14 +1,15 @@
 package org.alphadelta.chaos.nodes;
 
-import java.nio.file.Path;
+import com.google.common.base.Throwables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Extensions;
 import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationType.Trait;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.LiveMember;
@@ -16,34 +17,88 @@ import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.Terminal;
 
 /**
- * The means of a {@link CustomOperation}. Every method blocks. A wait that runs out of patience
- * fails the operation, which violates {@code operations-succeed} unless a fault excuses it.
+ * The means of a {@link LifeOperation}. Every method blocks. A wait that runs out of patience fails
+ * the operation, which violates {@code operations-succeed} unless a fault excuses it.
  */
 public final class Operator {
   private final RunContext run;
   private final OperatorDriver driver;
+  private final Clients clients;
+  private final GovernanceOperations governance;
+  private final Trading trading;
+  private int number;
 
-  Operator(RunContext run, OperatorDriver driver) {
+  Operator(RunContext run, OperatorDriver driver, Clients clients, Narrator narrator) {
     this.run = run;
     this.driver = driver;
+    this.clients = clients;
+    this.governance = new GovernanceOperations(run, driver, clients, narrator);
+    this.trading = new Trading(run, driver);
   }
 
-  /** Finds the class of an operation in the user's jars, and runs it. */
-  void perform(Operation operation, List<Path> jars) {
-    CustomOperation code =
-        Extensions.of(jars).find(CustomOperation.class).stream()
-            .map(Supplier::get)
-            .filter(one -> one.name().equals(operation.entry().name()))
-            .findFirst()
-            .orElseThrow(() -> NotDone.mistake("Make the class of this operation public."));
+  /** Carries out an operation of the life, which counts from 1. */
+  void perform(int next) {
+    number = next;
+    Operation operation = operation();
+    if (!operation.has(Trait.KEEPS_LAG)) {
+      trading.reconnect(operation.node());
+      operation.newcomers().forEach(trading::reconnect);
+    }
     try {
-      code.perform(this, operation.given());
+      ((LifeOperation) operation.type()).perform(this, operation.arguments());
     } catch (MissionFailed | NotDone | CancellationException known) {
       throw known;
     } catch (Exception | AssertionError | LinkageError | StackOverflowError e) {
+      if (operation.isBuiltIn()) {
+        Throwables.throwIfUnchecked(e); // A bug of the runner is reported with its stack trace.
+      }
       throw NotDone.mistake(
-          Extensions.failure("operation", code.getClass(), "in perform()", e).lines().getFirst());
+          Extensions.failure("operation", operation.type().getClass(), "in perform()", e)
+              .lines()
+              .getFirst());
     }
+  }
+
+  /** Returns the number of the present operation, from 1. */
+  int number() {
+    return number;
+  }
+
+  Operation operation() {
+    return run.scenario().life().get(number - 1);
+  }
+
+  /** Returns the random choices of the present operation. */
+  Draws draws() {
+    return new Draws(run.scenario().seed()).of(number);
+  }
+
+  RunContext run() {
+    return run;
+  }
+
+  OperatorDriver driver() {
+    return driver;
+  }
+
+  Clients clients() {
+    return clients;
+  }
+
+  GovernanceOperations governance() {
+    return governance;
+  }
+
+  Trading trading() {
+    return trading;
+  }
+
+  NodeHome home(String node) {
+    return run.homes().node(node);
+  }
+
+  Maintenance maintenance(String node) {
+    return new Maintenance(run, driver, home(node));
   }
 
   /** Returns the committee and the running nodes, as the chains show them now. */
@@ -106,9 +161,13 @@ public final class Operator {
     driver.await(known(node), what, condition);
   }
 
-  /** Hands a promise of a node to the checker. If it does not hold, the run is invalid. */
+  /**
+   * Hands a promise of a node, or of one of its machines, to the checker. If it does not hold, the
+   * run is invalid.
+   */
   public void check(String node, String promise, boolean holds, String detail) {
-    driver.record(new Event.Inspected(known(node), promise, holds, detail));
+    known(run.scenario().nodeOf(node));
+    driver.record(new Event.Inspected(node, promise, holds, detail));
   }
 
   private String known(String node) {

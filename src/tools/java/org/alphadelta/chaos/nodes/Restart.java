@@ -28,8 +28,8 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.nodes.Cashier.Bill;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
-import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.core.ExitCode;
@@ -61,45 +61,40 @@ final class Restart {
   /** About the syncs of two heights. */
   private static final int MAX_SYNCS = 12;
 
+  private final Operator operator;
   private final RunContext run;
   private final OperatorDriver driver;
   private final Clients clients;
   private final Cashier cashier;
 
-  Restart(RunContext run, OperatorDriver driver, Clients clients, Cashier cashier) {
-    this.run = run;
-    this.driver = driver;
-    this.clients = clients;
-    this.cashier = cashier;
+  Restart(Operator operator) {
+    this.operator = operator;
+    this.run = operator.run();
+    this.driver = operator.driver();
+    this.clients = operator.clients();
+    this.cashier = operator.trading().cashier();
   }
 
   /** Returns when the new network works, and all old nodes are stopped. */
-  void perform(Operation restart, int number) {
+  void perform(Request.Restart restart, Optional<String> behind) {
+    int number = operator.number();
     Stage before = driver.stage();
     List<String> lost =
         before.signing().stream().filter(not(before.survivors(restart)::contains)).toList();
     List<String> survivors =
         before.survivors(restart).stream().filter(run.homes().roster()::isHonest).toList();
-    if (survivors.size() < restart.newcomers().size()) {
+    if (survivors.size() < restart.founders().size()) {
       throw NotDone.mistake(
           "Each founder needs an honest survivor's copy of the chains. Shorten 'founders'.");
     }
-    if (Quorum.agreement(before.survivors(restart).size(), before.committee().members().size())) {
-      throw NotDone.mistake("The survivors are still a quorum. Add to 'lost'.");
-    }
-    if (!restart.arguments().text("behind").stream()
-        .allMatch(before.survivors(restart)::contains)) {
-      throw NotDone.mistake("Only a survivor can be 'behind'.");
-    }
     PairName next = driver.nextPair();
-    restart.newcomers().forEach(node -> run.homes().prepare(node, before.network(), before));
+    restart.founders().forEach(node -> run.homes().prepare(node, before.network(), before));
     List<Bill> paid = bills("before-" + number);
     List<Bill> underWay = bills("during-" + number);
     if (before.hasQuorum()) {
       paid.forEach(bill -> insist(bill, survivors));
     }
-    Draws draws = new Draws(run.scenario().seed()).of(number);
-    Optional<String> behind = restart.arguments().text("behind");
+    Draws draws = operator.draws();
     clients.surge();
     behind.ifPresent(node -> driver.machines(node).forEach(driver::kill));
     Waiting.until(Duration.ofMillis(draws.below(DISASTER_MILLIS)), () -> false);
@@ -117,7 +112,7 @@ final class Restart {
       throw NotDone.mistake("An upgrade has overtaken the restart. Put 'activate' before it.");
     }
 
-    Founding founding = new Founding(next, restart.newcomers(), survivors);
+    Founding founding = new Founding(next, restart.founders(), survivors);
     List<String> reporting =
         before.running().stream()
             .filter(
@@ -138,9 +133,9 @@ final class Restart {
     }
     founding.begin();
 
-    driver.awaitWorking(restart.newcomers());
+    driver.awaitWorking(restart.founders());
     Stream.concat(paid.stream(), underWay.stream())
-        .forEach(bill -> insist(bill, restart.newcomers()));
+        .forEach(bill -> insist(bill, restart.founders()));
     for (String node : before.running()) {
       driver.machines(node).reversed().forEach(driver::stop);
       driver.services().signer(node).ifPresent(SignerHost::stop);
@@ -337,12 +332,11 @@ final class Restart {
       results.forEach(
           (founder, result) -> {
             String hash = result.path("delta_hash").asText();
-            driver.record(
-                new Event.Inspected(
-                    founder,
-                    "restart.one-hash",
-                    hash.equals(genesis.delta().hash().hex()),
-                    "its hash is " + hash));
+            operator.check(
+                founder,
+                "restart.one-hash",
+                hash.equals(genesis.delta().hash().hex()),
+                "its hash is " + hash);
             NodeHome node = run.homes().node(founder);
             Path own = folder.resolve(founder);
             run.terminal()

@@ -4,7 +4,6 @@ import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Stage;
@@ -18,13 +17,13 @@ import org.alphadelta.runtime.UpgradeStep;
  * the activation height, and the next one while it switches to the new chains. The first returns
  * with an empty disk.
  */
-record SwapFailover(
-    OperatorDriver driver, GovernanceOperations governance, Clients clients, String node) {
+record SwapFailover(Operator operator, String node) {
   /** Alpha slows down this many blocks early, so that the swap lasts for seconds. */
   private static final long SLOW_BLOCKS = 5;
 
-  void run(Maintenance first) {
-    Stage stage = driver.stage();
+  void run() {
+    Maintenance first = operator.maintenance(node);
+    Stage stage = driver().stage();
     if (stage.pair() != PairName.SOURCE
         || stage.proposed().stream()
             .noneMatch(
@@ -36,48 +35,53 @@ record SwapFailover(
           "'fails-over' needs a cluster that moves in the first upgrade, which must not be a handover.");
     }
     NodeHome voter = first.node();
-    driver.seat(voter);
-    driver.kill(voter);
-    long height = driver.chains().height(ChainName.of(driver.stage().pair(), ChainKind.ALPHA));
-    record(
+    driver().seat(voter);
+    driver().kill(voter);
+    long height = driver().chains().height(ChainName.of(driver().stage().pair(), ChainKind.ALPHA));
+    operator.check(
+        node,
         "cluster.killed.voted",
-        height < governance.activation(),
+        height < operator.governance().activation(),
         voter.name()
             + " was killed at Alpha height "
             + height
             + ", with the activation at "
-            + governance.activation());
+            + operator.governance().activation());
 
     NodeHome swapper = holder();
-    governance.approach(SLOW_BLOCKS);
+    operator.governance().approach(SLOW_BLOCKS);
     killWhileSwapping(swapper);
-    clients.pauseAlpha(false);
+    operator.clients().pauseAlpha(false);
     awaitSignatures("cluster.signs", holder());
 
-    driver.start(swapper);
+    driver().start(swapper);
     first.rebuild();
     awaitSignatures("cluster.signs.replaced", voter);
-    driver.seat(swapper);
+    driver().seat(swapper);
     awaitSignatures("cluster.signs.returned", swapper);
   }
 
   private NodeHome holder() {
-    driver.await(
-        "a machine of " + node + " to take the seat", () -> Cluster.holdsSeat(driver.holder(node)));
-    return driver.holder(node);
+    driver()
+        .await(
+            "a machine of " + node + " to take the seat",
+            () -> Cluster.holdsSeat(driver().holder(node)));
+    return driver().holder(node);
   }
 
   private void killWhileSwapping(NodeHome machine) {
     List<UpgradeStep> seen = new ArrayList<>();
-    driver.await(
-        "the swap on " + machine.name(),
-        () ->
-            Labeled.of(UpgradeStep.class, machine.member().upgradeStep())
-                .filter(UpgradeStep::isActivated)
-                .map(seen::add)
-                .isPresent());
-    driver.kill(machine);
-    record(
+    driver()
+        .await(
+            "the swap on " + machine.name(),
+            () ->
+                Labeled.of(UpgradeStep.class, machine.member().upgradeStep())
+                    .filter(UpgradeStep::isActivated)
+                    .map(seen::add)
+                    .isPresent());
+    driver().kill(machine);
+    operator.check(
+        node,
         "cluster.killed.swapping",
         seen.getFirst() != UpgradeStep.COMPLETED,
         machine.name() + " was killed at step " + seen.getFirst());
@@ -89,19 +93,21 @@ record SwapFailover(
     Map<ChainName, Long> before =
         Maps.toMap(
             List.of(ChainName.of(target, ChainKind.ALPHA), ChainName.of(target, ChainKind.DELTA)),
-            driver.chains()::height);
+            driver().chains()::height);
     before.forEach(
         (chain, height) ->
-            driver.await(
-                machine.name() + " to sign " + chain.words(),
-                () -> driver.chains().signed(chain, node) > height + 1));
-    record(
+            driver()
+                .await(
+                    machine.name() + " to sign " + chain.words(),
+                    () -> driver().chains().signed(chain, node) > height + 1));
+    operator.check(
+        node,
         check,
         true,
         node + " has signed both new chains since " + machine.name() + " took the seat");
   }
 
-  private void record(String check, boolean ok, String detail) {
-    driver.record(new Event.Inspected(node, check, ok, detail));
+  private OperatorDriver driver() {
+    return operator.driver();
   }
 }

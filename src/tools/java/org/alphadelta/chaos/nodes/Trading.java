@@ -17,7 +17,6 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.nodes.Cashier.Bill;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Waiting;
@@ -69,6 +68,10 @@ final class Trading implements AutoCloseable {
     return cashier;
   }
 
+  Keepers keepers() {
+    return keepers;
+  }
+
   boolean lags(String node) {
     return lagging.contains(node);
   }
@@ -80,25 +83,17 @@ final class Trading implements AutoCloseable {
     }
   }
 
-  private void reconnect(String node) {
+  /** Gives a node its peers back if it lags. */
+  void reconnect(String node) {
     if (lagging.remove(node)) {
       driver.tell(run.homes().node(node), process -> process.cutOff(false));
     }
   }
 
-  /**
-   * Closes all business before a restart, as its runbook says. A lagging node gets its peers back
-   * if an operation needs them.
-   */
-  void prepareFor(Operation operation) {
-    Operation.Kind kind = operation.kind();
-    if (kind == Operation.Kind.RESTART && !(jobs.isEmpty() && lagging.isEmpty())) {
+  /** Closes all business before a restart, as its runbook says. */
+  void closeBusiness() {
+    if (!jobs.isEmpty() || !lagging.isEmpty()) {
       conclude();
-    } else if (!kind.needsSettling()
-        && kind != Operation.Kind.STOP
-        && kind != Operation.Kind.START) {
-      reconnect(operation.node());
-      operation.newcomers().forEach(this::reconnect);
     }
   }
 

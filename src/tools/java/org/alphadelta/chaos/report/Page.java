@@ -248,8 +248,8 @@ final class Page {
       Operation operation = scenario.life().get(one.number() - 1);
       Element row = rows.add("tr");
       row.add("th").text(one.number() + ". " + one.name());
-      Element what = row.add("td").text(operation.entry().description());
-      describe(what, operation.given());
+      Element what = row.add("td").text(operation.type().description());
+      describe(what, operation.arguments());
       if (!one.reason().isEmpty()) {
         what.add("p").add("strong").text(one.reason());
       }

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -17,7 +16,7 @@ import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.check.Checker;
 import org.alphadelta.chaos.check.Property;
 import org.alphadelta.chaos.engine.Simulator;
-import org.alphadelta.chaos.nodes.CustomOperation;
+import org.alphadelta.chaos.nodes.LifeOperation;
 import org.alphadelta.chaos.nodes.NetworkRun;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
@@ -25,6 +24,7 @@ import org.alphadelta.chaos.scenario.ClusterFault;
 import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Extensions;
 import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
 import org.alphadelta.chaos.search.EngineRunner;
@@ -41,14 +41,14 @@ import org.alphadelta.crypto.Ed25519;
  *
  * @param properties creates the user's properties, a new instance for each run
  * @param workloads creates the user's workloads
- * @param operations describes the user's operations
+ * @param operations the user's operations
  * @param jars the absolute paths of the jars or class directories with the user's classes
  */
 public record ChaosCatalog(
     Behaviors behaviors,
     List<Supplier<? extends Property>> properties,
     List<Supplier<Workload>> workloads,
-    List<CatalogEntry> operations,
+    List<OperationType> operations,
     List<Path> jars) {
   public ChaosCatalog {
     properties = List.copyOf(properties);
@@ -85,7 +85,7 @@ public record ChaosCatalog(
               .formatted(
                   String.join(" or ", more.stream().map(Path::toString).toList()),
                   Behavior.class.getName(),
-                  CustomOperation.class.getName(),
+                  LifeOperation.class.getName(),
                   Workload.class.getName(),
                   Property.class.getName()));
     }
@@ -99,23 +99,8 @@ public record ChaosCatalog(
         Behaviors.load(extensions),
         List.copyOf(extensions.find(Property.class)),
         extensions.find(Workload.class),
-        extensions.find(CustomOperation.class).stream().map(one -> entry(one.get())).toList(),
+        extensions.find(LifeOperation.class).stream().<OperationType>map(Supplier::get).toList(),
         jars);
-  }
-
-  static CatalogEntry entry(CustomOperation operation) {
-    try {
-      return new CatalogEntry(
-          Objects.requireNonNull(operation.name(), "name() returned null"),
-          CatalogEntry.Category.OPERATION,
-          Objects.requireNonNull(operation.description(), "description() returned null"),
-          "",
-          CatalogEntry.ON_NODES,
-          operation.parameters(),
-          Set.of());
-    } catch (RuntimeException | LinkageError e) {
-      throw Extensions.failure("operation", operation.getClass(), "while it described itself", e);
-    }
   }
 
   ChaosCatalog and(ChaosCatalog other) {
@@ -149,7 +134,7 @@ public record ChaosCatalog(
               List.of(),
               Set.of()));
     }
-    for (CatalogEntry one : operations) {
+    for (CatalogEntry one : operations.stream().map(CatalogEntry::of).toList()) {
       if (new Catalog(entries).find(one.name()).isPresent()
           || !Behaviors.NAME.matcher(one.name()).matches()) {
         throw OperatorError.usage(
@@ -158,7 +143,7 @@ public record ChaosCatalog(
       }
       entries.add(one);
     }
-    return new Catalog(entries);
+    return new Catalog(entries, operations);
   }
 
   Workload workload(String name) {

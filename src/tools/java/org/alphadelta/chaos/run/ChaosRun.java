@@ -15,7 +15,7 @@ import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.check.Property;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
-import org.alphadelta.chaos.nodes.CustomOperation;
+import org.alphadelta.chaos.nodes.LifeOperation;
 import org.alphadelta.chaos.nodes.NetworkRun;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -87,16 +87,13 @@ public final class ChaosRun {
     return and(new ChaosCatalog(Behaviors.NONE, List.of(property), origin(property.get())));
   }
 
-  /** Adds an operation that a life can name. The run creates its own instances of the class. */
-  public ChaosRun performing(Supplier<? extends CustomOperation> operation) {
-    CustomOperation sample = operation.get();
+  /**
+   * Adds an operation that a life can name. A simulated run creates its own instance of the class.
+   */
+  public ChaosRun performing(Supplier<? extends LifeOperation> operation) {
+    LifeOperation sample = operation.get();
     return and(
-        new ChaosCatalog(
-            Behaviors.NONE,
-            List.of(),
-            List.of(),
-            List.of(ChaosCatalog.entry(sample)),
-            origin(sample)));
+        new ChaosCatalog(Behaviors.NONE, List.of(), List.of(), List.of(sample), origin(sample)));
   }
 
   /** Adds all behaviours and properties of a jar, as {@code --with} does. */

@@ -35,6 +35,16 @@ public record Arguments(SortedMap<String, Value> values) {
     values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
   }
 
+  /** Returns the settings of an operation that only names its node. */
+  public static Arguments ofNode(String node) {
+    return NONE.with("node", new Text(node));
+  }
+
+  /** Returns the setting "node", or "" if there is none. */
+  public String node() {
+    return text("node").orElse("");
+  }
+
   public Arguments with(String name, Value value) {
     SortedMap<String, Value> more = new TreeMap<>(values);
     more.put(name, value);

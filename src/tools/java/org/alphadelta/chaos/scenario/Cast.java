@@ -26,7 +26,7 @@ record Cast(
 
   /** Returns the number of upgrades that are proposed. */
   long upgrades() {
-    return life.stream().filter(one -> one.kind().proposes()).count();
+    return life.stream().filter(one -> one.upgrade().isPresent()).count();
   }
 
   /** Reads the name of a chain that exists in this scenario. */
@@ -115,7 +115,7 @@ record Cast(
   private boolean alwaysVotesNo(String node) {
     return upgrades() > 0
         && life.stream()
-            .filter(one -> one.kind().proposes())
-            .allMatch(one -> one.arguments().list("no").contains(node));
+            .flatMap(one -> one.upgrade().stream())
+            .allMatch(one -> one.no().contains(node));
   }
 }

@@ -3,10 +3,20 @@ package org.alphadelta.chaos.scenario;
 import java.util.List;
 import java.util.Optional;
 
-/** All behaviours, faults and properties that scenarios can name. */
-public record Catalog(List<CatalogEntry> entries) {
+/**
+ * All behaviours, faults, operations and properties that scenarios can name.
+ *
+ * @param operations the user's operations. A scenario can always name those of {@link
+ *     OperationList}.
+ */
+public record Catalog(List<CatalogEntry> entries, List<OperationType> operations) {
   public Catalog {
     entries = List.copyOf(entries);
+    operations = List.copyOf(operations);
+  }
+
+  public Catalog(List<CatalogEntry> entries) {
+    this(entries, List.of());
   }
 
   public Optional<CatalogEntry> find(String name) {

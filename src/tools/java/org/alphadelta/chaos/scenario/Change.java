@@ -45,6 +45,10 @@ public record Change(Kind kind, String node, Optional<String> successor, Role ro
     return kind == Kind.ADD ? Optional.of(node) : successor;
   }
 
+  public boolean replaces(String validator) {
+    return kind == Kind.REPLACE && node.equals(validator);
+  }
+
   /** Returns false if a node's behaviour needs a change of its key that is not among these. */
   public static boolean meet(CatalogEntry.Need need, List<Change> changes, String node) {
     return need == CatalogEntry.Need.ROTATION

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.scenario;
 
+import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -15,9 +17,13 @@ import java.util.stream.Stream;
  * decide.
  */
 final class LifeReader {
+  /**
+   * The key of an operation's expected outcomes. A user's parameter of this name takes precedence.
+   */
+  private static final String EXPECT = "expect";
 
   private final NetworkReader nodes;
-  private final Map<String, CatalogEntry> known = new LinkedHashMap<>();
+  private final Map<String, OperationType> known = new LinkedHashMap<>();
   private final List<Operation> life = new ArrayList<>();
   private final Stage first;
 
@@ -25,8 +31,8 @@ final class LifeReader {
   private final Set<String> present;
 
   LifeReader(NetworkReader nodes, Stage first, Catalog catalog) {
-    Operation.Kind.builtIn().forEach(kind -> known.put(kind.label(), kind.entry()));
-    catalog.of(CatalogEntry.Category.OPERATION).forEach(entry -> known.put(entry.name(), entry));
+    OperationList.builtIn().forEach(one -> known.put(one.type().name(), one.type()));
+    catalog.operations().forEach(type -> known.put(type.name(), type));
     this.nodes = nodes;
     this.first = first;
     this.present = new LinkedHashSet<>(first.running());
@@ -34,7 +40,11 @@ final class LifeReader {
 
   List<Operation> readAll(ScenarioKey root) {
     ScenarioKey list = root.get("life");
+    ScenarioKey usual = root.get(EXPECT).get("operations");
     if (list.elements().isEmpty()) {
+      if (usual.isGiven()) {
+        usual.refuse("'expect.operations' needs a 'life'. Remove it.");
+      }
       return List.of();
     }
     if (list.elements().size() > ScenarioLimits.OPERATIONS) {
@@ -51,6 +61,10 @@ final class LifeReader {
                 field.refuse(
                     "A life goes by operations, not by heights. Remove '%s', or say it in 'life'."
                         .formatted(field.key())));
+    Set<OperationOutcome> standard =
+        usual.oneOf("outcome", List.of(OperationOutcome.DONE.label())).isPresent()
+            ? Set.of(OperationOutcome.DONE)
+            : Set.of();
     for (ScenarioKey element : list.elements()) {
       ScenarioKey field = element.named("");
       if (!field.get("does").isGiven()) {
@@ -60,36 +74,56 @@ final class LifeReader {
           .get("does")
           .oneOf("operation", known.keySet())
           .map(known::get)
-          .ifPresent(entry -> read(entry, field));
+          .ifPresent(type -> read(type, field, standard));
     }
-    if (life.reversed().stream()
-        .map(Operation::kind)
-        .takeWhile(kind -> kind != Operation.Kind.SETTLE)
-        .anyMatch(Operation.Kind::needsSettling)) {
+    if (IntStream.range(0, life.size()).anyMatch(this::isLeftInBackground)) {
       list.refuse(
           "'lag', 'pay' and 'exchange' go on until 'settle'. Add { does = settle } after them.");
     }
     return List.copyOf(life);
   }
 
-  private void read(CatalogEntry entry, ScenarioKey field) {
-    Arguments arguments = new ArgumentReader(nodes.nodes()).read(field, entry, List.of("does"));
+  private boolean isLeftInBackground(int index) {
+    Operation operation = life.get(index);
+    return operation.has(OperationType.Trait.IN_BACKGROUND)
+        && life.stream().skip(index + 1L).noneMatch(operation::isCompletedBy);
+  }
+
+  private void read(OperationType type, ScenarioKey field, Set<OperationOutcome> standard) {
+    CatalogEntry entry = CatalogEntry.of(type);
+    boolean ownsKey = entry.parameters().stream().anyMatch(one -> one.name().equals(EXPECT));
+    Arguments arguments =
+        new ArgumentReader(nodes.nodes()).read(field, entry, List.of("does", EXPECT));
     if (entry.parameters().stream()
         .anyMatch(one -> one.required() && !arguments.values().containsKey(one.name()))) {
       return;
     }
-    Operation operation = Operation.of(entry, arguments);
-    Operation.Kind kind = operation.kind();
+    Operation operation =
+        new Operation(
+            type,
+            arguments,
+            ownsKey || !field.get(EXPECT).isGiven() ? standard : readOutcomes(field.get(EXPECT)));
     operation.newcomers().forEach(name -> nodes.add(name, field));
-    if (kind == Operation.Kind.JOIN && !isAwaited(operation.node())) {
+    if (operation.asks(Request.Join.class) && !isAwaited(operation.node())) {
       nodes.add(operation.node(), field);
     }
-    absence(operation).or(() -> mistake(operation)).ifPresent(field::refuse);
+    absence(operation).or(() -> findMistake(operation)).ifPresent(field::refuse);
     life.add(operation);
-    if (kind == Operation.Kind.RESTART) {
+    if (operation.asks(Request.Restart.class)) {
       present.clear();
     }
     present.addAll(operation.arrivals());
+  }
+
+  private static Set<OperationOutcome> readOutcomes(ScenarioKey field) {
+    if (field.elements().isEmpty()) {
+      field.wrong("an outcome, or a list that is not empty");
+    }
+    List<String> labels =
+        field.someOf(
+            "outcome",
+            OperationOutcome.expectable().stream().map(OperationOutcome::label).toList());
+    return Sets.filter(OperationOutcome.expectable(), outcome -> labels.contains(outcome.label()));
   }
 
   /** Returns whether an upgrade has listed a node that has yet to join. */
@@ -105,7 +139,7 @@ final class LifeReader {
   private Optional<String> absence(Operation operation) {
     String node = operation.node();
     boolean isVotedOn = operation.change().filter(one -> !one.kind().isRequest()).isPresent();
-    return unless(
+    return OperationType.unless(
         node.isEmpty()
             || present.contains(node)
             || operation.arrivals().contains(node)
@@ -114,89 +148,11 @@ final class LifeReader {
             .formatted(node, String.join(", ", present)));
   }
 
-  private Optional<String> mistake(Operation operation) {
-    String node = operation.node();
-    Arguments given = operation.arguments();
-    Deployment deployment = first.deployment();
-    return switch (operation.kind()) {
-      case ADD ->
-          unless(
-              !given.flag("early")
-                  || !earlier(one -> one.kind().proposes() || one.kind() == Operation.Kind.RESTART),
-              "A node that starts with the founders would miss the upgrade. Remove 'early'.");
-      case SET_PARAMETERS ->
-          unless(!given.values().isEmpty(), "Name a new value, as in 'transfer-fee = 5'.");
-      case ACTIVATE ->
-          unless(
-              given.text("fails-over").stream()
-                  .allMatch(one -> first.isClustered(one) && deployment.machines() >= 3),
-              "'fails-over' needs a cluster with 'machines = 3'.");
-      case JOIN ->
-          unless(
-              !isAwaited(node) || !given.flag("stays") || !operation.pins().equals("first"),
-              node + " is to be a validator of newer chains. Remove 'stays'.");
-      case FOLLOW ->
-          unless(
-              !deployment.allSentries().contains(node),
-              "A sentry goes with its validator. Let that one follow.");
-      case LAG ->
-          unless(
-              deployment.relays(),
-              "Only an observer behind relays can lag. Remove 'network.relays'.");
-      case BACKUP ->
-          unless(
-              !operation.isCopy() || !(first.hasSigner(node) || first.isClustered(node)),
-              node + " has no signing state in its home. Remove 'copy'.");
-      case RESTORE ->
-          unless(
-              earlier(
-                  one ->
-                      one.kind() == Operation.Kind.BACKUP
-                          && one.backup().equals(operation.backup())),
-              node + " has no backup. Put a 'backup' before this.");
-      case UPDATE, ROLL_BACK -> releaseMistake(operation);
-      case HIJACK ->
-          unless(
-              first.committee().hasSigner(node),
-              node + " has no remote signer. Add it to 'network.remote-signers'.");
-      case LOSE_SIGNER ->
-          unless(
-              first.hasSigner(node), node + " has no signer. Add it to 'network.remote-signers'.");
-      case FAIL_OVER ->
-          unless(
-                  first.isClustered(node),
-                  node + " is not clustered. Add it to 'network.clustered'.")
-              .or(
-                  () ->
-                      unless(
-                          deployment.relays()
-                              || !operation.fault().equals(Optional.of(ClusterFault.PEERS_CUT)),
-                          "Only relays can cut a machine off from its peers. Remove 'network.relays'."));
-      default -> Optional.empty();
-    };
-  }
-
-  private Optional<String> releaseMistake(Operation operation) {
-    String node = operation.node();
-    String to = operation.release();
-    List<String> only = operation.arguments().list("only");
-    Set<String> releases = first.deployment().releases().keySet();
-    if (!first.hosts(node).containsAll(only)) {
-      return Optional.of("Choose 'only' from " + String.join(", ", first.hosts(node)) + ".");
-    } else if (operation.kind() == Operation.Kind.ROLL_BACK) {
-      return unless(
-          earlier(one -> one.kind() == Operation.Kind.UPDATE && one.node().equals(node)),
-          node + " has no earlier release. Put an 'update' before this.");
-    } else if (operation.arguments().flag("schema")
-        && !(first.isClustered(node) && only.isEmpty())) {
-      return Optional.of("'schema' needs all machines of a cluster. Remove it, or 'only'.");
+  private Optional<String> findMistake(Operation operation) {
+    try {
+      return operation.type().findMistake(operation.arguments(), first, List.copyOf(life));
+    } catch (RuntimeException | LinkageError e) {
+      throw Extensions.failure("operation", operation.type().getClass(), "in findMistake()", e);
     }
-    return to.equals(Release.THIS)
-        ? unless(!releases.isEmpty(), "An update needs another release. Add 'network.releases'.")
-        : unless(releases.contains(to), "Add the release '" + to + "' to 'network.releases'.");
-  }
-
-  private static Optional<String> unless(boolean holds, String sentence) {
-    return holds ? Optional.empty() : Optional.of(sentence);
   }
 }

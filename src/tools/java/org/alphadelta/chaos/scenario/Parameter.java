@@ -47,6 +47,11 @@ public record Parameter(
     return new Parameter(name, type, description, true, List.of());
   }
 
+  /** Returns the parameter that names the node which an operation is about. */
+  public static Parameter node() {
+    return required("node", Type.NODE, "The node that it is about.");
+  }
+
   public Parameter oneOf(List<String> words) {
     return new Parameter(name, type, description, required, words);
   }

@@ -174,13 +174,16 @@ public record Scenario(
 
   /** Returns whether the life has payers or an exchange. */
   public boolean hasPayments() {
-    return life.stream()
-        .map(Operation::kind)
-        .anyMatch(
-            kind ->
-                kind == Operation.Kind.SETTLE
-                    || kind == Operation.Kind.RESTART
-                    || kind.needsSettling());
+    return life.stream().anyMatch(one -> one.has(OperationType.Trait.PAYS));
+  }
+
+  /** Returns the probable stage after the first so many operations. No verdict may depend on it. */
+  public Stage expectedStageAfter(int operations) {
+    Stage stage = firstStage();
+    for (Operation operation : life.subList(0, operations)) {
+      stage = operation.expectedAfter(stage);
+    }
+    return stage;
   }
 
   /** Returns the network as it starts. */

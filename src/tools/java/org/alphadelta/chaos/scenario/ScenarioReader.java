@@ -167,7 +167,7 @@ public final class ScenarioReader {
         new Cast(
             everyone,
             nodes.nodes(),
-            !joiners.isEmpty() || life.stream().anyMatch(one -> one.kind() == Operation.Kind.JOIN),
+            !joiners.isEmpty() || life.stream().anyMatch(one -> one.asks(Request.Join.class)),
             deployment,
             life);
     rules.putAll(rules(cast));
@@ -305,7 +305,7 @@ public final class ScenarioReader {
   }
 
   private Scenario.Expectations expectations(ScenarioKey expect, Cast cast) {
-    expect.block(List.of("sometimes", "evidence-against", "after-calm"));
+    expect.block(List.of("sometimes", "evidence-against", "after-calm", "operations"));
     ScenarioKey afterCalm =
         expect.get("after-calm").block(List.of("decides-within-rounds", "all-caught-up"));
     if (afterCalm.isGiven() && root.get("calm").is("never")) {

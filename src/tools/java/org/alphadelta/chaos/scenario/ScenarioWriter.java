@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -79,11 +80,11 @@ public final class ScenarioWriter {
             .unless(Defaults.WORKLOAD, "load.workload", scenario.workload(), ScenarioWriter::word);
 
     file.unlessEmpty("joiners", scenario.joiners(), all -> list(all, ScenarioWriter::joiner));
-    List<String> life =
-        scenario.life().stream()
-            .map(one -> does(one.entry().name(), one.given()).toString())
-            .toList();
+    boolean expectsAll =
+        scenario.isLife() && scenario.life().stream().noneMatch(one -> one.expected().isEmpty());
+    List<String> life = scenario.life().stream().map(one -> operation(one, expectsAll)).toList();
     file.unlessEmpty("life", life, ScenarioWriter::oneOnEachLine);
+    file.unless(false, "expect.operations", expectsAll, any -> OperationOutcome.DONE.label());
     for (String node : scenario.byzantine()) {
       file.add("byzantine." + word(node), rules(scenario.rulesOf(node)));
     }
@@ -146,6 +147,18 @@ public final class ScenarioWriter {
         .block("sentries", sentries)
         .block("releases", releases)
         .block("parameters", parameters);
+  }
+
+  private static String operation(Operation operation, boolean expectsAll) {
+    Set<OperationOutcome> standard = expectsAll ? Set.of(OperationOutcome.DONE) : Set.of();
+    List<String> labels = operation.expected().stream().map(OperationOutcome::label).toList();
+    return does(operation.name(), operation.arguments())
+        .unless(
+            standard,
+            "expect",
+            operation.expected(),
+            any -> labels.size() == 1 ? labels.getFirst() : words(labels))
+        .toString();
   }
 
   private static Keys does(String kind, Arguments arguments) {

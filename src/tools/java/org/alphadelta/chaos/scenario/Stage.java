@@ -1,21 +1,32 @@
 package org.alphadelta.chaos.scenario;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.ProposalTerms;
 
 /**
- * What a network looks like at one moment of its life. It is read from the blocks and from what the
- * operators have done, and says nothing about the future.
+ * What a network looks like at one moment of its life. It is immutable, and each method {@code
+ * after...} returns the next stage.
+ *
+ * <p>Two drivers share these transitions. {@code chaos/history/ObservedLife} applies what the
+ * blocks and the operators have really done, for the runner and the checker. The explorer applies
+ * what each {@link OperationType} expects, to choose lives. Only the former knows {@code open} and
+ * {@code proposed}, and only the latter keeps the {@code forecast}.
  *
  * @param pair the newest chains
  * @param committee the validators of the newest chains
@@ -38,7 +49,8 @@ public record Stage(
     Set<String> stopped,
     Set<String> backups,
     List<Proposal> open,
-    Optional<Proposal> proposed) {
+    Optional<Proposal> proposed,
+    Forecast forecast) {
   /** An upgrade proposal in the block at height {@code created}, with its Yes voters so far. */
   public record Proposal(
       Hash id, ProposalTerms terms, String proposer, long created, List<String> yes) {}
@@ -59,7 +71,8 @@ public record Stage(
         Set.of(),
         Set.of(),
         List.of(),
-        Optional.empty());
+        Optional.empty(),
+        Forecast.first(founders.members()));
   }
 
   /** Returns the first chains of the present network: those of the last restart, if any. */
@@ -68,10 +81,8 @@ public record Stage(
   }
 
   /** Returns the running validators that a restart does not lose. */
-  public List<String> survivors(Operation restart) {
-    return signing().stream()
-        .filter(node -> !restart.arguments().list("lost").contains(node))
-        .toList();
+  public List<String> survivors(Request.Restart restart) {
+    return signing().stream().filter(node -> !restart.lost().contains(node)).toList();
   }
 
   /** Returns the nodes that have been started and not stopped. */
@@ -109,17 +120,33 @@ public record Stage(
 
   /** Returns the validators that belong on older chains. */
   public List<String> stayers() {
-    return places.keySet().stream()
-        .filter(node -> place(node) != pair && members(place(node)).contains(node))
-        .toList();
+    return places.keySet().stream().filter(this::isStayer).toList();
+  }
+
+  public boolean isStayer(String node) {
+    return place(node) != pair && members(place(node)).contains(node);
+  }
+
+  public boolean isMember(String node) {
+    return committee.members().contains(node);
+  }
+
+  public boolean runs(String node) {
+    return places.containsKey(node) && !stopped.contains(node);
+  }
+
+  /** Returns whether a restart has left a node behind. */
+  public boolean isDead(String node) {
+    return place(node).compareTo(founding()) < 0;
   }
 
   /** Returns the joiners and former validators that follow upgrades. */
   public List<String> observers() {
-    return places.keySet().stream()
-        .filter(node -> following.contains(node) && !committee.members().contains(node))
-        .filter(node -> !members(place(node)).contains(node))
-        .toList();
+    return places.keySet().stream().filter(this::isObserver).toList();
+  }
+
+  public boolean isObserver(String node) {
+    return following.contains(node) && !isMember(node) && !isStayer(node);
   }
 
   /** Returns whether enough validators of the newest chains run to decide blocks. */
@@ -136,7 +163,7 @@ public record Stage(
   }
 
   /** Returns the machines of a node, and its signer if it has one. Each has its own release. */
-  List<String> hosts(String node) {
+  public List<String> hosts(String node) {
     return Stream.concat(
             deployment.machinesOf(node, committee).stream(),
             Stream.of(node).filter(this::hasSigner).map(Release::signerOf))
@@ -151,9 +178,8 @@ public record Stage(
    * Returns the chains whose pin file a joiner gets. The mainnet build takes no pin file of another
    * network.
    */
-  public PairName pinned(Operation join) {
-    return join.pins().equals("first")
-            && (network != NetworkId.MAINNET || join.arguments().flag("stays"))
+  public PairName pinned(Request.Join join) {
+    return join.pins().equals("first") && (network != NetworkId.MAINNET || join.stays())
         ? founding()
         : pair;
   }
@@ -162,7 +188,7 @@ public record Stage(
    * Returns whether a joiner is a validator of the newest chains that has missed a vote on the way
    * from its pin file. It stays on those older chains until its operator lets it follow.
    */
-  public boolean joinsBehind(Operation join) {
+  public boolean joinsBehind(Request.Join join) {
     return committee.members().contains(join.node())
         && older.keySet().stream()
             .filter(left -> left.compareTo(pinned(join)) >= 0)
@@ -170,10 +196,10 @@ public record Stage(
   }
 
   /** Returns the validators whose operators are to vote Yes on an upgrade. */
-  public List<String> supporters(Operation upgrade) {
+  public List<String> supporters(Request.Upgrade upgrade) {
     return signing().stream()
-        .filter(node -> !upgrade.arguments().list("no").contains(node))
-        .filter(node -> !upgrade.arguments().list("absent").contains(node))
+        .filter(node -> !upgrade.no().contains(node))
+        .filter(node -> !upgrade.absent().contains(node))
         .toList();
   }
 
@@ -181,13 +207,13 @@ public record Stage(
    * Returns the members that the genesis of an upgrade lists. Without a governor's support, it
    * lists all.
    */
-  public List<String> listed(Operation upgrade) {
+  public List<String> listed(Request.Upgrade upgrade) {
     List<String> yes = supporters(upgrade);
     return committee.members().stream()
         .filter(
             node ->
                 yes.contains(node)
-                    || upgrade.arguments().list("kept").contains(node)
+                    || upgrade.kept().contains(node)
                     || Collections.disjoint(yes, committee.governors()))
         .toList();
   }
@@ -209,53 +235,212 @@ public record Stage(
         > 2L * next.size();
   }
 
-  /** Returns why the operators have no command to type for an operation, if that is so. */
-  public Optional<String> obstacle(Operation operation) {
-    String node = operation.node();
-    Optional<String> idle = unless(!stopped.contains(node), node + " is stopped");
-    Optional<String> homeless = idle.filter(any -> isClustered(node) || operation.isCopy());
-    return switch (operation.kind()) {
-      case ADD, REMOVE, REPLACE, ROLE, SET_PARAMETERS, UPGRADE, PROPOSE, ACTIVATE ->
-          Optional.empty();
-      case RESTART, JOIN, SETTLE, WAIT, CUSTOM -> Optional.empty();
-      case ROTATE, LEAVE, TRANSFER, FOLLOW, STOP, DROP_CHAINS, PAY, EXCHANGE, HIJACK, LOSE_SIGNER ->
-          idle;
-      case UPDATE, ROLL_BACK -> idle;
-      case DRILL -> unless(open.isEmpty(), "an upgrade is proposed");
-      case START -> unless(idle.isPresent(), node + " already runs");
-      case LOSE_DISK, MOVE -> homeless;
-      case LAG -> idle.or(() -> unless(observers().contains(node), node + " is no observer"));
-      case FAIL_OVER ->
-          idle.or(() -> unless(isClustered(node), "the handover has ended the cluster of " + node));
-      case BACKUP ->
-          homeless.or(
-              () ->
-                  unless(
-                      !operation.isCopy() || signing().contains(node),
-                      node + " does not sign the newest chains"));
-      case RESTORE ->
-          homeless
-              .or(
-                  () ->
-                      unless(
-                          backups.contains(operation.backup()),
-                          node + " has no backup of its present home"))
-              .or(
-                  () ->
-                      unless(
-                          !operation.isCopy() || signsWithOthers(node),
-                          "only validators that sign with "
-                              + node
-                              + " could tell that its copy is stale"));
-    };
+  /** Returns the obstacle of every command that needs a running node. */
+  public Optional<String> findStopped(String node) {
+    return OperationType.unless(!stopped.contains(node), node + " is stopped");
   }
 
-  private boolean signsWithOthers(String node) {
-    List<String> signers = signing(place(node));
-    return hasQuorum(place(node)) && signers.contains(node) && signers.size() > 1;
+  public Stage afterStop(String node) {
+    return edit(next -> next.stopped.add(node));
   }
 
-  private static Optional<String> unless(boolean holds, String clause) {
-    return holds ? Optional.empty() : Optional.of(clause);
+  public Stage afterStart(String node) {
+    return edit(
+        next -> {
+          next.stopped.remove(node);
+          next.placeSentries(false);
+        });
+  }
+
+  public Stage afterBackup(String name) {
+    return edit(next -> next.backups.add(name));
+  }
+
+  /** Starts a new node on the newest chains. It follows later upgrades. */
+  public Stage afterArrival(String node) {
+    return edit(next -> next.admit(node));
+  }
+
+  /** Starts a new node that stays on these chains. */
+  public Stage afterArrival(String node, PairName place) {
+    return edit(next -> next.places.put(node, place));
+  }
+
+  /** Takes a node that an upgrade has left behind to other chains, with its sentries. */
+  public Stage afterFollowing(String node, PairName place) {
+    return edit(
+        next -> {
+          next.move(node, place);
+          next.placeSentries(true);
+        });
+  }
+
+  /** Gives the newest chains another committee. */
+  public Stage afterChange(List<String> governors, List<String> others) {
+    return edit(next -> next.committee = committee.withCommittee(governors, others));
+  }
+
+  /**
+   * Moves the Yes voters of an upgrade to new chains, whose committee {@link #afterChange} then
+   * sets. Observers go along, except to mainnet, which needs another build.
+   */
+  public Stage afterSplit(NetworkId target, List<String> yes) {
+    return edit(
+        next -> {
+          next.older.put(
+              pair,
+              new OlderChains(
+                  network,
+                  committee.members().stream().filter(node -> !yes.contains(node)).toList()));
+          next.pair = pair.next().orElse(pair);
+          next.network = target;
+          observers().stream()
+              .filter(node -> target != NetworkId.MAINNET && place(node) == pair)
+              .forEach(node -> next.move(node, next.pair));
+          yes.forEach(node -> next.move(node, next.pair));
+          next.placeSentries(false);
+        });
+  }
+
+  /** Stops all nodes for good, and lets new ones govern a new network. */
+  public Stage afterRestart(List<String> founders) {
+    return edit(
+        next -> {
+          next.pair = pair.next().orElse(pair);
+          next.committee = committee.withCommittee(founders, List.of());
+          next.deployment = deployment.withoutSentries();
+          next.stopped.addAll(places.keySet());
+          next.following.clear();
+          next.backups.clear();
+          next.older.clear();
+          founders.forEach(next::admit);
+          next.forecast =
+              forecast.withKeepers(founders).withUpgrade(Optional.empty(), forecast.proposals());
+        });
+  }
+
+  /** Takes the open upgrade proposals from the blocks. */
+  public Stage withProposals(List<Proposal> all, Optional<Proposal> own) {
+    return edit(
+        next -> {
+          next.open = all;
+          next.proposed = own;
+        });
+  }
+
+  public Stage withForecast(Forecast other) {
+    return edit(next -> next.forecast = other);
+  }
+
+  /** Forecasts that a node keeps no blocks of the chains that upgrades have left. */
+  public Stage afterLossOfOldBlocks(String node) {
+    return pair == founding()
+        ? this
+        : withForecast(forecast.withKeepers(Sets.difference(forecast.keepers(), Set.of(node))));
+  }
+
+  /** Forecasts the activation height of the proposed upgrade, if there is one. */
+  public Stage afterActivationHeight() {
+    Stage closed = withForecast(forecast.withUpgrade(Optional.empty(), forecast.proposals()));
+    return forecast
+        .upgrade()
+        .filter(Forecast.Vote::passes)
+        .map(
+            vote ->
+                closed
+                    .afterSplit(vote.target(), vote.yes())
+                    .afterChange(vote.listed().governors(), vote.listed().validators()))
+        .orElse(closed);
+  }
+
+  Stage afterSuccessOf(Operation operation) {
+    return withForecast(forecast.withPast(operation));
+  }
+
+  private Stage edit(Consumer<Draft> change) {
+    Draft next = new Draft(this);
+    change.accept(next);
+    return new Stage(
+        next.pair,
+        next.network,
+        next.committee,
+        next.deployment,
+        ImmutableMap.copyOf(next.places),
+        Set.copyOf(next.following),
+        ImmutableMap.copyOf(next.older),
+        Set.copyOf(next.stopped),
+        Set.copyOf(next.backups),
+        List.copyOf(next.open),
+        next.proposed,
+        next.forecast);
+  }
+
+  /** A stage during one transition. */
+  private static final class Draft {
+    PairName pair;
+    NetworkId network;
+    Scenario.Network committee;
+    Deployment deployment;
+    final Map<String, PairName> places;
+    final Set<String> following;
+    final Map<PairName, OlderChains> older;
+    final Set<String> stopped;
+    final Set<String> backups;
+    List<Proposal> open;
+    Optional<Proposal> proposed;
+    Forecast forecast;
+
+    Draft(Stage now) {
+      pair = now.pair;
+      network = now.network;
+      committee = now.committee;
+      deployment = now.deployment;
+      places = new LinkedHashMap<>(now.places);
+      following = new HashSet<>(now.following);
+      older = new TreeMap<>(now.older);
+      stopped = new HashSet<>(now.stopped);
+      backups = new HashSet<>(now.backups);
+      open = now.open;
+      proposed = now.proposed;
+      forecast = now.forecast;
+    }
+
+    void admit(String node) {
+      places.put(node, pair);
+      following.add(node);
+    }
+
+    /** A handover ends a cluster, and the use of its backups. */
+    void move(String node, PairName place) {
+      places.put(node, place);
+      if (isMainnet(place) && committee.clustered().contains(node)) {
+        backups.remove(node);
+        committee =
+            committee.with(
+                committee.clustered().stream().filter(one -> !one.equals(node)).toList(),
+                committee.signers());
+      }
+    }
+
+    private boolean isMainnet(PairName place) {
+      return place == pair && network == NetworkId.MAINNET;
+    }
+
+    /**
+     * Puts sentries on the chains of their validator. They get new homes if it follows late, or
+     * once it has handed over.
+     */
+    void placeSentries(boolean late) {
+      for (var guarded : deployment.sentries().entrySet()) {
+        PairName place = places.getOrDefault(guarded.getKey(), pair);
+        if (!isMainnet(place) || !stopped.contains(guarded.getKey())) {
+          for (String sentry : guarded.getValue()) {
+            if (places.put(sentry, place) != place && (late || isMainnet(place))) {
+              backups.remove(sentry);
+            }
+          }
+        }
+      }
+    }
   }
 }

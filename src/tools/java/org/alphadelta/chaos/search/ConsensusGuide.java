@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.scenario.Dice;
 import org.alphadelta.chaos.scenario.Scenario;
 
 /**

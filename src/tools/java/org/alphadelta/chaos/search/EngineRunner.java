@@ -19,7 +19,7 @@ import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.RunHistory;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
-import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationList;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
@@ -66,7 +66,7 @@ public record EngineRunner(
     List<CatalogEntry> entries = new ArrayList<>(behaviors.entries());
     Stream.of(NetworkFault.values()).map(NetworkFault::entry).forEach(entries::add);
     Stream.of(HostFault.values()).map(HostFault::entry).forEach(entries::add);
-    Operation.Kind.builtIn().stream().map(Operation.Kind::entry).forEach(entries::add);
+    OperationList.builtIn().forEach(one -> entries.add(CatalogEntry.of(one.type())));
     entries.addAll(Checker.catalog());
     properties.get().forEach(one -> entries.add(Checker.entry(one, CatalogEntry.Category.ALWAYS)));
     return new Catalog(entries);

@@ -14,12 +14,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.history.OperationOutcome;
+import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.OperationOutcome;
 import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Span;
+import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
@@ -27,7 +30,7 @@ import org.alphadelta.core.chain.NetworkId;
  *
  * <p>A feature of a node meets only the operations that concern this node. A behaviour or fault
  * meets an operation if it was meant for it, and has fired during it. The features come from the
- * {@link LifeModel}, so nothing counts once the history has shown another outcome than the model.
+ * expected {@link Stage}, so nothing counts once the history has shown another outcome.
  */
 public final class Features implements Consumer<Entry> {
   public static final String AND = " + ";
@@ -39,12 +42,12 @@ public final class Features implements Consumer<Entry> {
   private final Set<String> fired = new HashSet<>();
   private final Set<String> met = new TreeSet<>();
 
-  private LifeModel model;
+  private Stage model;
   private boolean isAsExpected = true;
 
   public Features(Scenario scenario) {
     this.scenario = scenario;
-    this.model = LifeModel.of(scenario, 0);
+    this.model = scenario.expectedStageAfter(0);
   }
 
   @Override
@@ -57,7 +60,7 @@ public final class Features implements Consumer<Entry> {
       boolean isDone = end.outcome() == OperationOutcome.DONE;
       isAsExpected &=
           end.failure().isEmpty()
-              && isDone == model.succeeds(scenario.life().get(end.number() - 1));
+              && isDone == scenario.life().get(end.number() - 1).willSucceed(model);
       if (isAsExpected) {
         complete(end.number(), rule -> fired.contains(rule.id()));
       }
@@ -90,7 +93,7 @@ public final class Features implements Consumer<Entry> {
       Stream.concat(part.features().stream(), rules)
           .forEach(feature -> met.add(feature + AND + part.operation()));
     }
-    model = model.after(operation);
+    model = operation.expectedAfter(model);
   }
 
   /**
@@ -99,75 +102,75 @@ public final class Features implements Consumer<Entry> {
    * "lost-key" for the validators that it loses.
    */
   public static List<Part> parts(Scenario scenario, int number) {
-    return parts(LifeModel.of(scenario, number - 1), scenario.life().get(number - 1));
+    return parts(scenario.expectedStageAfter(number - 1), scenario.life().get(number - 1));
   }
 
-  private static List<Part> parts(LifeModel before, Operation operation) {
-    LifeModel after = before.after(operation);
+  private static List<Part> parts(Stage before, Operation operation) {
+    Stage after = operation.expectedAfter(before);
     List<Part> parts = new ArrayList<>();
     for (String node :
         operation.node().isEmpty()
-            ? before.places.keySet().stream()
-                .filter(one -> before.place(one) == before.pair)
+            ? before.places().keySet().stream()
+                .filter(one -> before.place(one) == before.pair())
                 .toList()
             : List.of(operation.node())) {
-      String name = operation.kind().label();
-      if (!before.succeeds(operation)) {
+      String name = operation.name();
+      if (!operation.willSucceed(before)) {
         name =
-            before.refuses(operation)
+            operation.willComeToNothing(before)
                 ? "refusal"
                 : operation.change().isPresent() ? "lapse" : "rejection";
-      } else if (operation.kind() == Operation.Kind.RESTART) {
+      } else if (operation.asks(Request.Restart.class)) {
         name = operation.arguments().list("lost").contains(node) ? "lost-key" : name;
-      } else if (after.pair != before.pair) {
-        String moving = after.network == NetworkId.MAINNET ? "handover" : "upgrade";
-        name = after.place(node) != after.pair ? "staying" : moving;
+      } else if (after.pair() != before.pair()) {
+        String moving = after.network() == NetworkId.MAINNET ? "handover" : "upgrade";
+        name = after.place(node) != after.pair() ? "staying" : moving;
       }
       parts.add(new Part(node, name, of(node, before, operation)));
     }
     return parts;
   }
 
-  private static Set<String> of(String node, LifeModel model, Operation operation) {
+  private static Set<String> of(String node, Stage model, Operation operation) {
     Map<String, Boolean> has = new HashMap<>();
-    boolean member = model.committee.members().contains(node);
-    boolean remote = model.committee.hasSigner(node);
+    boolean member = model.committee().members().contains(node);
+    boolean remote = model.committee().hasSigner(node);
     String cluster = remote ? "cluster-with-signer" : "cluster";
     has.put(model.isClustered(node) ? cluster : remote ? "signer" : "local", member);
-    has.put(model.deployment.tokens().contains(node) ? "token" : "key-file", member);
-    has.put("public", model.committee.validators().contains(node));
-    has.put("pruned", model.deployment.pruned().contains(node));
-    has.put(model.network.label(), true);
+    has.put(model.deployment().tokens().contains(node) ? "token" : "key-file", member);
+    has.put("public", model.committee().validators().contains(node));
+    has.put("pruned", model.deployment().pruned().contains(node));
+    has.put(model.network().label(), true);
     has.put("upgraded", model.place(node) != model.founding());
     has.put("restarted", model.founding() != PairName.SOURCE);
     has.put("racing", operation.races());
     has.put("stayer", model.isStayer(node));
     has.put("observer", model.isObserver(node));
-    has.put("sentry", model.deployment.allSentries().contains(node));
-    has.put("private", model.deployment.sentries().containsKey(node));
-    has.put("stopped", model.stopped.contains(node));
+    has.put("sentry", model.deployment().allSentries().contains(node));
+    has.put("private", model.deployment().sentries().containsKey(node));
+    has.put("stopped", model.stopped().contains(node));
     has.put("halted", !model.hasQuorum());
-    has.put("no-margin", Tolerance.of(model.committee.members().size()) == 0);
-    has.put("proposed", model.proposed.isPresent());
-    has.put(operation.pins() + "-pins", operation.kind() == Operation.Kind.JOIN);
+    has.put("no-margin", Tolerance.of(model.committee().members().size()) == 0);
+    has.put("proposed", model.forecast().upgrade().isPresent());
+    operation.request(Request.Join.class).ifPresent(join -> has.put(join.pins() + "-pins", true));
     has.put(
         "snapshot",
-        operation.kind() == Operation.Kind.JOIN
-            && model.hasSnapshot()
-            && model.deployment.pruned().contains(node));
-    has.put("trading", model.trades);
-    has.put("lagging", model.lagging.contains(node));
-    List<Operation> past = model.past;
-    has.put(
-        "new-parameters",
-        past.stream().anyMatch(one -> one.kind() == Operation.Kind.SET_PARAMETERS));
+        operation.asks(Request.Join.class)
+            && model.forecast().hasSnapshot()
+            && model.deployment().pruned().contains(node));
+    has.put("trading", model.forecast().trades());
+    has.put("lagging", model.forecast().lagging().contains(node));
+    List<Operation> past = model.forecast().past();
+    has.put("new-parameters", past.stream().anyMatch(one -> one.asks(Request.NewParameters.class)));
     has.put("changed", past.stream().anyMatch(one -> one.change().isPresent()));
     Stream.concat(past.stream(), Stream.of(operation))
-        .filter(one -> one.kind().proposes())
+        .flatMap(one -> one.upgrade().stream())
         .reduce((earlier, later) -> later)
         .ifPresent(upgrade -> has.put(upgrade.inherits() ? "inheriting" : "listing", true));
-    has.put("followed", past.contains(Operation.of(Operation.Kind.FOLLOW, node)));
-    has.put("rotated", past.contains(Operation.of(Operation.Kind.ROTATE, node)));
+    has.put(
+        "followed",
+        past.stream().anyMatch(one -> one.asks(Request.Follow.class) && one.node().equals(node)));
+    has.put("rotated", model.forecast().hasChanged(Change.Kind.ROTATE, node));
     return Maps.filterValues(has, present -> present).keySet();
   }
 }

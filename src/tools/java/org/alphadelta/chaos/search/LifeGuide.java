@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.Defaults;
+import org.alphadelta.chaos.scenario.Dice;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Labeled;
 
@@ -255,7 +256,7 @@ public final class LifeGuide implements Explorer.Guide {
   private static int nodes(Scenario life) {
     return Math.max(
         Defaults.GOVERNORS,
-        LifeModel.of(life, life.life().size()).places.size()
+        life.expectedStageAfter(life.life().size()).places().size()
             + life.network().clustered().size() * life.deployment().machines());
   }
 }

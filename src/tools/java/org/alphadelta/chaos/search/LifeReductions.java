@@ -42,16 +42,22 @@ final class LifeReductions {
     return ScenarioDraft.of(
         scenario,
         d -> {
-          d.life = new ArrayList<>(d.life);
+          d.life = withoutExpectations(d.life);
           Operation gone = d.life.remove(number - 1);
           d.rules = d.rules.stream().flatMap(rule -> renumbered(rule, number, d).stream()).toList();
-          if (gone.kind() == Operation.Kind.JOIN || gone.kind() == Operation.Kind.ADD) {
+          if (gone.arrivals().contains(gone.node())) {
             Deployment was = d.deployment;
             d.deployment =
                 was.with(
                     was.startsAs(), was.relays(), was.tokens(), except(was.pruned(), gone.node()));
           }
         });
+  }
+
+  /** A life that has been changed may rightly have other outcomes. */
+  private static List<Operation> withoutExpectations(List<Operation> life) {
+    return new ArrayList<>(
+        life.stream().map(one -> new Operation(one.type(), one.arguments())).toList());
   }
 
   private static Optional<Rule> renumbered(Rule rule, int gone, ScenarioDraft d) {
@@ -72,17 +78,10 @@ final class LifeReductions {
     return Stream.concat(
             Stream.of(scenario),
             IntStream.range(number, scenario.life().size())
-                .filter(i -> completes(scenario.life().get(i), first))
+                .filter(i -> first.isCompletedBy(scenario.life().get(i)))
                 .limit(1)
                 .mapToObj(i -> without(scenario, i + 1)))
         .map(rest -> without(rest, number));
-  }
-
-  private static boolean completes(Operation later, Operation first) {
-    return first.kind() == Operation.Kind.PROPOSE
-        ? later.kind() == Operation.Kind.ACTIVATE
-        : first.kind() == Operation.Kind.STOP
-            && later.equals(Operation.of(Operation.Kind.START, first.node()));
   }
 
   /** Leaves one optional argument of one operation out. */
@@ -98,20 +97,20 @@ final class LifeReductions {
                             ScenarioDraft.of(
                                 failure.scenario(),
                                 d -> {
-                                  d.life = new ArrayList<>(life);
+                                  d.life = withoutExpectations(life);
                                   d.life.set(i, plain);
                                 })))
         .toList();
   }
 
   private static Stream<Operation> withoutArgument(Operation operation) {
-    var given = operation.given().values();
-    return operation.entry().parameters().stream()
+    var given = operation.arguments().values();
+    return operation.type().parameters().stream()
         .filter(one -> !one.required() && given.containsKey(one.name()))
         .map(
             one ->
-                Operation.of(
-                    operation.entry(),
+                new Operation(
+                    operation.type(),
                     new Arguments(Maps.filterKeys(given, key -> !key.equals(one.name())))));
   }
 }

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -19,12 +18,17 @@ import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Category;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Change;
+import org.alphadelta.chaos.scenario.Dice;
+import org.alphadelta.chaos.scenario.Forecast;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Operation;
-import org.alphadelta.chaos.scenario.Operation.Kind;
+import org.alphadelta.chaos.scenario.OperationType.Trait;
 import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Span;
+import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.chaos.scenario.Trigger;
 import org.alphadelta.chaos.scenario.Window;
 import org.alphadelta.consensus.message.SigningStep;
@@ -38,13 +42,10 @@ import org.alphadelta.runtime.UpgradeStep;
  * @param model the network before that operation
  */
 record LifeTrouble(
-    Catalog catalog, Dice dice, List<String> liars, List<Operation> life, LifeModel model) {
+    Catalog catalog, Dice dice, List<String> liars, List<Operation> life, Stage model) {
   /** These need a process or a schedule of their own, or would change an operation's outcome. */
   private static final Set<String> UNFIT =
       Set.of("twin", "costly-proposal", "false-readiness", "rival-transfers", Rule.ROTATE_AGAIN);
-
-  /** These operations are over before a rule could fire. */
-  private static final Set<Kind> BRIEF = Set.of(Kind.BACKUP, Kind.STOP, Kind.TRANSFER);
 
   private static final List<UpgradeStep> SWAP =
       List.copyOf(EnumSet.range(UpgradeStep.PREFLIGHTED, UpgradeStep.COMPLETED));
@@ -54,18 +55,6 @@ record LifeTrouble(
           UpgradeStep.ACTIVATED,
           UpgradeStep.ALPHA_GENESIS_VERIFIED,
           UpgradeStep.HANDED_OVER);
-
-  /** The commands with which operations write to their node's disk. */
-  private static final Map<Kind, List<String>> COMMANDS =
-      Map.of(
-          Kind.BACKUP, List.of("backup create"),
-          Kind.RESTORE, List.of("backup restore", "signer recover"),
-          Kind.MOVE, List.of("backup ticket", "backup create", "backup restore"),
-          Kind.LOSE_DISK, List.of("init", "signer recover"),
-          Kind.LOSE_SIGNER, List.of("signer recover"),
-          Kind.ROTATE, List.of("validator rotate", "signer add-key"),
-          Kind.FOLLOW, List.of("upgrade follow"),
-          Kind.DROP_CHAINS, List.of("block drop"));
 
   /** The first two would make a node faulty, and the others are drawn by themselves. */
   private static final Set<HostFault> APART =
@@ -102,29 +91,24 @@ record LifeTrouble(
   /** This is longer than the checker waits for a takeover. */
   private static final Duration OUTAGE = Duration.ofSeconds(23);
 
-  /** These operations take a machine of their cluster away themselves. */
-  private static final Set<Kind> MAINTENANCE =
-      Set.of(
-          Kind.RESTORE, Kind.LOSE_DISK, Kind.MOVE, Kind.HIJACK, Kind.DROP_CHAINS, Kind.FAIL_OVER);
-
   List<Rule> draw(boolean hasFaults) {
     Operation operation = life.getLast();
     List<RuleDraft> rules = new ArrayList<>();
-    if (model.refuses(operation)) {
+    if (operation.willComeToNothing(model)) {
       return List.of();
     }
     if (hasFaults
-        && COMMANDS.containsKey(operation.kind())
+        && !operation.type().writingCommands().isEmpty()
         && !liars.contains(operation.node())
         && canStrike(HostFault.COMMAND_POWER_LOSS)
         && dice.oneIn(2)) {
       rules.add(
           new RuleDraft(HostFault.COMMAND_POWER_LOSS)
               .on(operation.node())
-              .with("command", new Text(dice.among(COMMANDS.get(operation.kind()))))
+              .with("command", new Text(dice.among(operation.type().writingCommands())))
               .with("sync", new Arguments.Amount(dice.between(1, dice.oneIn(2) ? 8 : 60))));
     }
-    if (!BRIEF.contains(operation.kind())) {
+    if (!operation.has(Trait.BRIEF)) {
       for (String liar : liars.stream().filter(one -> !model.isDead(one)).toList()) {
         lies(liar, operation).forEach(lie -> rules.add(new RuleDraft(lie.name()).by(liar)));
       }
@@ -141,16 +125,18 @@ record LifeTrouble(
   }
 
   private List<CatalogEntry> lies(String liar, Operation operation) {
-    boolean mustSend = operation.kind().proposes() || operation.node().equals(liar);
+    boolean mustSend = operation.upgrade().isPresent() || operation.node().equals(liar);
     // A retired quorum may deceive an observer that has no recent pin.
     boolean steals =
-        life.stream().anyMatch(one -> one.change().isPresent() || one.kind().proposes())
-            && model.deployment.sentries().isEmpty()
+        life.stream().anyMatch(one -> one.change().isPresent() || one.upgrade().isPresent())
+            && model.deployment().sentries().isEmpty()
             && life.stream()
                 .noneMatch(
                     one ->
-                        one.kind() == Kind.JOIN
-                            && !(one.equals(operation) && one.pins().equals("recent")));
+                        one.request(Request.Join.class)
+                            .filter(
+                                join -> !(one.equals(operation) && join.pins().equals("recent")))
+                            .isPresent());
     List<CatalogEntry> lies =
         catalog.of(Category.BEHAVIOUR).stream()
             .filter(lie -> lie.runsOn().containsAll(CatalogEntry.ON_NODES))
@@ -175,36 +161,43 @@ record LifeTrouble(
   private boolean has(String liar, Need need, Operation operation) {
     return switch (need) {
       case MEMBER -> model.signing(model.place(liar)).contains(liar);
-      case GOVERNOR -> model.committee.governors().contains(liar);
-      case UPGRADE -> operation.kind().proposes() || operation.kind() == Kind.ACTIVATE;
-      case YES_VOTE -> model.after(operation).place(liar) != model.place(liar);
-      case JOINER -> operation.kind() == Kind.JOIN;
+      case GOVERNOR -> model.committee().governors().contains(liar);
+      case UPGRADE -> operation.upgrade().isPresent() || operation.asks(Request.Activation.class);
+      case YES_VOTE -> operation.expectedAfter(model).place(liar) != model.place(liar);
+      case JOINER -> operation.asks(Request.Join.class);
       case LIFE -> true;
       case CLUSTER -> false;
-      case SENTRIES -> !model.deployment.sentries().isEmpty();
+      case SENTRIES -> !model.deployment().sentries().isEmpty();
       case OLD_KEY, ROTATION ->
-          model.after(operation).past.contains(Operation.of(Kind.ROTATE, liar));
+          operation.expectedAfter(model).forecast().hasChanged(Change.Kind.ROTATE, liar);
     };
   }
 
   private List<RuleDraft> faults(Operation operation) {
-    LifeModel after = model.after(operation);
-    boolean upgrades = after.older.size() > model.older.size();
+    Stage after = operation.expectedAfter(model);
+    boolean upgrades = after.older().size() > model.older().size();
     List<String> nodes =
         model.running().stream()
             .filter(node -> !liars.contains(node))
-            .filter(node -> operation.kind() == Kind.ROTATE || !node.equals(operation.node()))
+            .filter(
+                node ->
+                    operation
+                            .change()
+                            .filter(change -> change.kind() == Change.Kind.ROTATE)
+                            .isPresent()
+                        || !node.equals(operation.node()))
             .toList();
     if (nodes.isEmpty() || (!upgrades && dice.oneIn(2))) {
       return List.of();
     }
-    List<String> signed = nodes.stream().filter(after.committee::hasSigner).toList();
+    List<String> signed = nodes.stream().filter(after.committee()::hasSigner).toList();
     String node = dice.among(signed.isEmpty() || dice.oneIn(2) ? nodes : signed);
     List<RuleDraft> faults =
-        operation.kind() == Kind.PROPOSE || dice.oneIn(upgrades ? 2 : 8)
+        operation.upgrade().filter(one -> !one.awaitsDecision()).isPresent()
+                || dice.oneIn(upgrades ? 2 : 8)
             ? outage(nodes.stream().filter(after.signing()::contains).toList())
             : List.of(
-                model.deployment.relays() && !dice.oneIn(3)
+                model.deployment().relays() && !dice.oneIn(3)
                     ? networkFault(node)
                     : hostFault(node, after));
     if (upgrades && after.signing().contains(node)) {
@@ -214,10 +207,10 @@ record LifeTrouble(
     return faults;
   }
 
-  private UpgradeStep step(Operation operation, LifeModel after) {
-    List<UpgradeStep> steps = after.network == NetworkId.MAINNET ? HANDOVER : SWAP;
+  private UpgradeStep step(Operation operation, Stage after) {
+    List<UpgradeStep> steps = after.network() == NetworkId.MAINNET ? HANDOVER : SWAP;
     // The preflight comes with the vote.
-    return dice.among(steps.subList(operation.kind().proposes() ? 0 : 1, steps.size()));
+    return dice.among(steps.subList(operation.upgrade().isPresent() ? 0 : 1, steps.size()));
   }
 
   private RuleDraft aimed(HostFault fault, String node) {
@@ -237,10 +230,10 @@ record LifeTrouble(
    * writes.
    */
   private List<RuleDraft> ofCluster(String node, Operation operation) {
-    LifeModel after = model.after(operation);
-    boolean moves = after.older.size() > model.older.size() && after.signing().contains(node);
-    if (operation.kind() == Kind.RESTART
-        || (operation.node().equals(node) && MAINTENANCE.contains(operation.kind()))
+    Stage after = operation.expectedAfter(model);
+    boolean moves = after.older().size() > model.older().size() && after.signing().contains(node);
+    if (operation.asks(Request.Restart.class)
+        || (operation.node().equals(node) && operation.has(Trait.TAKES_MACHINE))
         || (!moves && dice.oneIn(3))) {
       return List.of();
     }
@@ -248,14 +241,14 @@ record LifeTrouble(
         !after.isClustered(node)
             || operation
                 .target()
-                .or(() -> model.proposed.map(LifeModel.Proposal::target))
+                .or(() -> model.forecast().upgrade().map(Forecast.Vote::target))
                 .equals(Optional.of(NetworkId.MAINNET));
     List<HostFault> kinds =
         OF_CLUSTERS.stream()
             .filter(
                 kind ->
                     canStrike(kind)
-                        && (kind != HostFault.PEERS_CUT || model.deployment.relays())
+                        && (kind != HostFault.PEERS_CUT || model.deployment().relays())
                         && !(mayEnd && kind.strikesServer()))
             .toList();
     HostFault first = dice.among(kinds);
@@ -273,7 +266,7 @@ record LifeTrouble(
     if (moves) {
       Trigger at = Trigger.atStep(step(operation, after));
       faults.forEach(fault -> fault.at(at));
-    } else if (model.deployment.relays() && dice.oneIn(2)) {
+    } else if (model.deployment().relays() && dice.oneIn(2)) {
       Trigger at =
           Trigger.atHeight(1)
               .signing(
@@ -294,9 +287,9 @@ record LifeTrouble(
   /**
    * Some faults last until a takeover is overdue, unless an open upgrade would activate meanwhile.
    */
-  private RuleDraft ofCluster(HostFault kind, String node, LifeModel after) {
+  private RuleDraft ofCluster(HostFault kind, String node, Stage after) {
     RuleDraft fault = aimed(kind, node).lasting(dice.millis(1000, 9000));
-    if (LASTING.contains(kind) && after.proposals == 0 && dice.oneIn(4)) {
+    if (LASTING.contains(kind) && after.forecast().proposals() == 0 && dice.oneIn(4)) {
       fault.lasting(
           kind == HostFault.HUNG_DISK ? Duration.ofSeconds(dice.oneIn(4) ? 75 : 35) : OUTAGE);
     }
@@ -322,8 +315,8 @@ record LifeTrouble(
 
   /** Takes a third of the committee or more away, so that the chains lose their quorum. */
   private List<RuleDraft> outage(List<String> validators) {
-    List<String> lost = dice.some(Tolerance.of(model.committee.members().size()) + 1, validators);
-    if (model.deployment.relays() && !lost.isEmpty() && dice.oneIn(2)) {
+    List<String> lost = dice.some(Tolerance.of(model.committee().members().size()) + 1, validators);
+    if (model.deployment().relays() && !lost.isEmpty() && dice.oneIn(2)) {
       return List.of(partition(lost));
     }
     HostFault kind =
@@ -351,7 +344,7 @@ record LifeTrouble(
     return new RuleDraft(NetworkFault.PARTITION).with("sides", new Arguments.Sides(List.of(side)));
   }
 
-  private RuleDraft hostFault(String node, LifeModel after) {
+  private RuleDraft hostFault(String node, Stage after) {
     boolean cutsPower = canStrike(HostFault.POWER_LOSS) && dice.oneIn(3);
     HostFault drawn =
         dice.among(
@@ -359,7 +352,7 @@ record LifeTrouble(
                 .filter(
                     kind ->
                         canStrike(kind) && !APART.contains(kind) && kind.cutsPower() == cutsPower)
-                .filter(kind -> !kind.needsSigner() || after.committee.hasSigner(node))
+                .filter(kind -> !kind.needsSigner() || after.committee().hasSigner(node))
                 .filter(kind -> !kind.needsCluster())
                 .toList());
     RuleDraft fault = aimed(drawn, node);
@@ -370,7 +363,7 @@ record LifeTrouble(
 
   /** Tokens need real processes. */
   private boolean canStrike(HostFault fault) {
-    boolean isReal = !model.deployment.tokens().isEmpty();
+    boolean isReal = !model.deployment().tokens().isEmpty();
     return fault.entry().runsOn().contains(isReal ? Mode.REAL : Mode.SIM);
   }
 }

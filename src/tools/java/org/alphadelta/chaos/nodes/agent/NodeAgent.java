@@ -99,11 +99,7 @@ public final class NodeAgent implements AutoCloseable {
               d.expect = Scenario.Expectations.NONE;
               d.life =
                   d.life.stream()
-                      .map(
-                          one ->
-                              one.custom().isPresent()
-                                  ? new Operation(Operation.Kind.WAIT, Arguments.NONE)
-                                  : one)
+                      .map(one -> one.isBuiltIn() ? one : Operation.of("wait", Arguments.NONE))
                       .toList();
             }));
   }

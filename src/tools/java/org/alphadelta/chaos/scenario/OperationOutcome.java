@@ -1,5 +1,7 @@
-package org.alphadelta.chaos.history;
+package org.alphadelta.chaos.scenario;
 
+import java.util.EnumSet;
+import java.util.Set;
 import org.alphadelta.core.Labeled;
 
 /** How an operation of a life has ended. The life goes on after all but the last two. */
@@ -20,5 +22,10 @@ public enum OperationOutcome implements Labeled {
   /** A command has failed, or the operators have waited in vain. */
   FAILED,
   /** The scenario file or the runner is wrong. */
-  MISTAKEN
+  MISTAKEN;
+
+  /** Returns the outcomes after which a life goes on, and which a scenario may therefore expect. */
+  public static Set<OperationOutcome> expectable() {
+    return EnumSet.complementOf(EnumSet.of(FAILED, MISTAKEN));
+  }
 }

@@ -1,0 +1,68 @@
+package org.alphadelta.chaos.scenario;
+
+import static org.alphadelta.chaos.scenario.OperationOutcome.DONE;
+import static org.alphadelta.chaos.scenario.OperationOutcome.LAPSED;
+import static org.alphadelta.chaos.scenario.OperationOutcome.REFUSED;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Set;
+import org.alphadelta.core.OperatorError;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ExpectedOutcomeTest {
+  /** A user's operation that had a parameter of this name before the key existed. */
+  private record Probe() implements OperationType {
+    @Override
+    public List<Parameter> parameters() {
+      return List.of(Parameter.required("expect", Parameter.Type.WORD, "The answer."));
+    }
+  }
+
+  private static final Catalog CATALOG = new Catalog(List.of(), List.of(new Probe()));
+
+  /** Also checks that the scenario is written as it was read. */
+  private static List<Operation> read(String text) {
+    Scenario scenario = ScenarioReader.read("life", text, CATALOG);
+    assertThat(ScenarioReader.read("life", ScenarioWriter.write(scenario), CATALOG))
+        .isEqualTo(scenario);
+    return scenario.life();
+  }
+
+  @Test
+  void anOperationOverridesTheScenariosDefault() {
+    String life =
+        "life = [{does=wait}, {does=leave, node=v1, expect=refused}, {does=upgrade, expect=[done, lapsed]}]";
+    assertThat(read(life))
+        .map(Operation::expected)
+        .containsExactly(Set.of(), Set.of(REFUSED), Set.of(DONE, LAPSED));
+    assertThat(read(life + ", expect.operations = done"))
+        .map(Operation::expected)
+        .containsExactly(Set.of(DONE), Set.of(REFUSED), Set.of(DONE, LAPSED));
+  }
+
+  @Test
+  void aUsersParameterKeepsItsName() {
+    Operation probe =
+        read("life = [{does=probe, expect=pong}], expect.operations = done").getFirst();
+    assertThat(probe.arguments().text("expect")).contains("pong");
+    assertThat(probe.expected()).containsExactly(DONE);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "life = [{does=wait, expect=failed}] | failed",
+        "life = [{does=wait, expect=[]}] | not empty",
+        "expect.operations = done | needs a 'life'"
+      })
+  void refusesAnExpectationThatCannotBeMet(String text, String words) {
+    assertThatThrownBy(() -> read(text))
+        .isInstanceOf(OperatorError.class)
+        .hasMessageContaining(words);
+  }
+}

@@ -1,0 +1,123 @@
+package org.alphadelta.chaos.nodes;
+
+import static org.alphadelta.chaos.scenario.OperationType.unless;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.ClusterFault;
+import org.alphadelta.chaos.scenario.Drawing;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Parameter;
+import org.alphadelta.chaos.scenario.SafetyMargin;
+import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.core.Labeled;
+
+/** The operation {@code fail-over}. {@link FailOver} has its steps. */
+final class FailOverOperation implements LifeOperation {
+
+  @Override
+  public String name() {
+    return "fail-over";
+  }
+
+  @Override
+  public String description() {
+    return "Strikes the signing machine or the database of a clustered validator, and repairs it once the validator signs again.";
+  }
+
+  @Override
+  public List<Parameter> parameters() {
+    return List.of(
+        Parameter.node(),
+        Parameter.optional("fault", Parameter.Type.WORD, "What goes wrong. The default is kill.")
+            .oneOf(Stream.of(ClusterFault.values()).map(ClusterFault::label).toList()),
+        Parameter.optional(
+            "pause", Parameter.Type.DURATION, "The least time that the fault 'pause' lasts."));
+  }
+
+  @Override
+  public Set<Trait> traits() {
+    return Set.of(Trait.TAKES_MACHINE);
+  }
+
+  @Override
+  public String describe(Arguments given) {
+    return name()
+        + " "
+        + given.node()
+        + given.text("fault").map(fault -> " with " + fault).orElse("");
+  }
+
+  @Override
+  public Optional<ClusterFault> fault(Arguments given) {
+    return Labeled.of(ClusterFault.class, given.text("fault").orElse("kill"));
+  }
+
+  @Override
+  public Optional<String> findMistake(Arguments given, Stage first, List<Operation> earlier) {
+    return unless(
+            first.isClustered(given.node()),
+            given.node() + " is not clustered. Add it to 'network.clustered'.")
+        .or(
+            () ->
+                unless(
+                    first.deployment().relays()
+                        || !fault(given).equals(Optional.of(ClusterFault.PEERS_CUT)),
+                    "Only relays can cut a machine off from its peers. Remove 'network.relays'."));
+  }
+
+  @Override
+  public Optional<String> findObstacle(Arguments given, Stage now) {
+    return now.findStopped(given.node())
+        .or(
+            () ->
+                unless(
+                    now.isClustered(given.node()),
+                    "the handover has ended the cluster of " + given.node()));
+  }
+
+  @Override
+  public boolean applies(Arguments given, Stage now) {
+    return now.runs(given.node()) && now.forecast().isCalm() && now.isClustered(given.node());
+  }
+
+  /**
+   * A holder without peers is replaced only if it owes them votes. A recovery needs chains that go
+   * on without it.
+   */
+  @Override
+  public boolean isSafe(Arguments given, SafetyMargin margin) {
+    String node = given.node();
+    PairName place = margin.stage().place(node);
+    List<String> members = margin.stage().members(place);
+    return margin.decides(place, "")
+        && switch (fault(given).orElseThrow()) {
+          case PEERS_CUT -> members.contains(node) && members.size() > 1;
+          case HOLDER_AND_PRIMARY -> members.contains(node) && margin.decides(place, node);
+          default -> true;
+        };
+  }
+
+  @Override
+  public Arguments draw(Drawing drawing) {
+    List<ClusterFault> faults =
+        Stream.of(ClusterFault.values())
+            .filter(
+                fault ->
+                    !fault.needsRealProcesses()
+                        && (fault != ClusterFault.PEERS_CUT || drawing.now().deployment().relays()))
+            .toList();
+    return drawing
+        .chooseSubject(this)
+        .with("fault", new Arguments.Text(drawing.dice().among(faults).label()));
+  }
+
+  @Override
+  public void perform(Operator operator, Arguments given) {
+    new FailOver(operator.run(), operator.driver(), given.node()).perform(operator.operation());
+  }
+}

@@ -1,0 +1,69 @@
+package org.alphadelta.chaos.nodes;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.Parameter;
+import org.alphadelta.chaos.scenario.SafetyMargin;
+import org.alphadelta.chaos.scenario.Stage;
+
+/** The operation {@code pay}. {@link Trading} has the steps of all operations with payments. */
+final class PayOperation implements LifeOperation {
+
+  @Override
+  public String name() {
+    return "pay";
+  }
+
+  @Override
+  public String description() {
+    return "Makes equal deposits on both chains through a node, without idempotency keys, with a new one and with all earlier ones. Some must be refused. One payer goes on until 'settle'.";
+  }
+
+  @Override
+  public List<Parameter> parameters() {
+    return List.of(Parameter.node());
+  }
+
+  @Override
+  public Set<Trait> traits() {
+    return Set.of(
+        Trait.NEEDS_BLOCKS,
+        Trait.IN_BACKGROUND,
+        Trait.PAYS,
+        Trait.KEEPS_LAG,
+        Trait.AWAITS_NO_BLOCKS);
+  }
+
+  @Override
+  public Optional<String> findObstacle(Arguments given, Stage now) {
+    return now.findStopped(given.node());
+  }
+
+  @Override
+  public Stage expectedAfter(Arguments given, Stage now) {
+    return now.withForecast(now.forecast().withTrading(true, now.forecast().lagging()));
+  }
+
+  @Override
+  public boolean applies(Arguments given, Stage now) {
+    return now.runs(given.node());
+  }
+
+  @Override
+  public boolean isSafe(Arguments given, SafetyMargin margin) {
+    return margin.isHonest(given.node());
+  }
+
+  @Override
+  public boolean isCompletedBy(Arguments given, Operation later) {
+    return later.type() instanceof SettleOperation;
+  }
+
+  @Override
+  public void perform(Operator operator, Arguments given) {
+    operator.trading().pay(given.node(), operator.number());
+  }
+}

@@ -1,0 +1,82 @@
+package org.alphadelta.chaos.scenario;
+
+import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * What an {@link OperationType} needs to draw its settings for the next place in a life. The
+ * explorer draws again if they do not fit.
+ *
+ * @param now the probable stage at that place
+ * @param life the operations that have been drawn so far
+ * @param founders the validators of the first genesis
+ * @param votingPeriod the voting period of that genesis, in blocks
+ * @param fails whether the explorer looks for a use that cannot succeed
+ */
+public record Drawing(
+    Dice dice,
+    Stage now,
+    List<Operation> life,
+    List<String> founders,
+    List<String> liars,
+    long votingPeriod,
+    boolean fails) {
+  /** The most nodes that a drawn life may start. */
+  public static final int MAX_NODES = 9;
+
+  /**
+   * Chooses a node to which an operation applies. It prefers nodes that have been through
+   * something, so that operations pile up on one node.
+   */
+  public Arguments chooseSubject(OperationType type) {
+    List<String> nodes =
+        Stream.concat(
+                now.places().keySet().stream(),
+                Stream.concat(
+                        now.places().keySet().stream()
+                            .filter(node -> now.isStayer(node) || now.isClustered(node)),
+                        life.stream().map(Operation::node))
+                    .flatMap(node -> Stream.of(node, node)))
+            .filter(
+                node -> {
+                  Operation use = new Operation(type, Arguments.ofNode(node));
+                  return use.applies(now) && (fails || !use.willComeToNothing(now));
+                })
+            .toList();
+    return chooseNode(nodes.isEmpty() ? founders : nodes);
+  }
+
+  public Arguments chooseNode(List<String> choices) {
+    return Arguments.ofNode(dice.among(choices));
+  }
+
+  public Arguments.Text chooseWord(String... choices) {
+    return new Arguments.Text(dice.among(List.of(choices)));
+  }
+
+  /** Keeps each node with a chance of one in so many. */
+  public List<String> chooseEach(int oneIn, List<String> nodes) {
+    return nodes.stream().filter(any -> dice.oneIn(oneIn)).toList();
+  }
+
+  /** Sets a flag with a chance of one in so many. */
+  public Arguments maybeSet(int oneIn, String flag, Arguments arguments) {
+    return dice.oneIn(oneIn) ? arguments.with(flag, new Arguments.Flag(true)) : arguments;
+  }
+
+  public List<String> honest(List<String> nodes) {
+    return nodes.stream().filter(node -> !liars.contains(node)).toList();
+  }
+
+  /** Returns names that no node of the life has yet. */
+  public List<String> newNames(int count) {
+    long taken =
+        life.stream()
+            .flatMap(one -> Stream.concat(Stream.of(one.node()), one.newcomers().stream()))
+            .filter(name -> name.startsWith("n"))
+            .distinct()
+            .count();
+    return LongStream.rangeClosed(taken + 1, taken + count).mapToObj(n -> "n" + n).toList();
+  }
+}
