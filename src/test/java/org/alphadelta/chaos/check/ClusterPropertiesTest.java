@@ -35,12 +35,6 @@ class ClusterPropertiesTest {
             List.of(new Event.SeatRead.Watermark(ALPHA, HandMadeRun.prevote(height, 0)))));
   }
 
-  private void strike(String fault, String machine) {
-    run.withFault(fault, machine);
-    run.add(new Event.RuleStarted(fault));
-    run.add(new Event.RuleFired(fault, machine, "", Optional.empty()));
-  }
-
   @ParameterizedTest
   @CsvSource({"5, VALID", "4, INVALID"})
   void aSignatureIsStoredBeforeItIsReleased(long stored, Verdict verdict) {
@@ -70,48 +64,5 @@ class ClusterPropertiesTest {
     read("v1", true, 0, 1, 5);
     read("v1b", false, recovery, 1, stored);
     assertThat(run.verdict("database-remembers")).isEqualTo(verdict);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "pause, 21, v1, INVALID",
-    "pause, 19, v1, VALID",
-    "pause, 21, v1b, VALID",
-    "database-cut, 21, v1, INVALID",
-    "hung-disk, 29, v1, VALID",
-    "hung-disk, 31, v1, INVALID",
-    "machines-cut, 99, v1, VALID"
-  })
-  void aHolderThatCannotWorkLosesTheSeat(String fault, long seconds, String next, Verdict verdict) {
-    strike(fault, "v1");
-    read("v1", false, 0, 0, 5);
-    run.pass(1_000 * seconds);
-    read(next, false, 0, 0, 5);
-    assertThat(run.verdict("fails-over")).isEqualTo(verdict);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "database-clock-jump, false, INVALID",
-    "database-cut, false, VALID",
-    "database-restore, true, VALID"
-  })
-  void onlyASoundStandbyOwesATakeover(String fault, boolean paused, Verdict verdict) {
-    strike(fault, "v1b");
-    run.add(new Event.NodeStopped("v1", Event.StopCause.KILLED, ""));
-    read("v1", paused, 0, 0, 5);
-    run.pass(60_000);
-    read("v1", paused, 0, 0, 5);
-    assertThat(run.verdict("fails-over")).isEqualTo(verdict);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"hung-disk, 61, VALID", "hung-disk, 40, INVALID", "database-cut, 61, INVALID"})
-  void livenessFailsOnlyAfterALongHang(String fault, long seconds, Verdict verdict) {
-    strike(fault, "v1");
-    run.pass(1_000 * seconds);
-    read("v1b", false, 0, 0, 5);
-    run.add(new Event.LivenessFailed("v1", "status 503"));
-    assertThat(run.verdict("fails-over")).isEqualTo(verdict);
   }
 }

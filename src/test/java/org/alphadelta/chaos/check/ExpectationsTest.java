@@ -55,18 +55,6 @@ class ExpectationsTest {
 
   @ParameterizedTest
   @CsvSource({"5000, UNKNOWN", "60000, INVALID"})
-  void theTimeThatRealProcessesNeedToStartAndStopIsNoStall(long workingMillis, Verdict verdict) {
-    HandMadeRun real = new HandMadeRun(Mode.REAL);
-    real.pass(60_000);
-    real.votes(ALPHA, prevote(1, 0), null, "v1", "v2", "v3", "v4");
-    real.pass(workingMillis);
-    real.send("v1", PairName.SOURCE, new PeerMessage.Ping(1));
-    real.pass(60_000);
-    assertThat(real.result(Event.EndCause.TIME_LIMIT).verdict()).isEqualTo(verdict);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"5000, UNKNOWN", "60000, INVALID"})
   void aStallCountsOnlyFromTheLastOverloadOfTheMachine(long quietMillis, Verdict verdict) {
     HandMadeRun real = new HandMadeRun(Mode.REAL);
     real.votes(ALPHA, prevote(1, 0), null, "v1", "v2", "v3", "v4");

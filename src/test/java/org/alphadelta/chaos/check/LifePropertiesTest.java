@@ -6,14 +6,13 @@ import static org.alphadelta.chaos.scenario.ChainName.DELTA;
 import static org.alphadelta.chaos.scenario.ChainName.NEW_ALPHA;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
+import com.google.common.collect.Comparators;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Result;
@@ -42,7 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Feeds the checker lives without relays, in which v4 never signs. */
 class LifePropertiesTest {
   private static final String OPERATIONS = "operations-succeed";
-  private static final String HEALTH = "honest-health";
+  private static final String RULES = "operations-follow-rules";
   private final HandMadeRun run = life(Operation.of("backup", "v1"));
 
   private static HandMadeRun life(Operation operation, String... liars) {
@@ -91,7 +90,7 @@ class LifePropertiesTest {
   @Test
   void aFailedInspectionNamesItsCheck() {
     run.add(new Event.Inspected("v1", "journals.verified", false, "a record is missing"));
-    assertThat(run.violated()).containsExactly(OPERATIONS);
+    assertThat(run.violated()).containsExactly(RULES);
     assertThat(run.result().summary()).contains("journals.verified");
   }
 
@@ -109,16 +108,16 @@ class LifePropertiesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "margin-lost, 9, VALID",
-    "proposal-open, 5, VALID",
-    "proposal-open, 6, INVALID",
-    "change-pending, 6, INVALID",
-    "validator-removed, 6, INVALID"
+    "margin-lost, 70, VALID",
+    "proposal-open, 70, INVALID",
+    "change-pending, 70, INVALID",
+    "validator-removed, 70, INVALID"
   })
   void aConditionNeedsACause(String code, int reports, Verdict verdict) {
     HandMadeRun life = new HandMadeRun(Mode.SIM);
     life.grow(ALPHA, 2);
     for (int i = 0; i < reports; i++) {
+      life.pass(1_000);
       life.add(new Event.HealthReported("v1", List.of(code)));
     }
     assertThat(life.verdict("true-conditions")).isEqualTo(verdict);
@@ -136,7 +135,8 @@ class LifePropertiesTest {
     life.grow(ALPHA, 2);
     Payload leave = new Payload.ProposeChange(new ValidatorChange.Leave(key("v4")));
     life.decide(ALPHA, life.next(ALPHA, life.transaction("v4", 0, leave)));
-    for (int i = 0; i < 6; i++) {
+    for (int i = 0; i < 70; i++) {
+      life.pass(1_000);
       life.add(new Event.HealthReported("v1", List.of(code)));
     }
     assertThat(life.verdict("true-conditions")).isEqualTo(verdict);
@@ -247,45 +247,6 @@ class LifePropertiesTest {
         .toList();
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "40, 1000, , INVALID",
-    "40, 1000, proposal-open, INVALID",
-    "40, 1000, evidence-found, INVALID",
-    "40, 1000, chain-stalled, VALID",
-    "25, 1000, , VALID",
-    "3, 60000, , VALID"
-  })
-  void aStalledNodeMustSaySoInTime(int reports, long apartMillis, String code, Verdict verdict) {
-    for (int i = 0; i < reports; i++) {
-      run.pass(apartMillis);
-      run.add(new Event.HealthReported("v1", Stream.ofNullable(code).toList()));
-    }
-    assertThat(run.verdict(HEALTH)).isEqualTo(verdict);
-  }
-
-  @Test
-  void aNodeThatStaysBehindOrDoesNotSignIsNotHealthy() {
-    List<CertifiedBlock> blocks = new ArrayList<>();
-    for (int i = 0; i < 25; i++) {
-      blocks.add(run.decide(ALPHA, run.next(ALPHA)));
-    }
-    for (int i = 0; i < 2; i++) {
-      run.store(ALPHA, blocks.get(i), "v2");
-      run.store(ALPHA, run.decide(ALPHA, run.next(ALPHA)), "v4");
-      run.store(DELTA, run.decide(DELTA, run.next(DELTA)), "v2", "v4");
-      reportGoodHealth(run, 20, "v1", "v2", "v4");
-    }
-    assertThat(blamed(HEALTH)).containsOnly("v2", "v4");
-  }
-
-  private static void reportGoodHealth(HandMadeRun life, int seconds, String... nodes) {
-    for (int i = 0; i < seconds; i++) {
-      life.pass(1_000);
-      Stream.of(nodes).forEach(node -> life.add(new Event.HealthReported(node, List.of())));
-    }
-  }
-
   /** Proposes an upgrade for height 18, which the first so many validators support. */
   private static Hash propose(HandMadeRun life, int votes) {
     ProposalTerms terms =
@@ -346,14 +307,6 @@ class LifePropertiesTest {
     assertThat(life.violated()).containsExactly("credits-conserved");
   }
 
-  @Test
-  void aYesVoterThatStaysOnTheOldChainsIsNotHealthy() {
-    HandMadeRun life = upgraded();
-    life.store(DELTA, life.decide(DELTA, life.next(DELTA)), "v2");
-    reportGoodHealth(life, 40, "v2");
-    assertThat(life.violated()).containsExactly(HEALTH);
-  }
-
   @ParameterizedTest
   @CsvSource({"first, true, UNKNOWN", "recent, true, INVALID", "first, false, INVALID"})
   void onlyARetiredQuorumMayKeepOutAJoinerWithOldPins(String pins, boolean left, Verdict verdict) {
@@ -364,12 +317,6 @@ class LifePropertiesTest {
             "join", Operation.of("join", "j").arguments().with("pins", new Arguments.Text(pins))));
     giveUp(life);
     assertThat(life.verdict("joiner-gets-in")).isEqualTo(verdict);
-  }
-
-  @Test
-  void aJoinerWithoutChainsIsNotHealthy() {
-    reportGoodHealth(run, 40, "j");
-    assertThat(blamed(HEALTH)).containsOnly("j");
   }
 
   @Test
@@ -443,7 +390,8 @@ class LifePropertiesTest {
     var source = new ScenarioSource("life", "life = [{ does = " + does + " }]");
     HandMadeRun life = life(ChaosCatalog.builtIn().read(source, Set.of()).life().getFirst());
     life.add(new Event.OperationEnded(1, outcome, "no", Optional.of("v1"), Optional.empty()));
-    assertThat(life.verdict(OPERATIONS)).isEqualTo(verdict);
+
+    assertThat(Comparators.max(life.verdict(OPERATIONS), life.verdict(RULES))).isEqualTo(verdict);
   }
 
   @ParameterizedTest
@@ -473,16 +421,17 @@ class LifePropertiesTest {
                     "absent", new Arguments.Words(List.of(absent.split(" ", -1))))));
     Hash id = propose(life, votes);
     life.add(new Event.OperationEnded(1, outcome, "", Optional.empty(), Optional.of(id)));
-    assertThat(life.verdict("governance-rules")).isEqualTo(verdict);
+    assertThat(Comparators.max(life.verdict("governance-rules"), life.verdict("votes-arrive")))
+        .isEqualTo(verdict);
   }
 
   @ParameterizedTest
   @CsvSource({
-    "v1, chain-stalled, 45, INVALID",
-    "v1, evidence-found, 45, INVALID",
-    "v1, chain-stalled, 35, VALID",
-    "v1, margin-lost, 45, VALID",
-    "j, chain-stalled, 45, NOT_CHECKED"
+    "v1, chain-stalled, 65, INVALID",
+    "v1, evidence-found, 65, INVALID",
+    "v1, chain-stalled, 55, VALID",
+    "v1, margin-lost, 65, VALID",
+    "j, chain-stalled, 65, NOT_CHECKED"
   })
   void criticalConditionsMustEndOnChainsWithAnHonestQuorum(
       String node, String code, int seconds, Verdict verdict) {

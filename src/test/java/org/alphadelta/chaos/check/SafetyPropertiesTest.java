@@ -278,13 +278,13 @@ class SafetyPropertiesTest {
   @Test
   void aTransferThatDebitsNothingCreatesCredits() {
     RunFacts facts = new RunFacts(run.scenario(), Ed25519.verifier());
-    run.entries().forEach(facts::follow);
+    run.entries().forEach(facts::onEntry);
     Block block =
         run.next(ALPHA, run.transaction("v1", 0, new Payload.TransferPublic(key("v2"), 5)));
     ChainState before = facts.chain(ALPHA).state().orElseThrow();
     ChainState after =
         before.with(new TreeMap<>(Map.of(key("v2"), new Account(1_005, 0))), before.governance());
-    PropertyFindings findings = new PropertyFindings(facts);
+    PropertyFindings findings = new PropertyFindings(facts, Property.Kind.SAFETY);
     new CreditsConserved()
         .onBlock(
             new FinalBlock(

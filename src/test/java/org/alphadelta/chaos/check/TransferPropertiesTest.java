@@ -137,7 +137,7 @@ class TransferPropertiesTest {
   })
   void anAcceptedTransferBecomesFinalUnlessSomethingIntervenes(String cause, Verdict verdict) {
     SignedTransaction sent = send(transfer(0, 1, 1, cause.equals("expiry") ? 5 : 0), "");
-    run.pass(600_000);
+
     grow(1);
     switch (cause) {
       case "block" -> run.decide(ALPHA, run.next(ALPHA, sent));
@@ -146,7 +146,7 @@ class TransferPropertiesTest {
       case "restart" -> run.add(new Event.NodeStarted("v1"));
       default -> {}
     }
-    grow(34);
+    grow(64);
     assertThat(run.verdict("transfers-final")).isEqualTo(verdict);
   }
 

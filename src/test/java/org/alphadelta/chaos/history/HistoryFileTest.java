@@ -125,6 +125,8 @@ class HistoryFileTest {
                 1,
                 List.of(new Event.SeatRead.Watermark(ChainName.ALPHA, HandMadeRun.prevote(2, 1)))),
             new Event.LivenessFailed("v1", "status 503"),
+            new Event.ShutdownStarted(Event.EndCause.FINISHED),
+            new Event.Interrupted(),
             new Event.OperationEnded(1, Optional.of("refused")),
             new Event.KeyAdded("v1", Roster.keysOf("v1 again").publicKey()),
             new Event.HealthReported("v1", List.of()),

@@ -24,16 +24,19 @@ final class Agreement extends NamedProperty.GapTolerant {
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    if (event instanceof Event.BlockStored(String node, ChainName chain, CommittedBlock block)) {
-      Height at = new Height(chain, block.block().height());
-      compare(at, new Claim(node, block.block().hash()), run, findings);
-    } else if (event instanceof Event.SnapshotInstalled e) {
-      compare(new Height(e.chain(), e.height()), new Claim(e.node(), e.block()), run, findings);
-    } else if (event instanceof Event.MessageSent(long id, Transmission sent)
-        && sent.message() instanceof PeerMessage.ChainStatus status
-        && status.height() > 0) {
-      Height at = new Height(ChainName.of(sent.pair(), status.chain()), status.height());
-      compare(at, new Claim(sent.from(), status.head()), run, findings);
+    switch (event) {
+      case Event.BlockStored(String node, ChainName chain, CommittedBlock block) -> {
+        Height at = new Height(chain, block.block().height());
+        compare(at, new Claim(node, block.block().hash()), run, findings);
+      }
+      case Event.SnapshotInstalled e ->
+          compare(new Height(e.chain(), e.height()), new Claim(e.node(), e.block()), run, findings);
+      case Event.MessageSent(long id, Transmission sent)
+          when sent.message() instanceof PeerMessage.ChainStatus status && status.height() > 0 -> {
+        Height at = new Height(ChainName.of(sent.pair(), status.chain()), status.height());
+        compare(at, new Claim(sent.from(), status.head()), run, findings);
+      }
+      default -> {}
     }
   }
 

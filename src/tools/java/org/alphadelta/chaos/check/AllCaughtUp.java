@@ -11,17 +11,18 @@ import org.alphadelta.chaos.scenario.Stage;
  * that were final when the calm period began. A node with a damaged disk may refuse to continue.
  */
 final class AllCaughtUp extends NamedProperty {
-  private record Debt(String node, ObservedChain chain, long height) {
+  private record Backlog(String node, ObservedChain chain, long height) {
     boolean isPaid() {
       return chain.stored(node) >= height;
     }
   }
 
   private final long limitMillis;
-  private final List<Debt> debts = new ArrayList<>();
+  private final List<Backlog> backlogs = new ArrayList<>();
 
   AllCaughtUp(Duration limit) {
     super(
+        Kind.EXPECTATION,
         "all-caught-up",
         "All honest nodes catch up within "
             + FindingPhrases.seconds(limit.toMillis())
@@ -36,19 +37,19 @@ final class AllCaughtUp extends NamedProperty {
           .forEach(
               chain ->
                   run.honestNodes().keySet().forEach(node -> note(node, chain, run, findings)));
-    } else if (debts.isEmpty()) {
+    } else if (backlogs.isEmpty()) {
       return;
     }
 
     if (run.workingMillisSince(run.calmSinceMillis().orElseThrow()) > limitMillis) {
       String when = " " + FindingPhrases.seconds(limitMillis) + " after the calm period began.";
-      for (Debt debt : debts) {
-        long next = debt.chain().stored(debt.node()) + 1;
-        findings.violation(debt.chain().name(), next, behind(debt) + when, debt.node());
+      for (Backlog backlog : backlogs) {
+        long next = backlog.chain().stored(backlog.node()) + 1;
+        findings.violation(backlog.chain().name(), next, behind(backlog) + when, backlog.node());
       }
-      debts.clear();
+      backlogs.clear();
     }
-    debts.removeIf(debt -> debt.isPaid() || run.isDamaged(debt.node()));
+    backlogs.removeIf(backlog -> backlog.isPaid() || run.isDamaged(backlog.node()));
   }
 
   private void note(String node, ObservedChain chain, RunFacts run, PropertyFindings findings) {
@@ -61,12 +62,14 @@ final class AllCaughtUp extends NamedProperty {
         : run.node(node).isIn(chain.founders()) || chain.isFollowedBy(node)) {
       findings.checked();
       long last = run.hasDeparted(node, chain) ? chain.split().orElseThrow() : chain.height();
-      debts.add(new Debt(node, chain, last));
+      backlogs.add(new Backlog(node, chain, last));
     }
   }
 
-  private static String behind(Debt debt) {
-    return debt.node() + " still lacked " + FindingPhrases.at(debt.chain().name(), debt.height());
+  private static String behind(Backlog backlog) {
+    return backlog.node()
+        + " still lacked "
+        + FindingPhrases.at(backlog.chain().name(), backlog.height());
   }
 
   @Override
@@ -74,8 +77,9 @@ final class AllCaughtUp extends NamedProperty {
     if (run.calmSinceMillis().isEmpty()) {
       findings.unknown("The calm period never began; start it below the last height.");
     } else if (!run.isFinished()) {
-      debts.forEach(
-          debt -> findings.unknown(behind(debt) + " when the run was stopped.", debt.node()));
+      backlogs.forEach(
+          backlog ->
+              findings.unknown(behind(backlog) + " when the run was stopped.", backlog.node()));
     }
   }
 }

@@ -17,23 +17,28 @@ final class AnnouncedProgress extends NamedProperty {
 
   AnnouncedProgress() {
     super(
-        "progress", "The other validators reach the end height. Otherwise the verdict is unknown.");
+        Kind.EXPECTATION,
+        "progress",
+        "The other validators reach the end height. Otherwise the verdict is unknown.");
   }
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    if (event instanceof Event.ChainOpened opened && opened.chain() == ChainName.ALPHA) {
-      joined = true;
-      height = opened.height();
-    } else if (event instanceof Event.NodeStopped stopped) {
-      stop = Optional.of(stopped.detail());
-    } else if (event instanceof Event.MessageSent(long id, Transmission sent)
-        && sent.message() instanceof PeerMessage.ChainStatus status
-        && sent.chain().equals(Optional.of(ChainName.ALPHA))
-        && run.isHonest(sent.from())
-        && status.height() > height) {
-      height = status.height();
-      findings.checked();
+    switch (event) {
+      case Event.ChainOpened e when e.chain() == ChainName.ALPHA -> {
+        joined = true;
+        height = e.height();
+      }
+      case Event.NodeStopped e -> stop = Optional.of(e.detail());
+      case Event.MessageSent(long id, Transmission sent)
+          when sent.message() instanceof PeerMessage.ChainStatus status
+              && sent.chain().equals(Optional.of(ChainName.ALPHA))
+              && run.isHonest(sent.from())
+              && status.height() > height -> {
+        height = status.height();
+        findings.checked();
+      }
+      default -> {}
     }
   }
 
@@ -45,11 +50,7 @@ final class AnnouncedProgress extends NamedProperty {
     } else if (!joined) {
       findings.unknown("The node never got to vote; check that its network is running.");
     } else if (!run.isFinished()) {
-      findings.unknown(
-          (run.ranItsCourse() ? "The time was up" : "The run was interrupted")
-              + " at Alpha height "
-              + height
-              + ", before the end height.");
+      findings.unknown("The time was up at Alpha height " + height + ", before the end height.");
     }
   }
 }

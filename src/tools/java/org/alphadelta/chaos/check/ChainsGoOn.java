@@ -1,22 +1,22 @@
 package org.alphadelta.chaos.check;
 
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.core.chain.ChainKind;
 
 /** Checks the calm period of a life, which begins after its last operation. */
 final class ChainsGoOn extends NamedProperty {
-  /** A shorter calm period proves no stall. The runner waits for 90 s. */
-  private static final long PATIENCE_MILLIS = 60_000;
-
-  private static final long PATIENCE_BLOCKS = 10;
-
   private final Map<ChainName, Long> heightsAtCalm = new EnumMap<>(ChainName.class);
 
   ChainsGoOn() {
     super(
+        Kind.LIVENESS,
         "chains-go-on",
         "Once the operations and faults of a life are over, every running honest node gains blocks on both its chains, and the validators sign some. This needs more than two thirds of their committee.");
   }
@@ -25,49 +25,47 @@ final class ChainsGoOn extends NamedProperty {
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.CalmStarted && run.scenario().isLife()) {
       run.chains().forEach(chain -> heightsAtCalm.put(chain.name(), chain.height()));
+      run.honestNodes().keySet().stream()
+          .filter(run.liveness()::owesProgress)
+          .forEach(node -> findings.checked());
     }
   }
 
   @Override
-  public void atEnd(RunFacts run, PropertyFindings findings) {
-    Stage stage = run.life().stage();
-    if (!heightsAtCalm.isEmpty() && !stage.hasQuorum()) {
-      findings.unknown(
-          "The life ends with too few running validators, so nothing shows that its nodes work; add a 'start' or a 'join' for the others.");
-    }
+  public List<Debt> listDebts(RunFacts run) {
+    List<Debt> debts = new ArrayList<>();
     heightsAtCalm.forEach(
         (name, height) -> {
-          ObservedChain chain = run.chain(name);
-          if (run.life().canDecide(name.pair(), stage)) {
-            stage.running().stream()
-                .flatMap(node -> stage.deployment().machinesOf(node, stage.committee()).stream())
-                .filter(node -> !run.life().isFaulty(node) && run.life().place(node) == name.pair())
-                .forEach(node -> check(node, chain, height, run, findings));
+          if (name.kind() == ChainKind.ALPHA || run.scenario().network().deltaGate().isPresent()) {
+            run.honestNodes().keySet().stream()
+                .filter(node -> run.life().place(node) == name.pair())
+                .forEach(
+                    node ->
+                        findDebt(run.node(node), run.chain(name), height).ifPresent(debts::add));
           }
         });
+    return debts;
   }
 
   /** The first block after {@code height} does not count, because it may have been under way. */
-  private static void check(
-      String node, ObservedChain chain, long height, RunFacts run, PropertyFindings findings) {
-    long calmMillis = run.millis() - run.calmSinceMillis().orElseThrow();
-    boolean follows = chain.stored(node) > height + 1;
-    boolean member = run.node(node).isIn(chain.committee(chain.height() + 1));
-    if (follows && (!member || chain.signed(run.node(node)) > height + 1)) {
-      findings.checked();
-    } else if (calmMillis
-        >= Math.max(
-            PATIENCE_MILLIS,
-            PATIENCE_BLOCKS * chain.parameters(height + 1).blockIntervalMillis())) {
-      findings.checked();
-      findings.violationUnless(
-          run.life().deception(node).or(run.life()::hindrance),
-          node
-              + (follows ? " signed nothing up to " : " stayed at ")
-              + FindingPhrases.at(chain.name(), chain.stored(node))
-              + " in a calm period of "
-              + FindingPhrases.seconds(calmMillis),
-          node);
+  private static Optional<Debt> findDebt(Roster.Node node, ObservedChain chain, long height) {
+    long stored = chain.stored(node.name());
+    boolean follows = stored > height + 1;
+    if (follows
+        && (!node.isIn(chain.committee(chain.height() + 1)) || chain.signed(node) > height + 1)) {
+      return Optional.empty();
+    }
+    String clause =
+        (follows ? "signed nothing up to " : "stayed at ")
+            + FindingPhrases.at(chain.name(), stored);
+    return Optional.of(new Debt(node.name(), 0, clause));
+  }
+
+  @Override
+  public void atEnd(RunFacts run, PropertyFindings findings) {
+    if (!heightsAtCalm.isEmpty() && !run.life().stage().hasQuorum()) {
+      findings.unknown(
+          "The life ends with too few running validators, so nothing shows that its nodes work; add a 'start' or a 'join' for the others.");
     }
   }
 }

@@ -19,17 +19,23 @@ import org.alphadelta.core.SignatureVerifier;
 /**
  * Checks a history while it is written or read. The result depends on the scenario and the entries
  * alone, so checking the history file again gives the same result. Not thread-safe.
+ *
+ * <p>The checker decides when each {@link Property.Kind} is judged. Safety is judged up to an
+ * interruption. The other kinds are judged only in a run that neither an interruption nor a
+ * violation has cut short, and liveness only on the terms of {@link Liveness}.
  */
 public final class Checker implements Consumer<Entry> {
+  private static final long DEBT_POLL_MILLIS = 1_000;
+
   /** A property with its findings. */
   private static final class Watch {
     private final Property property;
     private final PropertyFindings findings;
     private boolean active = true;
 
-    Watch(Property property, PropertyFindings findings) {
+    Watch(Property property, RunFacts run) {
       this.property = property;
-      this.findings = findings;
+      this.findings = new PropertyFindings(run, property.kind());
     }
 
     void giveUp(String sentence) {
@@ -44,6 +50,8 @@ public final class Checker implements Consumer<Entry> {
   private final List<Watch> watches = new ArrayList<>();
   private boolean violated;
   private boolean gapSeen;
+  private long nextPollMillis;
+  private long stopMillis;
 
   /**
    * Creates the checker for one run.
@@ -64,11 +72,12 @@ public final class Checker implements Consumer<Entry> {
 
   private Checker(RunFacts run, List<List<? extends Property>> properties) {
     this.run = run;
-    watches.add(new Watch(intact, new PropertyFindings(run)));
+    watches.add(new Watch(intact, run));
     properties.stream()
         .flatMap(List::stream)
-        .forEach(property -> watches.add(new Watch(property, new PropertyFindings(run))));
+        .forEach(property -> watches.add(new Watch(property, run)));
     watches.forEach(watch -> watch.active = run.hasMessages() || !watch.property.needsMessages());
+    run.liveness().watchDebts(() -> watches.stream().flatMap(watch -> listDebts(watch).stream()));
   }
 
   /**
@@ -101,7 +110,6 @@ public final class Checker implements Consumer<Entry> {
         new CreditsConserved(),
         new TrueAnswers(),
         new MalformedRefused(),
-        new TransfersFinal(),
         new PaidOnce(),
         new CreditedOnce(),
         new RightGenesis(),
@@ -122,16 +130,16 @@ public final class Checker implements Consumer<Entry> {
         new DefencesHold(),
         new HonestConduct(),
         new MinBlockInterval(),
-        new HonestHealth(),
-        new FailsOver(),
+        OperationsSucceed.ofRules(),
+        new TrueJournal(),
+        new TransfersFinal(),
+        governance.turnout(),
         OperationsSucceed.ofJoiners(),
         OperationsSucceed.ofOperators(),
         new ExpectedOutcomes(),
         new ChainsGoOn(),
         new NoFalseAlarm(),
         new TrueConditions(),
-        new TrueDiagnosis(),
-        new TrueJournal(),
         new Progress());
   }
 
@@ -142,6 +150,7 @@ public final class Checker implements Consumer<Entry> {
     }
     expect.decidesWithinRounds().ifPresent(n -> properties.add(new DecidesWithinRounds(n)));
     expect.allCaughtUp().ifPresent(time -> properties.add(new AllCaughtUp(time)));
+    expect.observations().stream().map(ExpectedObservations::of).forEach(properties::add);
     return properties;
   }
 
@@ -168,18 +177,81 @@ public final class Checker implements Consumer<Entry> {
 
   @Override
   public void accept(Entry entry) {
-    RunFacts.News news = run.follow(entry);
+    boolean wasPlaying = run.stopCause().isEmpty();
+    RunFacts.News news = run.onEntry(entry);
     run.evidence().onEntry(entry, news);
     takeovers.onEntry(entry, news, run);
+    boolean endsScenario = wasPlaying && run.stopCause().isPresent();
+    if (wasPlaying) {
+      stopMillis = entry.millis();
+    }
+    if (run.isCutShort()) {
+      closeWatches(entry.event() instanceof Event.Interrupted);
+    }
+    boolean pollsDebts = endsScenario || (wasPlaying && entry.millis() >= nextPollMillis);
+    if (pollsDebts) {
+      nextPollMillis = entry.millis() + DEBT_POLL_MILLIS;
+    }
     for (Watch watch : watches) {
       if (gapSeen && watch.active && !watch.property.toleratesGaps()) {
         watch.giveUp(intact.consequence());
       }
       if (watch.active) {
         show(watch, entry.event(), news);
+        if (pollsDebts) {
+          judgeDebts(watch, entry.event());
+        }
         violated |= watch.findings.isViolated();
         gapSeen = intact.hasGap();
       }
+    }
+  }
+
+  /**
+   * Ends all checks but those of safety. An interruption ends these too, with their last judgement.
+   */
+  private void closeWatches(boolean isInterrupted) {
+    for (Watch watch : watches) {
+      if (watch.property.kind() != Property.Kind.SAFETY) {
+        watch.active = false;
+      } else if (isInterrupted && watch.property != intact) {
+        conclude(watch, watch.findings);
+        watch.active = false;
+      }
+    }
+  }
+
+  private void judgeDebts(Watch watch, Event event) {
+    // Whole nodes are given the time for their debts, up to the limit of the run. Engines are not.
+    boolean isLastChance =
+        run.isEngineOnly()
+            ? run.isFinished()
+            : event.equals(new Event.ShutdownStarted(Event.EndCause.FINISHED));
+    if (!isLastChance && !run.liveness().isOverdue(0)) {
+      return;
+    }
+    for (Debt debt : listDebts(watch)) {
+      if (run.liveness().isOverdue(debt.sinceMillis())) {
+        watch.findings.reportOverdue(debt);
+      } else if (isLastChance) {
+        watch.findings.unknown(
+            debt.node() + " " + debt.clause() + ", but the run ended before that was overdue.",
+            debt.node());
+      }
+    }
+  }
+
+  private List<Debt> listDebts(Watch watch) {
+    if (!watch.active || watch.property.kind() != Property.Kind.LIVENESS) {
+      return List.of();
+    }
+    try {
+      return watch.property.listDebts(run).stream()
+          .filter(debt -> run.liveness().owesProgress(debt.node()))
+          .toList();
+    } catch (RuntimeException | Error e) {
+      watch.giveUp(failure(watch.property, e));
+      return List.of();
     }
   }
 
@@ -227,7 +299,20 @@ public final class Checker implements Consumer<Entry> {
 
   /** Returns the result for the entries so far. Without the last entry, it is at best unknown. */
   public Result result() {
-    List<Result.PropertyResult> properties = watches.stream().map(this::result).toList();
+    List<Result.PropertyResult> properties =
+        new ArrayList<>(watches.stream().map(this::result).toList());
+    if (run.isCutShort()
+        && properties.stream().noneMatch(one -> one.verdict() == Verdict.INVALID)) {
+      PropertyFindings findings = watches.getFirst().findings.copy();
+      findings.unknown(
+          "The run was %s after %s, so only safety was judged, up to that moment."
+              .formatted(
+                  run.stopCause().orElseThrow() == Event.EndCause.INTERRUPTED
+                      ? "interrupted"
+                      : "stopped early",
+                  FindingPhrases.seconds(stopMillis)));
+      properties.set(0, findings.result(intact));
+    }
     Verdict verdict =
         Collections.max(properties.stream().map(Result.PropertyResult::verdict).toList());
     return new Result(
@@ -245,6 +330,11 @@ public final class Checker implements Consumer<Entry> {
 
   private Result.PropertyResult result(Watch watch) {
     PropertyFindings findings = watch.findings.copy();
+    conclude(watch, findings);
+    return findings.result(watch.property);
+  }
+
+  private void conclude(Watch watch, PropertyFindings findings) {
     if (watch.active) {
       try {
         watch.property.atEnd(run, findings);
@@ -252,6 +342,5 @@ public final class Checker implements Consumer<Entry> {
         findings.unknown(failure(watch.property, e));
       }
     }
-    return findings.result(watch.property);
   }
 }

@@ -31,19 +31,20 @@ final class CreditedOnce extends NamedProperty {
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    if (event instanceof Event.DepositCredited credit
-        && credited.put(credit.transaction(), credit) != null) {
-      findings.violation(
-          "The exchange has credited transfer " + credit.transaction().brief() + " twice.",
-          credit.node());
-    } else if (event instanceof Event.LedgerReconciled ledger) {
-      reconciled.put(ledger.chain().kind(), ledger);
-    } else if (event instanceof Event.FeedSkipped(ChainName chain, long height)) {
-      Event.LedgerReconciled last = reconciled.get(chain.kind());
-      gaps.add(
-          one ->
-              isUpTo(one, chain, height)
-                  && (last == null || !isUpTo(one, last.chain(), last.height())));
+    switch (event) {
+      case Event.DepositCredited credit when credited.put(credit.transaction(), credit) != null ->
+          findings.violation(
+              "The exchange has credited transfer " + credit.transaction().brief() + " twice.",
+              credit.node());
+      case Event.LedgerReconciled ledger -> reconciled.put(ledger.chain().kind(), ledger);
+      case Event.FeedSkipped(ChainName chain, long height) -> {
+        Event.LedgerReconciled last = reconciled.get(chain.kind());
+        gaps.add(
+            one ->
+                isUpTo(one, chain, height)
+                    && (last == null || !isUpTo(one, last.chain(), last.height())));
+      }
+      default -> {}
     }
   }
 

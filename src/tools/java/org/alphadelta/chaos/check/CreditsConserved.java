@@ -29,13 +29,14 @@ final class CreditsConserved extends NamedProperty {
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    if (event instanceof Event.BalanceServed answer && run.isHonest(answer.node())) {
-      balances.add(answer);
-    } else if (event instanceof Event.SupplyServed answer && run.isHonest(answer.node())) {
-      supplies.add(answer);
-    } else if (event instanceof Event.LedgerReconciled e) {
-      balances.add(
-          new Event.BalanceServed("the exchange", e.chain(), e.height(), e.owner(), e.credits()));
+    switch (event) {
+      case Event.BalanceServed answer when run.isHonest(answer.node()) -> balances.add(answer);
+      case Event.SupplyServed answer when run.isHonest(answer.node()) -> supplies.add(answer);
+      case Event.LedgerReconciled e ->
+          balances.add(
+              new Event.BalanceServed(
+                  "the exchange", e.chain(), e.height(), e.owner(), e.credits()));
+      default -> {}
     }
   }
 

@@ -39,6 +39,7 @@ final class DecidesWithinRounds extends NamedProperty {
 
   DecidesWithinRounds(int rounds) {
     super(
+        Kind.EXPECTATION,
         "decides-within-rounds",
         "In the calm period, every height is decided within "
             + FindingPhrases.count(rounds, "round")
@@ -53,15 +54,17 @@ final class DecidesWithinRounds extends NamedProperty {
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    if (event instanceof Event.ChainOpened opened) {
-      open.add(new Copy(opened.node(), opened.chain()));
-      newest.forEach((chain, at) -> excuse(chain, at.height(), at.round()));
-    } else if (event instanceof Event.Overloaded) {
-      newest.forEach((chain, at) -> excuse(chain, at.height(), at.round()));
-    } else if (event instanceof Event.NodeStopped stopped) {
-      open.removeIf(copy -> copy.node().equals(stopped.node()));
-    } else if (event instanceof Event.CalmStarted) {
-      run.chains().forEach(chain -> excuse(chain.name(), chain.height() + 1, 0));
+    switch (event) {
+      case Event.ChainOpened opened -> {
+        open.add(new Copy(opened.node(), opened.chain()));
+        newest.forEach((chain, at) -> excuse(chain, at.height(), at.round()));
+      }
+      case Event.Overloaded e ->
+          newest.forEach((chain, at) -> excuse(chain, at.height(), at.round()));
+      case Event.NodeStopped stopped -> open.removeIf(copy -> copy.node().equals(stopped.node()));
+      case Event.CalmStarted e ->
+          run.chains().forEach(chain -> excuse(chain.name(), chain.height() + 1, 0));
+      default -> {}
     }
   }
 

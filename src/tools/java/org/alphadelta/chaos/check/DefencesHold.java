@@ -3,13 +3,19 @@ package org.alphadelta.chaos.check;
 import org.alphadelta.chaos.history.Event;
 
 /** Judges what attackers have seen of the honest nodes' deadlines and budgets. */
-final class DefencesHold extends NamedProperty.GapTolerant {
+final class DefencesHold extends NamedProperty {
   private static final long MINUTE_MILLIS = 60_000;
 
   DefencesHold() {
     super(
+        Kind.EXPECTATION,
         "defences-hold",
         "An attacked honest node closes abusive connections, answers new peers during a flood, refuses huge downloads, and keeps the evidence of a double attestation.");
+  }
+
+  @Override
+  public boolean toleratesGaps() {
+    return true;
   }
 
   @Override
@@ -18,7 +24,8 @@ final class DefencesHold extends NamedProperty.GapTolerant {
         && run.isHonest(node)
         && (!detail.startsWith(Event.DefenceTested.UNANSWERED) || owesAnswer(node, run))) {
       findings.checked();
-      if (!held && !mayBeExcused(node, run)) {
+      // A node that is killed or frozen cannot keep a deadline.
+      if (!held && !run.faults().hasStruck(node)) {
         findings.violation(
             node + " did not withstand " + rule + ": it " + FindingPhrases.clause(detail) + ".",
             node);
@@ -29,11 +36,5 @@ final class DefencesHold extends NamedProperty.GapTolerant {
   /** A flood also aims at machines that a life has stopped, or has yet to start. */
   private static boolean owesAnswer(String node, RunFacts run) {
     return run.readyMillis(node) >= MINUTE_MILLIS;
-  }
-
-  /** A node that is killed or frozen cannot keep a deadline. */
-  private static boolean mayBeExcused(String node, RunFacts run) {
-    return run.scenario().faults().stream()
-        .anyMatch(fault -> run.scenario().targets(fault).contains(node) && run.fired(fault) > 0);
   }
 }

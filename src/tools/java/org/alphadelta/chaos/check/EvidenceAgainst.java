@@ -14,6 +14,7 @@ final class EvidenceAgainst extends NamedProperty {
 
   EvidenceAgainst(List<String> validators) {
     super(
+        Kind.EXPECTATION,
         "evidence-against",
         "An honest node records evidence against " + FindingPhrases.list(validators) + ".");
     this.validators = validators;

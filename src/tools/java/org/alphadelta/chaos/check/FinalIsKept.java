@@ -39,31 +39,30 @@ final class FinalIsKept extends NamedProperty {
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    if (event instanceof Event.BlockStored e && run.isHonest(e.node())) {
-      stored(e, run, findings);
-    } else if (event instanceof Event.NodeRebuilt e) {
-      run.chains().forEach(chain -> rebuilt.add(new Copy(e.node(), chain.name())));
-    } else if (event instanceof Event.OperationStarted(int number)
-        && run.scenario().life().get(number - 1).has(Trait.SETS_HOME_ASIDE)) {
-      // If the run ends during a move, the audit finds no home.
-      String node = run.scenario().life().get(number - 1).node();
-      run.chains().forEach(chain -> rebuilt.add(new Copy(node, chain.name())));
-    } else if (event instanceof Event.SnapshotInstalled e) {
-      heights.put(new Copy(e.node(), e.chain()), e.height());
-    } else if (event instanceof Event.NodeStopped e && run.isHonest(e.node())) {
-      stopped(e.node(), run);
-    } else if (event instanceof Event.ChainOpened e && run.isHonest(e.node())) {
-      opened(e, run, findings);
-    } else if (event instanceof Event.ClientRequested e && run.isHonest(e.node())) {
-      requests.put(e.id(), e);
-    } else if (event instanceof Event.ClientAnswered e) {
-      Event.ClientRequested request = requests.remove(e.id());
-      if (request != null && e.finalAt().isPresent()) {
-        Promise promise = new Promise(request, e.finalAt().getAsLong());
-        if (!check(promise, run, findings)) {
-          promises.add(promise);
+    switch (event) {
+      case Event.BlockStored e when run.isHonest(e.node()) -> stored(e, run, findings);
+      case Event.NodeRebuilt e ->
+          run.chains().forEach(chain -> rebuilt.add(new Copy(e.node(), chain.name())));
+      case Event.OperationStarted(int number)
+          when run.scenario().life().get(number - 1).has(Trait.SETS_HOME_ASIDE) -> {
+        // If the run ends during a move, the audit finds no home.
+        String node = run.scenario().life().get(number - 1).node();
+        run.chains().forEach(chain -> rebuilt.add(new Copy(node, chain.name())));
+      }
+      case Event.SnapshotInstalled e -> heights.put(new Copy(e.node(), e.chain()), e.height());
+      case Event.NodeStopped e when run.isHonest(e.node()) -> stopped(e.node(), run);
+      case Event.ChainOpened e when run.isHonest(e.node()) -> opened(e, run, findings);
+      case Event.ClientRequested e when run.isHonest(e.node()) -> requests.put(e.id(), e);
+      case Event.ClientAnswered e -> {
+        Event.ClientRequested request = requests.remove(e.id());
+        if (request != null && e.finalAt().isPresent()) {
+          Promise promise = new Promise(request, e.finalAt().getAsLong());
+          if (!check(promise, run, findings)) {
+            promises.add(promise);
+          }
         }
       }
+      default -> {}
     }
   }
 

@@ -83,7 +83,7 @@ final class GovernanceRules extends NamedProperty {
   GovernanceRules() {
     super(
         "governance-rules",
-        "No block holds a late vote, a change of a Yes, or a late or second readiness report. Honest validators report the proposed genesis, and their votes arrive in time unless a fault acts. An upgrade activates exactly if it has enough Yes votes and true reports, and no other change came first.");
+        "No block holds a late vote, a change of a Yes, or a late or second readiness report. Honest validators cast the votes of their operators, and report the proposed genesis. An upgrade activates exactly if it has enough Yes votes and true reports, and no other change came first.");
   }
 
   @Override
@@ -116,52 +116,89 @@ final class GovernanceRules extends NamedProperty {
             activation,
             subject + " lapsed, although nothing was approved before it.");
       }
-    } else if (operation.upgrade().isPresent() && ended.outcome() != OperationOutcome.STALLED) {
-      checkTurnout(operation.upgrade().get(), count, run, findings);
+    } else if (awaitsVotes(operation, ended)) {
+      Request.Upgrade upgrade = operation.upgrade().orElseThrow();
+      for (String node : listVoters(upgrade, count, run)) {
+        PublicKey key = run.node(node).keyIn(count.voters());
+        if (count.ballots().containsKey(key)
+            && count.hasYes(key) != run.life().before().supporters(upgrade).contains(node)) {
+          findings.violation(node + " has cast another vote than its operator.", node);
+        }
+      }
     }
   }
 
-  /**
-   * Checks that the blocks hold the vote of each honest operator, and the report that a Yes
-   * entails.
-   */
+  private static boolean awaitsVotes(Operation operation, Event.OperationEnded ended) {
+    return operation.upgrade().isPresent()
+        && ended.outcome() != OperationOutcome.STALLED
+        && ended.outcome() != OperationOutcome.LAPSED;
+  }
+
+  /** Returns the honest validators whose operators have voted. */
+  private static List<String> listVoters(Request.Upgrade upgrade, Count count, RunFacts run) {
+    return run.life().before().signing().stream()
+        .filter(node -> !run.life().isFaulty(node) && run.node(node).isIn(count.voters()))
+        .filter(node -> !upgrade.absent().contains(node))
+        .toList();
+  }
+
+  /** Returns the liveness property that reads this one's counts. */
+  Property turnout() {
+    return new NamedProperty(
+        Kind.LIVENESS,
+        "votes-arrive",
+        "Without faults, the blocks hold each honest operator's vote on an upgrade in time, and the readiness report that a Yes entails.") {
+      @Override
+      public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
+        if (event instanceof Event.OperationEnded ended && ended.failure().isEmpty()) {
+          Operation operation = run.scenario().life().get(ended.number() - 1);
+          if (awaitsVotes(operation, ended)) {
+            ended
+                .proposal()
+                .map(proposals::get)
+                .ifPresent(
+                    count -> checkTurnout(operation.upgrade().orElseThrow(), count, run, findings));
+          }
+        }
+      }
+    };
+  }
+
   private static void checkTurnout(
       Request.Upgrade upgrade, Count count, RunFacts run, PropertyFindings findings) {
     LifeFacts life = run.life();
     ChainParameters periods = run.chain(count.chain()).parameters(count.created());
-    for (String node : life.before().signing()) {
+    Optional<String> excuse =
+        life.canDecide(life.before().pair(), life.before())
+            ? haste(periods, count.voters().size())
+            : Optional.of("too many validators were faulty or stopped");
+    for (String node : listVoters(upgrade, count, run)) {
       PublicKey key = run.node(node).keyIn(count.voters());
       boolean voted = count.ballots().containsKey(key);
       long deadline =
           voted
               ? count.terms().activationHeight() - periods.freeze()
               : count.created() + periods.votingPeriod();
-      if (life.isFaulty(node) || !count.voters().contains(key) || upgrade.absent().contains(node)) {
-        continue;
-      }
-      if (voted && count.hasYes(key) != life.before().supporters(upgrade).contains(node)) {
-        findings.violation(node + " has cast another vote than its operator.", node);
-      } else if ((!voted || count.hasYes(key) != count.isCommitted(key))
-          && !life.wasDisturbedAt(deadline)) {
-        findings.violationUnless(
-            haste(periods, count.voters().size())
-                .or(
-                    () ->
-                        Optional.of("too many validators were faulty or stopped")
-                            .filter(any -> !life.canDecide(life.before().pair(), life.before()))),
-            "The %s of %s is in no block up to %s"
-                .formatted(
-                    voted ? "readiness report" : "vote",
-                    node,
-                    FindingPhrases.at(count.chain(), deadline)),
-            node);
+      if (!life.wasDisturbedAt(deadline)) {
+        findings.checked();
+        if (!voted || count.hasYes(key) != count.isCommitted(key)) {
+          findings.violationUnless(
+              excuse,
+              "The %s of %s is in no block up to %s"
+                  .formatted(
+                      voted ? "readiness report" : "vote",
+                      node,
+                      FindingPhrases.at(count.chain(), deadline)),
+              node);
+        }
       }
     }
   }
 
   static Optional<String> haste(ChainParameters periods, long voters) {
-    return Optional.of("the scenario's voting period is too short for its operators")
-        .filter(any -> periods.votingPeriod() < BLOCKS_PER_VOTE * voters);
+    return periods.votingPeriod() < BLOCKS_PER_VOTE * voters
+        ? Optional.of("the scenario's voting period is too short for its operators")
+        : Optional.empty();
   }
 
   @Override

@@ -14,7 +14,7 @@ final class HistoryIntact extends NamedProperty.GapTolerant {
   HistoryIntact() {
     super(
         "history-intact",
-        "No line of the history has been altered. Missing or unreadable lines make the verdict unknown.");
+        "No line of the history has been altered. Missing or unreadable lines, or an interruption, make the verdict unknown.");
   }
 
   boolean hasGap() {

@@ -47,26 +47,27 @@ final class HonestConduct extends NamedProperty {
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    if (event instanceof Event.MessageSent e) {
-      sent(e.transmission(), run, findings);
-    } else if (event instanceof Event.MessageDelivered e) {
-      delivered(e.sent().transmission(), run);
-    } else if (event instanceof Event.BlockStored e && run.isHonest(e.node())) {
-      ValidatorHistory history = of(e.chain(), run).history(key(e.node(), run));
-      history.stores(e.block().block().height());
-      Committee signing = run.chain(e.chain()).committee(e.block().block().height());
-      if (signing.size() == 1 && run.node(e.node()).isIn(signing)) {
-        history.decidedAlone();
+    switch (event) {
+      case Event.MessageSent e -> sent(e.transmission(), run, findings);
+      case Event.MessageDelivered e -> delivered(e.sent().transmission(), run);
+      case Event.BlockStored e when run.isHonest(e.node()) -> {
+        ValidatorHistory history = of(e.chain(), run).history(key(e.node(), run));
+        history.stores(e.block().block().height());
+        Committee signing = run.chain(e.chain()).committee(e.block().block().height());
+        if (signing.size() == 1 && run.node(e.node()).isIn(signing)) {
+          history.decidedAlone();
+        }
       }
-    } else if (event instanceof Event.ChainOpened e
-        && run.scenario().network().hasSigner(e.node())) {
-      of(e.chain(), run).history(key(e.node(), run)).signsRemotely();
-    } else if (event instanceof Event.ChainOpened e && run.isHonest(e.node())) {
-      ValidatorHistory history = of(e.chain(), run).history(key(e.node(), run));
-      history.starts(e.height(), e.lastSigned());
-      if (run.suffers(e.node(), "flipped-bit")) {
-        history.mayRememberMore();
+      case Event.ChainOpened e when run.scenario().network().hasSigner(e.node()) ->
+          of(e.chain(), run).history(key(e.node(), run)).signsRemotely();
+      case Event.ChainOpened e when run.isHonest(e.node()) -> {
+        ValidatorHistory history = of(e.chain(), run).history(key(e.node(), run));
+        history.starts(e.height(), e.lastSigned());
+        if (run.suffers(e.node(), "flipped-bit")) {
+          history.mayRememberMore();
+        }
       }
+      default -> {}
     }
   }
 

@@ -2,37 +2,29 @@ package org.alphadelta.chaos.check;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.ObservedLife;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.ClusterFault;
 import org.alphadelta.chaos.scenario.Deployment;
-import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Stage;
-import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.ChainKind;
 
-/** How far a life has come, and what would excuse it for going no further. */
+/** How far a life has come, and which of its nodes can work. */
 final class LifeFacts {
-  /** After a fault, the operators need this long to notice a lost vote and to cast the rest. */
-  private static final long RECOVERY_MILLIS = 40_000;
-
   private final RunFacts run;
   private final Scenario scenario;
   private final List<Result.OperationResult> ended = new ArrayList<>();
-  private final Set<String> rulesOn = new HashSet<>();
+
   private final ObservedLife observed;
 
   /** The stage at the start of each operation that has begun. */
@@ -40,10 +32,9 @@ final class LifeFacts {
 
   private final Set<PairName> restarts = EnumSet.noneOf(PairName.class);
   private long startHeight;
-  private long faultEndedMillis = Long.MIN_VALUE;
+
   private int begun;
   private long sinceMillis;
-  private long lagMillis;
 
   LifeFacts(RunFacts run, Scenario scenario) {
     this.run = run;
@@ -61,16 +52,6 @@ final class LifeFacts {
     return starts.isEmpty() ? stage() : starts.getLast();
   }
 
-  /** Returns the fault of a {@code fail-over} that is under way on a cluster. */
-  Optional<ClusterFault> failOver(String node) {
-    return scenario.life().stream()
-        .limit(begun)
-        .skip(ended.size())
-        .filter(one -> one.node().equals(node))
-        .findFirst()
-        .flatMap(Operation::fault);
-  }
-
   /** Returns the Alpha chain on which the present operation began. */
   ObservedChain alpha() {
     return run.chain(ChainName.of(before().pair(), ChainKind.ALPHA));
@@ -85,31 +66,29 @@ final class LifeFacts {
     observed.advance(block.chain(), block.copy().block());
   }
 
-  void follow(Event event) {
+  void onEvent(Event event) {
     Stage earlier = stage();
     observed.follow(event);
     if (stage().pair() != earlier.pair()) {
       restarts.add(stage().pair());
     }
-    if (event instanceof Event.OperationStarted) {
-      starts.add(earlier);
-      startHeight =
-          run.has(ChainName.of(earlier.pair(), ChainKind.ALPHA)) ? alpha().height() + 1 : 1;
+    switch (event) {
+      case Event.OperationStarted e -> {
+        starts.add(earlier);
+        startHeight =
+            run.has(ChainName.of(earlier.pair(), ChainKind.ALPHA)) ? alpha().height() + 1 : 1;
+        beginPhase();
+      }
+      case Event.CalmStarted e -> beginPhase();
+      case Event.OperationEnded e when ended.size() < scenario.life().size() ->
+          ended.add(result(ended.size() + 1, e.outcome().label(), e.reason()));
+      default -> {}
     }
-    if (event instanceof Event.OperationStarted || event instanceof Event.CalmStarted) {
-      begun = Math.min(begun + 1, scenario.life().size());
-      sinceMillis = run.millis();
-      lagMillis = 0;
-    } else if (event instanceof Event.OperationEnded e && ended.size() < scenario.life().size()) {
-      ended.add(result(ended.size() + 1, e.outcome().label(), e.reason()));
-    } else if (event instanceof Event.RuleStarted e) {
-      rulesOn.add(e.rule());
-    } else if (event instanceof Event.RuleEnded e) {
-      faultEndedMillis = faultsOn().findAny().isPresent() ? run.millis() : faultEndedMillis;
-      rulesOn.remove(e.rule());
-    } else if (event instanceof Event.Overloaded e) {
-      lagMillis += e.lagMillis();
-    }
+  }
+
+  private void beginPhase() {
+    begun = Math.min(begun + 1, scenario.life().size());
+    sinceMillis = run.millis();
   }
 
   private Result.OperationResult result(int number, String outcome, String reason) {
@@ -180,11 +159,6 @@ final class LifeFacts {
         > 2L * stage.members(pair).size();
   }
 
-  /** Returns whether a machine is sound, and is on chains that can decide. */
-  boolean mustWork(String machine) {
-    return !isFaulty(machine) && canDecide(place(machine), stage());
-  }
-
   /**
    * Returns whether an upgrade has left this height to too many liars, so that nothing is promised
    * for it.
@@ -196,15 +170,14 @@ final class LifeFacts {
         && !run.isSound(run.chain(name).committee(height));
   }
 
-  /** Returns whether a fault or an overload may have kept a vote from the block of its deadline. */
+  /** Returns whether the faults had not ended a whole patience before the block of a deadline. */
   boolean wasDisturbedAt(long deadline) {
-    return faultsOn().findAny().isPresent()
-        || hindrance().isPresent()
-        || faultEndedMillis
-            >= alpha().firstStoredMillis(deadline).orElse(run.millis()) - RECOVERY_MILLIS;
+    long dueMillis = alpha().firstStoredMillis(deadline).orElse(run.millis());
+    return run.faults().wasOnSince(dueMillis - Liveness.PATIENCE.toMillis())
+        || findClosedSentries().isPresent();
   }
 
-  private Optional<String> closedSentries() {
+  Optional<String> findClosedSentries() {
     Stage now = stage();
     return now.deployment().sentries().entrySet().stream()
         .filter(
@@ -232,25 +205,19 @@ final class LifeFacts {
         .map(any -> "all its peers are in 'network.pruned', and " + node + " was too far behind");
   }
 
-  private Stream<Rule> faultsOn() {
-    return scenario.faults().stream().filter(rule -> rulesOn.contains(rule.id()));
-  }
-
-  /**
-   * Returns what has hindered the present operation or the calm period. Liars are no excuse, and
-   * neither is a fault after which the node starts again at once.
-   */
-  Optional<String> hindrance() {
-    return faultsOn()
-        .filter(
-            rule ->
-                Labeled.of(HostFault.class, rule.does()).filter(HostFault::isMomentary).isEmpty())
+  /** Returns an excuse for a joiner whose given peers cannot serve it. Nobody else dials it. */
+  Optional<String> isolation(String node) {
+    Predicate<String> serves =
+        peer ->
+            !peer.equals(node)
+                && !isFaulty(peer)
+                && stage().running().contains(scenario.nodeOf(peer));
+    return scenario.life().stream()
+        .flatMap(one -> one.request(Request.Join.class).stream())
+        .filter(join -> join.node().equals(node))
+        .map(Request.Join::peers)
+        .filter(peers -> !peers.isEmpty() && peers.stream().noneMatch(serves))
         .findFirst()
-        .map(rule -> "the fault " + rule.id() + " was still on")
-        .or(this::closedSentries)
-        .or(
-            () ->
-                Optional.of("the machine was overloaded")
-                    .filter(any -> 2 * lagMillis > run.millis() - sinceMillis));
+        .map(any -> "all the peers that " + node + " was given were faulty or stopped");
   }
 }

@@ -14,12 +14,24 @@ abstract class NamedProperty implements Property {
     }
   }
 
+  private final Kind kind;
   private final String name;
   private final String description;
 
+  /** Creates a safety property. */
   NamedProperty(String name, String description) {
+    this(Kind.SAFETY, name, description);
+  }
+
+  NamedProperty(Kind kind, String name, String description) {
+    this.kind = kind;
     this.name = name;
     this.description = description;
+  }
+
+  @Override
+  public final Kind kind() {
+    return kind;
   }
 
   @Override

@@ -15,14 +15,15 @@ final class NoCrash extends NamedProperty {
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    if (event instanceof Event.NodeStarted(String node) && run.isHonest(node)) {
-      findings.checked();
-    } else if (event instanceof Event.NodeStopped(String node, Event.StopCause cause, String detail)
-        && cause == Event.StopCause.CRASHED
-        && run.isHonest(node)
-        && !run.isDamaged(node)
-        && !isRequired(node, detail, run)) {
-      findings.violation(node + " crashed: " + FindingPhrases.clause(detail) + ".", node);
+    switch (event) {
+      case Event.NodeStarted(String node) when run.isHonest(node) -> findings.checked();
+      case Event.NodeStopped(String node, Event.StopCause cause, String detail)
+          when cause == Event.StopCause.CRASHED
+              && run.isHonest(node)
+              && !run.isDamaged(node)
+              && !isRequired(node, detail, run) ->
+          findings.violation(node + " crashed: " + FindingPhrases.clause(detail) + ".", node);
+      default -> {}
     }
   }
 

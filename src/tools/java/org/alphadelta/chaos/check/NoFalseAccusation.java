@@ -13,25 +13,29 @@ final class NoFalseAccusation extends NamedProperty.GapTolerant {
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    if (event instanceof Event.EvidenceRecorded recorded && run.isHonest(recorded.node())) {
-      findings.checked();
-      check(recorded, run, findings);
-    } else if (event instanceof Event.PeerDisconnected(String node, String peer, String reason)
-        && (run.isEngineOnly() || !run.scenario().deployment().releases().isEmpty())
-        && run.isHonest(node)) {
-      findings.checked();
-      if (run.isHonest(peer)
-          && run.scenario().faults().stream().noneMatch(f -> f.does().equals("corrupt"))) {
-        findings.violation(
-            node
-                + " disconnected the honest node "
-                + peer
-                + ": "
-                + FindingPhrases.clause(reason)
-                + ".",
-            node,
-            peer);
+    switch (event) {
+      case Event.EvidenceRecorded recorded when run.isHonest(recorded.node()) -> {
+        findings.checked();
+        check(recorded, run, findings);
       }
+      case Event.PeerDisconnected(String node, String peer, String reason)
+          when (run.isEngineOnly() || !run.scenario().deployment().releases().isEmpty())
+              && run.isHonest(node) -> {
+        findings.checked();
+        if (run.isHonest(peer)
+            && run.scenario().faults().stream().noneMatch(f -> f.does().equals("corrupt"))) {
+          findings.violation(
+              node
+                  + " disconnected the honest node "
+                  + peer
+                  + ": "
+                  + FindingPhrases.clause(reason)
+                  + ".",
+              node,
+              peer);
+        }
+      }
+      default -> {}
     }
   }
 

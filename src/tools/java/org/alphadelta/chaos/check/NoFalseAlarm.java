@@ -1,9 +1,9 @@
 package org.alphadelta.chaos.check;
 
-import java.time.Duration;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Labeled;
@@ -12,16 +12,14 @@ import org.alphadelta.core.condition.Severity;
 
 /** Follows the critical conditions of the honest nodes through the calm period of a life. */
 public final class NoFalseAlarm extends NamedProperty {
-  /** How long a working node may keep a critical condition. */
-  public static final Duration PATIENCE = Duration.ofSeconds(40);
-
   /** For each node, its critical conditions with the times of their first reports. */
-  private final Map<String, Map<String, Long>> sinceMillis = new HashMap<>();
+  private final Map<String, Map<String, Long>> sinceMillis = new TreeMap<>();
 
   NoFalseAlarm() {
     super(
+        Kind.LIVENESS,
         "no-false-alarm",
-        "Once the operations and faults of a life are over, no honest node keeps a critical condition for 40 s while its chains have an honest quorum. Evidence against a liar may stay.");
+        "Once the operations and faults of a life are over, no honest node keeps a critical condition while its chains have an honest quorum. Evidence against a liar may stay.");
   }
 
   /** Returns whether a condition with this code must end when the faults have ended. */
@@ -34,28 +32,29 @@ public final class NoFalseAlarm extends NamedProperty {
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    if (event instanceof Event.HealthReported(String node, List<String> conditions, var blamed)
-        && run.scenario().isLife()
-        && run.calmSinceMillis().isPresent()
-        && run.life().mustWork(node)) {
-      findings.checked();
-      Map<String, Long> since = sinceMillis.computeIfAbsent(node, first -> new HashMap<>());
-      since.keySet().retainAll(conditions);
-      for (String code : conditions) {
-        if (mustClear(code, run.scenario())
-            && run.millis() - since.computeIfAbsent(code, first -> run.millis())
-                >= PATIENCE.toMillis()) {
-          findings.violationUnless(
-              run.life().deception(node).or(run.life()::hindrance),
-              node
-                  + " kept the critical condition "
-                  + code
-                  + " for "
-                  + FindingPhrases.seconds(PATIENCE.toMillis())
-                  + " of the calm period",
-              node);
-        }
+    switch (event) {
+      case Event.NodeStopped e -> sinceMillis.remove(e.node());
+      case Event.HealthReported e
+          when run.scenario().isLife() && run.liveness().owesProgress(e.node()) -> {
+        findings.checked();
+        Map<String, Long> since = sinceMillis.computeIfAbsent(e.node(), first -> new TreeMap<>());
+        since.keySet().retainAll(e.conditions());
+        e.conditions().stream()
+            .filter(code -> mustClear(code, run.scenario()))
+            .forEach(code -> since.putIfAbsent(code, run.millis()));
       }
+      default -> {}
     }
+  }
+
+  @Override
+  public List<Debt> listDebts(RunFacts run) {
+    List<Debt> debts = new ArrayList<>();
+    sinceMillis.forEach(
+        (node, codes) ->
+            codes.forEach(
+                (code, since) ->
+                    debts.add(new Debt(node, since, "kept the critical condition " + code))));
+    return debts;
   }
 }

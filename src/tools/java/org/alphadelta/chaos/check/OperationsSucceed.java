@@ -4,70 +4,98 @@ import com.google.common.collect.Sets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.OperationOutcome;
-import org.alphadelta.chaos.scenario.OperationType.Trait;
 import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Stage;
 
-/** Judges the operations of a life: either the joins, or all others and the inspections. */
+/**
+ * Judges the operations of a life, as three properties. That an outcome follows from the rules is
+ * safety. That the joins succeed, and that all other operations do, is liveness, for which the
+ * operators have their own deadlines.
+ */
 final class OperationsSucceed extends NamedProperty {
-  private final boolean joins;
+  private enum Scope {
+    RULES,
+    JOINS,
+    OTHERS
+  }
 
-  private OperationsSucceed(boolean joins, String name, String description) {
-    super(name, description);
-    this.joins = joins;
+  private final Scope scope;
+
+  private OperationsSucceed(Scope scope, String name, String description) {
+    super(scope == Scope.RULES ? Kind.SAFETY : Kind.LIVENESS, name, description);
+    this.scope = scope;
+  }
+
+  static Property ofRules() {
+    return new OperationsSucceed(
+        Scope.RULES,
+        "operations-follow-rules",
+        "An operation of a life is refused exactly if the rules give a reason, and otherwise has its effect. Every inspection succeeds.");
   }
 
   static Property ofOperators() {
     return new OperationsSucceed(
-        false,
+        Scope.OTHERS,
         "operations-succeed",
-        "Every inspection succeeds, and so does every operation of a life, unless the rules give a reason to refuse it. If a fault is still on, or too many validators are faulty or stopped, a failed operation makes the verdict unknown.");
+        "No operation of a life fails. If a fault is still on, or too many validators are faulty or stopped, a failed operation makes the verdict unknown.");
   }
 
   static Property ofJoiners() {
     return new OperationsSucceed(
-        true,
+        Scope.JOINS,
         "joiner-gets-in",
         "A joiner in a life reaches the true chains and follows them. If a retired quorum lies, it may need a recent pin.");
   }
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    if (event instanceof Event.Inspected(String node, String check, boolean ok, String detail)
-        && !joins
-        && !run.isDamaged(node)) {
-      findings.checked();
-      if (!ok) {
-        findings.violation(
-            "The check "
-                + check
-                + " failed on "
-                + node
-                + ": "
-                + FindingPhrases.clause(detail)
-                + ".",
-            node);
-      }
-    } else if (event instanceof Event.OperationEnded ended) {
-      Operation operation = run.scenario().life().get(ended.number() - 1);
-      if (joins == operation.asks(Request.Join.class)) {
+    switch (event) {
+      case Event.Inspected(String node, String check, boolean ok, String detail)
+          when scope == Scope.RULES && !run.isDamaged(node) -> {
         findings.checked();
-        judge(operation, ended, run, findings);
+        if (!ok) {
+          findings.violation(
+              "The check "
+                  + check
+                  + " failed on "
+                  + node
+                  + ": "
+                  + FindingPhrases.clause(detail)
+                  + ".",
+              node);
+        }
       }
+      case Event.OperationEnded ended -> {
+        Operation operation = run.scenario().life().get(ended.number() - 1);
+        Scope own = operation.asks(Request.Join.class) ? Scope.JOINS : Scope.OTHERS;
+        if (scope == Scope.RULES || scope == own) {
+          findings.checked();
+          if ((scope == Scope.RULES) == isDecidedByRules(ended.outcome())) {
+            judge(operation, ended, run, findings);
+          }
+        }
+      }
+      default -> {}
     }
+  }
+
+  private static boolean isDecidedByRules(OperationOutcome outcome) {
+    return switch (outcome) {
+      case DONE, REFUSED, LAPSED, REJECTED -> true;
+      case SKIPPED, STALLED, MISTAKEN, FAILED, EXPIRED -> false;
+    };
   }
 
   @Override
   public void atEnd(RunFacts run, PropertyFindings findings) {
     List<Result.OperationResult> all = run.life().results();
-    if (!joins
+    if (scope == Scope.OTHERS
         && !all.isEmpty()
         && all.stream().allMatch(one -> one.outcome().equals(OperationOutcome.SKIPPED.label()))) {
       findings.unknown("Every operation was skipped, so the life has tested none.");
@@ -99,7 +127,10 @@ final class OperationsSucceed extends NamedProperty {
                   + reason
                   + ".");
       case FAILED ->
-          findings.violationUnless(excuse(operation, ended, run), subject + "failed" + reason);
+          findings.violationUnless(
+              findLackOfQuorum(life),
+              subject + "failed" + reason,
+              listNeeded(operation, ended, life));
       case DONE -> {
         grounds
             .binding()
@@ -125,8 +156,9 @@ final class OperationsSucceed extends NamedProperty {
       case EXPIRED -> {
         if (!grounds.allowExpiry()) {
           findings.violationUnless(
-              excuse(operation, ended, run).or(grounds::haste),
-              subject + "expired, although its voters ran" + reason);
+              findLackOfQuorum(life).or(grounds::haste),
+              subject + "expired, although its voters ran" + reason,
+              listNeeded(operation, ended, life));
         }
       }
     }
@@ -166,45 +198,21 @@ final class OperationsSucceed extends NamedProperty {
                     && Set.copyOf(asked.validators()).equals(Set.copyOf(now.validators())));
   }
 
-  private static Optional<String> excuse(
-      Operation operation, Event.OperationEnded ended, RunFacts run) {
-    LifeFacts life = run.life();
-    Stage after = life.stage();
-    // Nobody waits for chains that the operators have stopped, so those excuse no local command.
-    boolean isLocal = operation.has(Trait.LOCAL);
-    if ((!life.canDecide(after.pair(), after) && (after.hasQuorum() || !isLocal))
-        || needsFaultyVotes(life)) {
-      return Optional.of("too many validators were faulty or stopped");
-    }
-    String own = operation.node();
-
-    List<String> needed =
-        Stream.of(List.of(own), operation.arrivals(), ended.node().stream().toList())
-            .flatMap(List::stream)
-            .filter(after.places()::containsKey)
-            .toList();
-    return reliance(needed.stream(), life)
-        .or(() -> needed.stream().flatMap(node -> life.deception(node).stream()).findFirst())
-        .or(life::hindrance)
-        .or(() -> ended.node().flatMap(life::pruning))
-        .or(() -> isolation(own, run));
+  private static Optional<String> findLackOfQuorum(LifeFacts life) {
+    return life.canDecide(life.stage().pair(), life.stage()) && !needsFaultyVotes(life)
+        ? Optional.empty()
+        : Optional.of("too many validators were faulty or stopped");
   }
 
-  /** Nobody dials a joiner that has a list of peers, so it depends on them. */
-  private static Optional<String> isolation(String node, RunFacts run) {
-    LifeFacts life = run.life();
-    Predicate<String> serves =
-        peer ->
-            !peer.equals(node)
-                && !life.isFaulty(peer)
-                && life.stage().running().contains(run.scenario().nodeOf(peer));
-    return run.scenario().life().stream()
-        .flatMap(one -> one.request(Request.Join.class).stream())
-        .filter(join -> join.node().equals(node))
-        .map(Request.Join::peers)
-        .filter(peers -> !peers.isEmpty() && peers.stream().noneMatch(serves))
-        .findFirst()
-        .map(any -> "all the peers that " + node + " was given were faulty or stopped");
+  /** Returns the nodes that must owe progress for a failure to count. */
+  private static String[] listNeeded(
+      Operation operation, Event.OperationEnded ended, LifeFacts life) {
+    return Stream.of(
+            List.of(operation.node()), operation.arrivals(), ended.node().stream().toList())
+        .flatMap(List::stream)
+        .filter(node -> life.stage().places().containsKey(node))
+        .distinct()
+        .toArray(String[]::new);
   }
 
   private static Optional<String> reliance(Stream<String> nodes, LifeFacts life) {

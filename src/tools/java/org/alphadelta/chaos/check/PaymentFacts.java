@@ -60,24 +60,28 @@ final class PaymentFacts {
   private final Set<Command> lagged = new HashSet<>();
   private final Set<Command> killed = new HashSet<>();
 
-  void follow(Event event, RunFacts run) {
-    if (event instanceof Event.PaymentStarted(long id, String node, PaymentOrder order)) {
-      PairName pair =
-          run.chains().stream()
-              .filter(chain -> chain.isFollowedBy(node))
-              .map(chain -> chain.name().pair())
-              .max(Comparator.naturalOrder())
-              .orElse(PairName.SOURCE);
-      Terms terms = Terms.of(order);
-      commands.add(new Command(id, node, terms, pair, Optional.ofNullable(newest.get(terms))));
-    } else if (event instanceof Event.PaymentEnded end) {
-      ends.put(end.id(), end);
-    } else if (event instanceof Event.NodeStopped stop
-        && (stop.cause() == Event.StopCause.KILLED || stop.cause() == Event.StopCause.POWER_LOSS)) {
-      running().filter(one -> one.node().equals(stop.node())).forEach(killed::add);
-    } else if (event instanceof Event.OperationEnded) {
-      // By now, the operation's commands have sent their transfers.
-      running().filter(one -> lacksEarlier(one, run)).forEach(lagged::add);
+  void onEvent(Event event, RunFacts run) {
+    switch (event) {
+      case Event.PaymentStarted(long id, String node, PaymentOrder order) -> {
+        PairName pair =
+            run.chains().stream()
+                .filter(chain -> chain.isFollowedBy(node))
+                .map(chain -> chain.name().pair())
+                .max(Comparator.naturalOrder())
+                .orElse(PairName.SOURCE);
+        Terms terms = Terms.of(order);
+        commands.add(new Command(id, node, terms, pair, Optional.ofNullable(newest.get(terms))));
+      }
+      case Event.PaymentEnded end -> ends.put(end.id(), end);
+      case Event.NodeStopped stop
+          when (stop.cause() == Event.StopCause.KILLED
+              || stop.cause() == Event.StopCause.POWER_LOSS) ->
+          running().filter(one -> one.node().equals(stop.node())).forEach(killed::add);
+      case Event.OperationEnded e -> {
+        // By now, the operation's commands have sent their transfers.
+        running().filter(one -> lacksEarlier(one, run)).forEach(lagged::add);
+      }
+      default -> {}
     }
   }
 
@@ -88,7 +92,7 @@ final class PaymentFacts {
         .isPresent();
   }
 
-  void follow(FinalBlock block, RunFacts run) {
+  void onBlock(FinalBlock block, RunFacts run) {
     boolean counts = counts(block.chain(), block.height(), run);
     for (SignedTransaction signed : block.copy().block().transactions()) {
       if (signed.transaction().payload() instanceof Payload.TransferPublic paid) {

@@ -1,45 +1,33 @@
 package org.alphadelta.chaos.check;
 
-import com.google.common.collect.Comparators;
 import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.Table;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Optional;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.Rule;
-import org.alphadelta.consensus.message.Position;
 import org.alphadelta.core.chain.Committee;
 
 /** Tells a network that has stalled from a run that merely had too little time. */
 final class Progress extends NamedProperty {
-  /** A quiet network has stalled after this long without a block. Whole nodes get twice as long. */
-  private static final long PATIENCE_MILLIS = 20_000;
+  /** A node that has yet to reach its last height. */
+  private record Duty(String node, ObservedChain chain) {
+    Debt toDebt(long sinceMillis) {
+      long stored = chain.stored(node);
+      return new Debt(node, sinceMillis, "stalled at " + FindingPhrases.at(chain.name(), stored))
+          .at(chain.name(), stored + 1);
+    }
 
-  /** The patience grows by this much for each round that the faults caused, as the timeouts do. */
-  private static final long PATIENCE_PER_ROUND_MILLIS = 6_000;
-
-  private static final int PATIENCE_BLOCK_INTERVALS = 5;
-
-  /** A height that a node must still reach. */
-  private record Duty(String node, ObservedChain chain, long height) {
     String standing() {
       return node + " at " + FindingPhrases.at(chain.name(), chain.stored(node));
     }
   }
 
-  private final Set<String> activeRules = new TreeSet<>();
-
   private final Table<String, ChainName, Long> lastBlockMillis = HashBasedTable.create();
-  private final Map<ChainName, Position> newest = new EnumMap<>(ChainName.class);
-  private long quietSinceMillis;
-  private int roundWhenQuiet;
 
   Progress() {
     super(
+        Kind.LIVENESS,
         "progress",
         "Every honest node reaches its last height, or the life comes to its end. A run that hits its time limit is invalid if it stalled without faults and with fewer than a third faulty validators; otherwise its verdict is unknown.");
   }
@@ -48,52 +36,37 @@ final class Progress extends NamedProperty {
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.BlockStored e) {
       lastBlockMillis.put(e.node(), e.chain(), run.millis());
-    } else if (event instanceof Event.NodeStarted e) {
-      disturbed(run);
-    } else if (event instanceof Event.RuleStarted e) {
-      activeRules.add(e.rule());
-    } else if (event instanceof Event.RuleEnded e) {
-      activeRules.remove(e.rule());
-      disturbed(run);
-    } else if (event instanceof Event.CalmStarted e) {
-      // A sound committee must decide even if its Byzantine members go on.
-      run.scenario().rules().stream()
-          .filter(rule -> rule.actor().isPresent())
-          .map(Rule::id)
-          .forEach(activeRules::remove);
-      disturbed(run);
     }
   }
 
-  private void disturbed(RunFacts run) {
-    quietSinceMillis = run.millis();
-    roundWhenQuiet = newest.values().stream().mapToInt(Position::round).max().orElse(0);
-  }
-
+  /** Nodes wait for their peers, so the run has stalled only if all unfinished ones stand still. */
   @Override
-  public void onSignature(Sighting sighting, RunFacts run, PropertyFindings findings) {
-    if (sighting.shownBy().isPresent()) {
-      newest.merge(sighting.chain(), sighting.message().position(), Comparators::max);
+  public List<Debt> listDebts(RunFacts run) {
+    if (run.scenario().isLife()
+        || !run.stopCause().equals(Optional.of(Event.EndCause.TIME_LIMIT))) {
+      return List.of();
     }
+    List<Duty> open = listOpenDuties(run);
+    long sinceMillis =
+        open.stream()
+            .mapToLong(
+                duty -> lastBlockMillis.row(duty.node()).getOrDefault(duty.chain().name(), 0L))
+            .max()
+            .orElse(0);
+    return open.stream().map(duty -> duty.toDebt(sinceMillis)).toList();
   }
 
   @Override
   public void atEnd(RunFacts run, PropertyFindings findings) {
-    if (run.end().isEmpty()) {
-      return;
-    }
-    findings.checked();
-    switch (run.end().get()) {
-      case FINISHED -> {}
-      case INTERRUPTED ->
-          findings.unknown(
-              "The run was interrupted after " + FindingPhrases.seconds(run.millis()) + ".");
-      case VIOLATION -> findings.unknown("The run was stopped early because of a violation.");
-      case TIME_LIMIT -> judge(run, findings);
+    if (run.end().isPresent()) {
+      findings.checked();
+      if (run.end().get() == Event.EndCause.TIME_LIMIT) {
+        explainTimeLimit(run, findings);
+      }
     }
   }
 
-  private void judge(RunFacts run, PropertyFindings findings) {
+  private static void explainTimeLimit(RunFacts run, PropertyFindings findings) {
     if (run.scenario().isLife()) {
       boolean outOfTime =
           run.millis() >= run.scenario().end().atMost().toMillis()
@@ -106,59 +79,28 @@ final class Progress extends NamedProperty {
               .formatted(FindingPhrases.seconds(run.millis())));
       return;
     }
-    List<Duty> open =
-        duties(run).stream()
-            .filter(duty -> duty.chain().stored(duty.node()) < duty.height())
-            .toList();
-    List<Duty> stalled = open.stream().filter(duty -> hasStalled(duty, open, run)).toList();
-    if (!stalled.isEmpty()) {
-      Duty first = stalled.getFirst();
-      findings.violation(
-          first.chain().name(),
-          first.chain().stored(first.node()) + 1,
-          "The run stalled with %s, although no fault had acted for %s."
-              .formatted(
-                  standings(stalled), FindingPhrases.seconds(run.millis() - quietSinceMillis)),
-          nodes(stalled));
-    } else {
-      findings.unknown(
-          "The run reached its time limit after "
-              + FindingPhrases.seconds(run.millis())
-              + (open.isEmpty() ? "" : " with " + standings(open))
-              + "; "
-              + hint(open, run)
-              + ".",
-          nodes(open));
-    }
+    List<Duty> open = listOpenDuties(run);
+    findings.unknown(
+        "The run reached its time limit after "
+            + FindingPhrases.seconds(run.millis())
+            + (open.isEmpty() ? "" : " with " + standings(open))
+            + "; "
+            + hint(open, run)
+            + ".",
+        nodes(open));
   }
 
-  /** Returns the last heights of the running honest nodes that have a sound disk and a genesis. */
-  private static List<Duty> duties(RunFacts run) {
+  /**
+   * Returns the running honest nodes with a sound disk and a genesis that lack their last block.
+   */
+  private static List<Duty> listOpenDuties(RunFacts run) {
     ObservedChain alpha = run.chain(ChainName.ALPHA);
     return run.honestNodes().keySet().stream()
         .filter(node -> run.isRunning(node) && !run.isDamaged(node))
         .filter(node -> run.node(node).isIn(alpha.founders()) || alpha.isFollowedBy(node))
-        .map(node -> new Duty(node, alpha, run.scenario().end().height()))
+        .filter(node -> alpha.stored(node) < run.scenario().end().height())
+        .map(node -> new Duty(node, alpha))
         .toList();
-  }
-
-  /** Nodes wait for their peers, so all unfinished ones must stand still. */
-  private boolean hasStalled(Duty duty, List<Duty> open, RunFacts run) {
-    long since = quietSinceMillis;
-    for (Duty other : open) {
-
-      since =
-          Math.max(since, lastBlockMillis.row(other.node()).getOrDefault(other.chain().name(), 0L));
-    }
-    return canDecide(duty, run)
-        && activeRules.isEmpty()
-        && run.workingMillisSince(since) >= patienceMillis(run);
-  }
-
-  private long patienceMillis(RunFacts run) {
-    return (run.isEngineOnly() ? PATIENCE_MILLIS : 2 * PATIENCE_MILLIS)
-        + PATIENCE_PER_ROUND_MILLIS * roundWhenQuiet
-        + PATIENCE_BLOCK_INTERVALS * run.scenario().network().blockInterval().toMillis();
   }
 
   private static boolean canDecide(Duty duty, RunFacts run) {
@@ -178,7 +120,7 @@ final class Progress extends NamedProperty {
         .toList();
   }
 
-  private String hint(List<Duty> open, RunFacts run) {
+  private static String hint(List<Duty> open, RunFacts run) {
     if (run.honestNodes().isEmpty()) {
       return "no node is honest, so add a validator without behaviours";
     }
@@ -189,9 +131,10 @@ final class Progress extends NamedProperty {
             .formatted(FindingPhrases.list(absent), FindingPhrases.of(duty.chain().name()));
       }
     }
+    List<String> activeRules = run.faults().listDisturbances();
     return activeRules.isEmpty()
         ? "raise end.at-most or lower the last height"
-        : FindingPhrases.list(List.copyOf(activeRules))
+        : FindingPhrases.list(activeRules)
             + (activeRules.size() == 1 ? " was" : " were")
             + " still on, so add a calm period or raise end.at-most";
   }

@@ -15,12 +15,14 @@ public final class PropertyFindings {
   private static final int MAX_FINDINGS = 10;
 
   private final RunFacts run;
+  private final Property.Kind kind;
   private final List<Result.Finding> violations = new ArrayList<>();
   private final List<Result.Finding> doubts = new ArrayList<>();
   private long checked;
 
-  PropertyFindings(RunFacts run) {
+  PropertyFindings(RunFacts run, Property.Kind kind) {
     this.run = run;
+    this.kind = kind;
   }
 
   /** Counts one check, whether it passes or fails. */
@@ -95,8 +97,30 @@ public final class PropertyFindings {
             block.node());
   }
 
+  /** Reports a violation. That of a liveness property is unknown unless its nodes could work. */
   public void violation(Result.Finding finding) {
-    add(violations, finding);
+    Optional<String> obstacle =
+        kind == Property.Kind.LIVENESS
+            ? run.liveness().findObstacle(finding.nodes())
+            : Optional.empty();
+    if (obstacle.isPresent()) {
+      unknown(
+          FindingPhrases.clause(finding.sentence()) + "; but " + obstacle.get() + ".",
+          finding.nodes().toArray(String[]::new));
+    } else {
+      add(violations, finding);
+    }
+  }
+
+  void reportOverdue(Debt debt) {
+    String sentence =
+        "%s %s, although the faults had been over for %s."
+            .formatted(
+                debt.node(), debt.clause(), FindingPhrases.seconds(run.liveness().ageMillis(0)));
+    debt.place()
+        .ifPresentOrElse(
+            at -> violation(at.chain(), at.height(), sentence, debt.node()),
+            () -> violation(sentence, debt.node()));
   }
 
   /** Reports in one sentence why the run does not show whether the property holds. */
@@ -131,7 +155,7 @@ public final class PropertyFindings {
   }
 
   PropertyFindings copy() {
-    PropertyFindings copy = new PropertyFindings(run);
+    PropertyFindings copy = new PropertyFindings(run, kind);
     copy.violations.addAll(violations);
     copy.doubts.addAll(doubts);
     copy.checked = checked;
@@ -139,7 +163,8 @@ public final class PropertyFindings {
   }
 
   Result.PropertyResult result(Property property) {
-    Verdict clean = checked == 0 ? Verdict.NOT_CHECKED : Verdict.VALID;
+    boolean isJudged = checked > 0 && !(kind == Property.Kind.LIVENESS && run.isCutShort());
+    Verdict clean = !isJudged ? Verdict.NOT_CHECKED : Verdict.VALID;
     Verdict verdict = isViolated() ? Verdict.INVALID : doubts.isEmpty() ? clean : Verdict.UNKNOWN;
     List<Result.Finding> reasons =
         property.needsMessages() && !run.hasMessages()

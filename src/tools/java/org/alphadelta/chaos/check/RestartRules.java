@@ -42,31 +42,32 @@ final class RestartRules extends NamedProperty {
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    if (event instanceof Event.OperationStarted(int number)
-        && run.scenario().life().get(number - 1).asks(Request.Restart.class)) {
-      Stage before = run.life().before();
-      survivors.put(
-          before.pair(),
-          before
-              .survivors(
-                  run.scenario()
-                      .life()
-                      .get(number - 1)
-                      .request(Request.Restart.class)
-                      .orElseThrow())
-              .stream()
-              .filter(run::isHonest)
-              .toList());
-    } else if (event instanceof Event.ChainOpened e
-        && isSurvivor(e.node(), e.chain())
-        && run.restartOf(e.chain()).isEmpty()) {
-      held.merge(e.chain(), e.height(), Math::max);
-    } else if (event instanceof Event.BlockShown e) {
-      shown.add(e.block());
-    } else if (event instanceof Event.ChainOpened e
-        && run.isHonest(e.node())
-        && run.life().isOlderThan(e.chain().pair(), e.node())) {
-      findings.violation(e.node() + " has followed a restart without a new pin file.", e.node());
+    switch (event) {
+      case Event.OperationStarted(int number)
+          when run.scenario().life().get(number - 1).asks(Request.Restart.class) -> {
+        Stage before = run.life().before();
+        survivors.put(
+            before.pair(),
+            before
+                .survivors(
+                    run.scenario()
+                        .life()
+                        .get(number - 1)
+                        .request(Request.Restart.class)
+                        .orElseThrow())
+                .stream()
+                .filter(run::isHonest)
+                .toList());
+      }
+      case Event.ChainOpened e
+          when isSurvivor(e.node(), e.chain()) && run.restartOf(e.chain()).isEmpty() ->
+          held.merge(e.chain(), e.height(), Math::max);
+      case Event.BlockShown e -> shown.add(e.block());
+      case Event.ChainOpened e
+          when run.isHonest(e.node()) && run.life().isOlderThan(e.chain().pair(), e.node()) ->
+          findings.violation(
+              e.node() + " has followed a restart without a new pin file.", e.node());
+      default -> {}
     }
   }
 
@@ -77,7 +78,8 @@ final class RestartRules extends NamedProperty {
   @Override
   public void atEnd(RunFacts run, PropertyFindings findings) {
     for (ObservedChain chain : run.chains()) {
-      if (run.life().isRestart(chain.name().pair())) {
+      // The old blocks of a restart that is under way may not have been reported yet.
+      if (run.life().isRestart(chain.name().pair()) && (run.ranItsCourse() || chain.height() > 0)) {
         findings.checked();
         ObservedChain old = run.chain(chain.name().previous().orElseThrow());
         BlockId last = run.restartOf(old.name()).orElse(new BlockId(0, old.id().genesis()));

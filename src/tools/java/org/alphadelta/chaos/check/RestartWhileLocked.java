@@ -22,18 +22,20 @@ final class RestartWhileLocked extends Situation {
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    if (event instanceof Event.RuleStarted(String id) && !run.isEngineOnly()) {
-      run.scenario().faults().stream()
-          .filter(fault -> fault.id().equals(id) && fault.does().equals("kill"))
-          .flatMap(fault -> fault.node().stream())
-          .filter(node -> isLocked(node, run))
-          .forEach(lockedAtFault::add);
-    } else if (event instanceof Event.NodeStopped stop && stop.cause() != Event.StopCause.PLANNED) {
-      if (lockedAtFault.remove(stop.node()) || isLocked(stop.node(), run)) {
-        lockedAtStop.add(stop.node());
+    switch (event) {
+      case Event.RuleStarted(String id) when !run.isEngineOnly() ->
+          run.scenario().faults().stream()
+              .filter(fault -> fault.id().equals(id) && fault.does().equals("kill"))
+              .flatMap(fault -> fault.node().stream())
+              .filter(node -> isLocked(node, run))
+              .forEach(lockedAtFault::add);
+      case Event.NodeStopped stop when stop.cause() != Event.StopCause.PLANNED -> {
+        if (lockedAtFault.remove(stop.node()) || isLocked(stop.node(), run)) {
+          lockedAtStop.add(stop.node());
+        }
       }
-    } else if (event instanceof Event.NodeStarted(String node)) {
-      reachedIf(lockedAtStop.remove(node), findings);
+      case Event.NodeStarted(String node) -> reachedIf(lockedAtStop.remove(node), findings);
+      default -> {}
     }
   }
 

@@ -17,20 +17,20 @@ final class RulesFired extends NamedProperty {
 
   RulesFired() {
     super(
+        Kind.EXPECTATION,
         "every-rule-fired",
         "Every behaviour and fault acts at least once. Otherwise the verdict is unknown.");
   }
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    if (event instanceof Event.CalmStarted && run.has(ChainName.ALPHA)) {
-      heightAtCalm = run.chain(ChainName.ALPHA).height() + 1;
-    } else if (event instanceof Event.OperationStarted started) {
-      operation = started.number();
-    } else if (event instanceof Event.OperationEnded) {
-      operation = 0;
-    } else if (event instanceof Event.RuleFired fired) {
-      met.put(fired.rule(), operation);
+    switch (event) {
+      case Event.CalmStarted e when run.has(ChainName.ALPHA) ->
+          heightAtCalm = run.chain(ChainName.ALPHA).height() + 1;
+      case Event.OperationStarted started -> operation = started.number();
+      case Event.OperationEnded e -> operation = 0;
+      case Event.RuleFired fired -> met.put(fired.rule(), operation);
+      default -> {}
     }
   }
 

@@ -43,7 +43,8 @@ public final class RunFacts {
   private final Scenario scenario;
   private final SignatureVerifier verifier;
   private final LifeFacts life;
-  private final Strikes strikes;
+  private final ActiveFaults faults;
+  private final Liveness liveness = new Liveness(this);
   private final PaymentFacts payments = new PaymentFacts();
   private final FindingEvidence evidence = new FindingEvidence(this);
   private final Map<ChainName, ObservedChain> chains = new EnumMap<>(ChainName.class);
@@ -66,6 +67,7 @@ public final class RunFacts {
   private Roster roster = new Roster(List.of());
   private Mode mode = Mode.REAL;
   private OptionalLong calmSinceMillis = OptionalLong.empty();
+  private Optional<Event.EndCause> stopCause = Optional.empty();
   private Optional<Event.EndCause> end = Optional.empty();
   private @Nullable Transmission lastSent;
   private long entry = -1;
@@ -77,7 +79,7 @@ public final class RunFacts {
     this.scenario = scenario;
     this.verifier = verifier;
     this.life = new LifeFacts(this, scenario);
-    this.strikes = new Strikes(scenario);
+    this.faults = new ActiveFaults(scenario);
   }
 
   public Scenario scenario() {
@@ -88,8 +90,12 @@ public final class RunFacts {
     return life;
   }
 
-  Strikes strikes() {
-    return strikes;
+  public ActiveFaults faults() {
+    return faults;
+  }
+
+  public Liveness liveness() {
+    return liveness;
   }
 
   PaymentFacts payments() {
@@ -308,6 +314,18 @@ public final class RunFacts {
     return end;
   }
 
+  /** Returns why the scenario is over. Whole nodes are then still read and stopped. */
+  Optional<Event.EndCause> stopCause() {
+    return stopCause;
+  }
+
+  /** Returns whether an interruption or a violation has ended the scenario. */
+  boolean isCutShort() {
+    return stopCause.isPresent()
+        && (stopCause.get() == Event.EndCause.INTERRUPTED
+            || stopCause.get() == Event.EndCause.VIOLATION);
+  }
+
   /** Returns whether every honest node has reached its last height. */
   public boolean isFinished() {
     return end.equals(Optional.of(Event.EndCause.FINISHED));
@@ -322,19 +340,17 @@ public final class RunFacts {
     return verifier;
   }
 
-  News follow(Entry next) {
+  News onEntry(Entry next) {
     entry = next.index();
     millis = next.millis();
-    life.follow(next.event());
-    if (!isEngineOnly()) {
-      strikes.follow(next);
-    }
-    payments.follow(next.event(), this);
-    transfers.follow(next.event());
+    life.onEvent(next.event());
+    faults.onEvent(next.event(), millis);
+    payments.onEvent(next.event(), this);
+    transfers.onEvent(next.event());
     News news = new News(new ArrayList<>(), new ArrayList<>());
     switch (next.event()) {
       case Event.MessageSent e -> sent(e.transmission(), news);
-      case Event.MessageDelivered e -> {}
+
       case Event.BlockStored e when has(e.chain()) -> stored(e, news);
       case Event.ChainOpened e when has(e.chain()) -> opened(e, news);
       case Event.SnapshotInstalled e when has(e.chain()) ->
@@ -360,57 +376,18 @@ public final class RunFacts {
           chains().forEach(one -> one.forget(e.node()));
       case Event.HealthReported e when !hasMessages() -> heardFrom(e.node());
       case Event.GenesisCreated e -> create(e);
-      case Event.RunEnded e -> end = Optional.of(e.cause());
-      case Event.MessageLost e -> {}
-      case Event.PeerDisconnected e -> {}
-      case Event.BlockStored e -> {}
-      case Event.SnapshotInstalled e -> {}
-      case Event.EvidenceRecorded e -> {}
-      case Event.ChainOpened e -> {}
-      case Event.NodeRebuilt e -> {}
-      case Event.WritesLost e -> {}
-      case Event.JournalExported e -> {}
-      case Event.SignerSigned e -> {}
-      case Event.SignerMisused e -> {}
-      case Event.ChainLeft e -> {}
-      case Event.GenesisAccepted e -> {}
-      case Event.ProposalDecided e -> {}
-      case Event.ChangeScheduled e -> {}
-      case Event.UpgradeStepReached e -> {}
-      case Event.OperationStarted e -> {}
-      case Event.OperationEnded e -> {}
-      case Event.NodePlaced e -> {}
-      case Event.SeatRead e -> {}
-      case Event.LivenessFailed e -> {}
-      case Event.HealthReported e -> {}
-      case Event.Inspected e -> {}
-      case Event.StartTimedOut e -> {}
-      case Event.ThreadFailed e -> {}
-      case Event.ArchiveExited e -> {}
-      case Event.TallyServed e -> {}
-      case Event.LinksListed e -> {}
-      case Event.FilesVerified e -> {}
-      case Event.OutputSought e -> {}
-      case Event.MalformedAnswered e -> {}
-      case Event.RuleStarted e -> {}
-      case Event.RuleEnded e -> {}
-      case Event.DefenceTested e -> {}
-      case Event.ClientRequested e -> {}
-      case Event.ClientAnswered e -> {}
-      case Event.ClientInformed e -> {}
-      case Event.BalanceServed e -> {}
-      case Event.SupplyServed e -> {}
-      case Event.PaymentStarted e -> {}
-      case Event.PaymentEnded e -> {}
-      case Event.DepositCredited e -> {}
-      case Event.FeedRefused e -> {}
-      case Event.FeedSkipped e -> {}
-      case Event.LedgerReconciled e -> {}
-      case Event.JournalRead e -> {}
-      case Event.CommandEnded e -> {}
-      case Event.LineAltered e -> {}
-      case Event.LineUnreadable e -> {}
+      case Event.ShutdownStarted e -> stopCause = stopCause.or(() -> Optional.of(e.cause()));
+      case Event.Interrupted e -> {
+        stopCause = Optional.of(Event.EndCause.INTERRUPTED);
+        end = stopCause;
+      }
+      case Event.RunEnded e -> {
+        stopCause = stopCause.or(() -> Optional.of(e.cause()));
+        end = end.or(() -> Optional.of(e.cause()));
+      }
+      default -> {}
     }
+    liveness.onEntry(news.sightings());
     return news;
   }
 
@@ -535,7 +512,7 @@ public final class RunFacts {
         .forEach(block -> booksOf(chain(block.chain())).execute(block.copy().block()));
     if (scenario.isLife()) {
       news.blocks().forEach(this::findActivation);
-      news.blocks().forEach(block -> payments.follow(block, this));
+      news.blocks().forEach(block -> payments.onBlock(block, this));
     }
   }
 

@@ -7,7 +7,7 @@ class Situation extends NamedProperty {
   private boolean reached;
 
   Situation(String name, String description) {
-    super(name, description);
+    super(Kind.EXPECTATION, name, description);
   }
 
   final void reachedIf(boolean now, PropertyFindings findings) {

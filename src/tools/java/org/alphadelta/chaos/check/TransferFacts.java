@@ -5,19 +5,16 @@ import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Table;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.ClientInformed.Reply;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.ledger.Transaction;
@@ -66,7 +63,7 @@ public final class TransferFacts {
   private final RunFacts run;
   private final Map<Long, Request> requests = new HashMap<>();
   private final ListMultimap<PublicKey, Request> bySender = ArrayListMultimap.create();
-  private final Set<String> rulesOn = new HashSet<>();
+
   private final Map<String, Long> startedMillis = new HashMap<>();
 
   /** The heights of each node's present process, by the time at which they were reported. */
@@ -77,33 +74,32 @@ public final class TransferFacts {
     this.run = run;
   }
 
-  void follow(Event event) {
-    if (event instanceof Event.BlockStored e) {
-      heights(e.node(), e.chain()).put(run.millis(), e.block().block().height());
-    } else if (event instanceof Event.NodeStarted e) {
-      heights.row(e.node()).clear();
-      startedMillis.put(e.node(), run.millis());
-    } else if (event instanceof Event.RuleStarted e) {
-      rulesOn.add(e.rule());
-    } else if (event instanceof Event.RuleEnded e) {
-      rulesOn.remove(e.rule());
-    } else if (event instanceof Event.ClientRequested e) {
-      long lag = run.isSimulated() ? SIMULATED_LAG_MILLIS : REAL_LAG_MILLIS;
-      Map.Entry<Long, Long> known = heights(e.node(), e.chain()).floorEntry(run.millis() - lag);
-      Request request =
-          new Request(e, run.entry(), run.millis(), known == null ? 0 : known.getValue());
-      requests.put(e.id(), request);
-      bySender.put(request.transaction().sender(), request);
-    } else if (event instanceof Event.ClientInformed e
-        && (e.reply() == Reply.ACCEPTED || e.reply() == Reply.REFUSED)) {
-      request(e.id())
-          .ifPresent(
-              request -> {
-                request.admission = Optional.of(e.reply());
-                request.answerEntry = run.entry();
-              });
-    } else if (event instanceof Event.ClientAnswered e) {
-      request(e.id()).ifPresent(request -> request.isServed = e.finalAt().isPresent());
+  void onEvent(Event event) {
+    switch (event) {
+      case Event.BlockStored e ->
+          heights(e.node(), e.chain()).put(run.millis(), e.block().block().height());
+      case Event.NodeStarted e -> {
+        heights.row(e.node()).clear();
+        startedMillis.put(e.node(), run.millis());
+      }
+      case Event.ClientRequested e -> {
+        long lag = run.isSimulated() ? SIMULATED_LAG_MILLIS : REAL_LAG_MILLIS;
+        Map.Entry<Long, Long> known = heights(e.node(), e.chain()).floorEntry(run.millis() - lag);
+        Request request =
+            new Request(e, run.entry(), run.millis(), known == null ? 0 : known.getValue());
+        requests.put(e.id(), request);
+        bySender.put(request.transaction().sender(), request);
+      }
+      case Event.ClientInformed e when e.reply() == Reply.ACCEPTED || e.reply() == Reply.REFUSED ->
+          request(e.id())
+              .ifPresent(
+                  request -> {
+                    request.admission = Optional.of(e.reply());
+                    request.answerEntry = run.entry();
+                  });
+      case Event.ClientAnswered e ->
+          request(e.id()).ifPresent(request -> request.isServed = e.finalAt().isPresent());
+      default -> {}
     }
   }
 
@@ -128,25 +124,22 @@ public final class TransferFacts {
         .toList();
   }
 
-  /** Returns whether no rule is on. Liars that go on through the calm period are no excuse. */
-  public boolean isCalm() {
-    return rulesOn.isEmpty()
-        || (run.calmSinceMillis().isPresent()
-            && run.scenario().faults().stream().map(Rule::id).noneMatch(rulesOn::contains));
-  }
-
   /**
-   * Returns whether a sound node gains blocks of a chain that it has not left, and whose committee
-   * is sound.
+   * Returns whether the clients should use a node: it belongs on the chain, and gains its blocks.
    */
   public boolean mustServe(String node, ChainName name) {
     ObservedChain chain = run.chain(name);
     long idle = IDLE_MILLIS + 2 * chain.parameters(chain.height() + 1).blockIntervalMillis();
+    return heights(node, name).ceilingKey(run.millis() - idle) != null && belongsOn(node, name);
+  }
+
+  /** Returns whether a sound node runs, and has not left a chain whose committee is sound. */
+  boolean belongsOn(String node, ChainName name) {
+    ObservedChain chain = run.chain(name);
     Committee committee = chain.committee(chain.height() + 1);
     return run.isHonest(node)
         && run.isRunning(node)
         && !run.isDamaged(node)
-        && heights(node, name).ceilingKey(run.millis() - idle) != null
         && !committee.isEmpty()
         && run.isSound(committee)
         && !run.hasDeparted(node, chain)

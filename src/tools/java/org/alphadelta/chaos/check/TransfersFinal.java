@@ -1,60 +1,31 @@
 package org.alphadelta.chaos.check;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.LongStream;
 import org.alphadelta.chaos.check.TransferFacts.Request;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.ClientInformed.Reply;
 
-/**
- * Demands that blocks take the clients' transfers. Only the seconds in which a transfer's node
- * stores a block count as waiting, so neither a stalled chain nor a slow machine is taken for
- * censorship.
- */
+/** Demands that blocks take the transfers that clients send while no fault is on. */
 final class TransfersFinal extends NamedProperty {
-  /** A mempool offers a transfer three more times within this time. */
-  private static final int PATIENCE_SECONDS = 30;
-
-  /** A transfer that has been valid at every height since it was sent. */
-  private static final class Debt {
-    final Request request;
-    final Set<Long> seconds = new HashSet<>();
-
-    Debt(Request request) {
-      this.request = request;
-    }
-  }
-
-  private final List<Debt> debts = new ArrayList<>();
+  /** The transfers that have been valid at every height since they were sent. */
+  private final List<Request> awaited = new ArrayList<>();
 
   TransfersFinal() {
     super(
+        Kind.LIVENESS,
         "transfers-final",
         "Without faults, a transfer that an honest node has not refused becomes final, unless a block makes it invalid first.");
   }
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    TransferFacts facts = run.transfers();
-    if (event instanceof Event.ClientRequested e && facts.isCalm() && isValid(e, run)) {
-      debts.add(new Debt(facts.request(e.id()).orElseThrow()));
-    } else if (event instanceof Event.RuleStarted && !facts.isCalm()) {
-      debts.clear();
-    } else if (event instanceof Event.NodeStopped e && e.cause() != Event.StopCause.PLANNED) {
-      debts.removeIf(debt -> debt.request.sent.node().equals(e.node()));
-    } else if (event instanceof Event.BlockStored e) {
-      debts.removeIf(
-          debt -> debt.request.was(Reply.REFUSED) || !facts.hasSameProcess(debt.request));
-      debts.stream()
-          .filter(
-              debt ->
-                  debt.request.sent.node().equals(e.node())
-                      && debt.request.sent.chain() == e.chain())
-          .forEach(debt -> remind(debt, run, findings));
+    if (run.faults().endedMillis().isEmpty()) {
+      awaited.clear();
+    } else if (event instanceof Event.ClientRequested e && isValid(e, run)) {
+      awaited.add(run.transfers().request(e.id()).orElseThrow());
     }
   }
 
@@ -69,44 +40,48 @@ final class TransfersFinal extends NamedProperty {
         .isPresent();
   }
 
-  private static void remind(Debt debt, RunFacts run, PropertyFindings findings) {
-    Event.ClientRequested sent = debt.request.sent;
-    ObservedChain chain = run.chain(sent.chain());
-    if (isDue(debt, run)
-        && debt.seconds.add(run.millis() / 1_000)
-        && debt.seconds.size() == PATIENCE_SECONDS + chain.committee(chain.height()).size()) {
-      findings.blame(
-          sent.node(),
-          sent.chain(),
-          chain.height(),
-          "%s the valid transfer %s, but %s later, without a fault, no block up to %s holds it"
-              .formatted(
-                  debt.request.was(Reply.ACCEPTED) ? "accepted" : "neither accepted nor refused",
-                  sent.transaction().id().brief(),
-                  FindingPhrases.seconds(run.millis() - debt.request.millis),
-                  FindingPhrases.at(sent.chain(), chain.height())));
-    }
+  @Override
+  public List<Debt> listDebts(RunFacts run) {
+    return awaited.stream()
+        .filter(request -> isOwed(request, run))
+        .map(request -> describe(request, run))
+        .toList();
   }
 
   /** Only in the calm period do clients repeat an unanswered request to the same node. */
-  private static boolean isDue(Debt debt, RunFacts run) {
-    Event.ClientRequested sent = debt.request.sent;
-    return !run.transfers().isFinal(debt.request)
+  private static boolean isOwed(Request request, RunFacts run) {
+    Event.ClientRequested sent = request.sent;
+    return !request.was(Reply.REFUSED)
+        && (request.was(Reply.ACCEPTED)
+            || request.millis >= run.calmSinceMillis().orElse(Long.MAX_VALUE))
+        && run.transfers().hasSameProcess(request)
+        && !run.transfers().isFinal(request)
         && run.isBooked(sent.chain(), run.chain(sent.chain()).stored(sent.node()))
-        && run.transfers().mustServe(sent.node(), sent.chain())
-        && (debt.request.was(Reply.ACCEPTED)
-            || debt.request.millis >= run.calmSinceMillis().orElse(Long.MAX_VALUE));
+        && run.transfers().belongsOn(sent.node(), sent.chain());
+  }
+
+  private static Debt describe(Request request, RunFacts run) {
+    Event.ClientRequested sent = request.sent;
+    long height = run.chain(sent.chain()).height();
+    String clause =
+        "%s the valid transfer %s, but no block up to %s holds it"
+            .formatted(
+                request.was(Reply.ACCEPTED) ? "accepted" : "neither accepted nor refused",
+                sent.transaction().id().brief(),
+                FindingPhrases.at(sent.chain(), height));
+    return new Debt(sent.node(), request.millis, clause).at(sent.chain(), height);
   }
 
   @Override
   public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
-    for (Iterator<Debt> open = debts.iterator(); open.hasNext(); ) {
-      Request request = open.next().request;
+    for (Iterator<Request> open = awaited.iterator(); open.hasNext(); ) {
+      Request request = open.next();
       if (request.sent.chain() == block.chain()) {
         if (run.transfers().isFinal(request)) {
           findings.checked();
           open.remove();
-        } else if (block.header().upgrade().isPresent()
+        } else if (request.was(Reply.REFUSED)
+            || block.header().upgrade().isPresent()
             || !run.books(block.chain())
                 .orElseThrow()
                 .defects(request.sent.transaction(), block.height())

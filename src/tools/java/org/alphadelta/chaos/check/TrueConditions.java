@@ -1,11 +1,10 @@
 package org.alphadelta.chaos.check;
 
-import com.google.common.collect.HashBasedTable;
-import com.google.common.collect.Table;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
@@ -15,9 +14,6 @@ import org.alphadelta.governance.GovernanceState;
 
 /** Compares the conditions of honest nodes with the state of their chain. */
 final class TrueConditions extends NamedProperty {
-  /** A condition follows its chain within a second or two, and reports come once a second. */
-  private static final int WRONG_REPORTS = 6;
-
   /** A state of the chain, which a node reports with one of these codes. */
   private enum Subject {
     UPGRADE("an open upgrade proposal", "vote-needed proposal-open"),
@@ -52,40 +48,55 @@ final class TrueConditions extends NamedProperty {
     }
   }
 
-  private final Table<String, Subject, Integer> wrongReports = HashBasedTable.create();
+  /** For each node, what its last report had wrong, with the time since which that is so. */
+  private final Map<String, Map<String, Long>> flaws = new TreeMap<>();
 
   TrueConditions() {
     super(
+        Kind.LIVENESS,
         "true-conditions",
-        "The conditions of a simulated honest node show the open proposals and changes of its chain, and no others.");
+        "Once the faults are over, the conditions of an honest node show the open proposals and changes of its chain, and no others.");
   }
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    if (!(event instanceof Event.HealthReported(String node, List<String> conditions, var blamed))
-        || !run.isSimulated()
-        || run.life().isFaulty(node)) {
-      return;
+    switch (event) {
+      case Event.NodeStopped e -> flaws.remove(e.node());
+      case Event.HealthReported e when run.liveness().owesProgress(e.node()) -> {
+        findings.checked();
+        List<String> now = listFlaws(e, run);
+        Map<String, Long> since = flaws.computeIfAbsent(e.node(), first -> new TreeMap<>());
+        since.keySet().retainAll(now);
+        now.forEach(flaw -> since.putIfAbsent(flaw, run.millis()));
+      }
+      default -> {}
     }
-    findings.checked();
-    Map<Subject, Boolean> truth = truth(node, run);
-    wrongReports.row(node).keySet().retainAll(truth.keySet());
-    truth.forEach(
-        (subject, exists) -> {
-          boolean isWrong =
-              subject.isIn(conditions)
-                  ? !exists
-                  : exists && subject.mustBeReported() && !subject.isAlarmIn(conditions);
-          int count = Objects.requireNonNullElse(wrongReports.get(node, subject), 0);
-          wrongReports.put(node, subject, isWrong ? count + 1 : 0);
-          if (isWrong && count + 1 == WRONG_REPORTS) {
-            String sentence =
-                exists
-                    ? "%s did not report %s, which its chain has."
-                    : "%s reported %s, which its chain does not have.";
-            findings.violation(sentence.formatted(node, subject.phrase), node);
-          }
-        });
+  }
+
+  private static List<String> listFlaws(Event.HealthReported report, RunFacts run) {
+    List<String> found = new ArrayList<>();
+    List<String> codes = report.conditions();
+    truth(report.node(), run)
+        .forEach(
+            (subject, exists) -> {
+              if (subject.isIn(codes) && !exists) {
+                found.add("reported " + subject.phrase + ", which its chain does not have");
+              } else if (exists
+                  && subject.mustBeReported()
+                  && !subject.isIn(codes)
+                  && !subject.isAlarmIn(codes)) {
+                found.add("did not report " + subject.phrase + ", which its chain has");
+              }
+            });
+    return found;
+  }
+
+  @Override
+  public List<Debt> listDebts(RunFacts run) {
+    List<Debt> debts = new ArrayList<>();
+    flaws.forEach(
+        (node, own) -> own.forEach((flaw, since) -> debts.add(new Debt(node, since, flaw))));
+    return debts;
   }
 
   /** Returns which subjects exist, or nothing unless the node is at the head of a current chain. */

@@ -1,42 +1,473 @@
 package org.alphadelta.chaos.check;
 
+import com.google.common.base.Strings;
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.history.Claim;
+import org.alphadelta.chaos.history.Diagnosis;
 import org.alphadelta.chaos.history.Event;
-import org.jspecify.annotations.Nullable;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.ValidatorId;
 
 /**
- * Compares the journals of honest nodes with the history. Real processes are too slow and too
- * irregular for rules about time, so there it judges only signed heights, block times and stops.
+ * Compares what the journals of honest nodes claim with the history. It judges only facts that hold
+ * under any fault, and so neither causes nor the times of the nodes' clocks. A scripted test states
+ * those under {@code expect}.
  */
 final class TrueJournal extends NamedProperty {
-  private @Nullable JournalTruth truth;
+  private static final Pattern EXIT = Pattern.compile("^exit code (\\d+)");
+
+  /** Higher exit codes come from signals. */
+  private static final int SIGNALLED = 128;
+
+  private static final String RESTORE = "backup restore";
+
+  /** Each event of maintenance or of the admin port, and the commands that lead to it. */
+  private static final Map<String, List<String>> COMMANDS =
+      Map.of(
+          "restored",
+          List.of(RESTORE),
+          "moved home",
+          List.of("backup ticket", RESTORE),
+          "moved into-cluster",
+          List.of("cluster init"),
+          "recovered signing-state",
+          List.of("signer recover"),
+          "cast-vote",
+          List.of("proposal vote"));
+
+  /**
+   * A process that has ended, with the claims that it has added to its machine's journal.
+   *
+   * @param followsRestore whether it is the first process after a restore
+   */
+  private record Lifetime(
+      Event.NodeStopped exit,
+      long startMillis,
+      long endMillis,
+      boolean followsRestore,
+      List<Claim> claims) {
+    Optional<Claim.Started> start() {
+      return claims.stream()
+          .filter(Claim.Started.class::isInstance)
+          .map(Claim.Started.class::cast)
+          .findFirst();
+    }
+
+    /** Returns whether it ran 0.2.0, which restarts its node inside the process for a takeover. */
+    boolean isRelease020() {
+      return start().filter(start -> start.version().equals("0.2.0")).isPresent();
+    }
+
+    /** Returns the stop of its last node. */
+    Optional<Claim.Stopped> stop() {
+      Stream<Claim> own =
+          isRelease020()
+              ? claims.reversed().stream().takeWhile(one -> !(one instanceof Claim.Started))
+              : claims.stream();
+      return own.filter(Claim.Stopped.class::isInstance).map(Claim.Stopped.class::cast).findFirst();
+    }
+
+    int exitCode() {
+      Matcher code = EXIT.matcher(exit.detail());
+      return code.find() ? Integer.parseInt(code.group(1)) : ExitCode.FAILURE;
+    }
+  }
+
+  private record Typed(Event.CommandEnded command, long untilMillis) {}
+
+  /** A validator's vote, as anybody has seen it, or as a machine has stored it in a certificate. */
+  private record Vote(String voter, ChainName chain, long height) {}
+
+  private final List<Event.JournalRead> reads = new ArrayList<>();
+  private final List<Lifetime> lifetimes = new ArrayList<>();
+  private final List<Typed> commands = new ArrayList<>();
+  private final Map<String, Long> startMillis = new HashMap<>();
+  private final Map<String, Event.NodeStopped> exits = new HashMap<>();
+  private final Map<String, Event.SeatRead> seats = new TreeMap<>();
+  private final Set<String> restored = new HashSet<>();
+  private final Set<String> startedAfterRestore = new HashSet<>();
+  private final Set<String> readAtEnd = new HashSet<>();
+  private final SetMultimap<String, Long> wipeMillis = HashMultimap.create();
+  private final SetMultimap<String, ChainName> snapshots = HashMultimap.create();
+  private final SetMultimap<ChainName, OwnMessage> misused = HashMultimap.create();
+  private final Set<Vote> votes = new HashSet<>();
+  private final SetMultimap<String, Vote> certified = HashMultimap.create();
 
   TrueJournal() {
     super(
         "true-journal",
-        "An honest node's journal has every missed stretch, stop, restore and takeover. It names no false cause or time, and nothing that did not happen.");
+        "An honest node's journal calls no height missed at which the validator voted, and no kill an orderly stop. It has the true times of blocks, its restores, and the takeover of the present holder.");
   }
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    if (event instanceof Event.RunStarted && !run.isEngineOnly()) {
-      truth = new JournalTruth(run);
-    } else if (truth != null) {
-      truth.follow(event);
+    if (run.isEngineOnly()) {
+      return;
+    }
+    switch (event) {
+      case Event.NodeStarted e -> {
+        startMillis.put(e.node(), run.millis());
+        if (restored.remove(e.node())) {
+          startedAfterRestore.add(e.node());
+        }
+      }
+      case Event.NodeStopped e -> exits.put(e.node(), e);
+      case Event.NodeRebuilt e -> wipeMillis.put(e.node(), run.millis());
+      case Event.SnapshotInstalled e -> snapshots.put(run.scenario().nodeOf(e.node()), e.chain());
+      case Event.SignerMisused e -> misused.put(e.chain(), e.message());
+      case Event.CommandEnded e -> {
+        commands.add(new Typed(e, run.millis()));
+        if (e.done() && e.command().equals(RESTORE)) {
+          restored.add(e.node());
+        }
+      }
+      case Event.SeatRead e when run.stopCause().isEmpty() -> seats.put(e.node(), e);
+      case Event.JournalRead e
+          when run.isHonest(e.node()) && listMachines(e.node(), run).noneMatch(run::isDamaged) ->
+          addRead(e, run);
+      case Event.BlockStored e ->
+          e.block()
+              .certificate()
+              .ifPresent(
+                  commit ->
+                      commit
+                          .signatures()
+                          .forEach(
+                              one ->
+                                  certified.put(
+                                      e.node(),
+                                      new Vote(
+                                          run.nameOf(one.validator()),
+                                          e.chain(),
+                                          commit.height()))));
+      default -> {}
+    }
+  }
+
+  private void addRead(Event.JournalRead read, RunFacts run) {
+    String node = read.node();
+    reads.add(read);
+    if (!read.shared()) {
+      lifetimes.add(
+          new Lifetime(
+              Objects.requireNonNull(exits.get(node)),
+              startMillis.getOrDefault(node, 0L),
+              run.millis(),
+              startedAfterRestore.remove(node),
+              read.claims()));
+    } else if (run.stopCause().isPresent()) {
+      readAtEnd.add(node);
     }
   }
 
   @Override
   public void onSignature(Sighting sighting, RunFacts run, PropertyFindings findings) {
-    if (truth != null) {
-      truth.see(sighting);
+    if (!run.isEngineOnly()
+        && sighting.valid()
+        && sighting.message() instanceof OwnMessage.OfVote vote
+        && !misused.containsEntry(sighting.chain(), vote)) {
+      votes.add(
+          new Vote(
+              run.scenario().nodeOf(run.nameOf(vote.author())),
+              sighting.chain(),
+              sighting.height()));
     }
   }
 
   @Override
   public void atEnd(RunFacts run, PropertyFindings findings) {
-    if (truth != null && run.end().isPresent()) {
-      new MissRules(run, truth, findings).check();
-      new JournalRules(run, truth, findings).check();
+    if (run.end().isEmpty()) {
+      return;
     }
+    for (Event.JournalRead read : reads) {
+      for (Claim claim : read.claims()) {
+        judge(read.node(), findFlaw(read.node(), claim, run), findings);
+      }
+    }
+    Map<String, Lifetime> last = new HashMap<>();
+    for (Lifetime process : lifetimes) {
+      String node = process.exit().node();
+      judge(node, findFlawOfStop(process, run), findings);
+      judge(node, findMissingRestore(process, run), findings);
+      if (process.start().isPresent()) {
+        judge(
+            node,
+            findFlawOfStart(process, Optional.ofNullable(last.put(node, process)), run),
+            findings);
+      }
+    }
+    seats.values().forEach(seat -> judge(seat.node(), findMissingTakeover(seat, run), findings));
+  }
+
+  private static void judge(String node, Optional<String> flaw, PropertyFindings findings) {
+    findings.checked();
+    flaw.ifPresent(
+        clause -> findings.violation("The journal of " + node + " " + clause + ".", node));
+  }
+
+  private static Optional<String> unless(boolean holds, String clause, Object... values) {
+    return holds ? Optional.empty() : Optional.of(Strings.lenientFormat(clause, values));
+  }
+
+  private Optional<String> findFlaw(String node, Claim claim, RunFacts run) {
+    return switch (claim) {
+      case Claim.Missed missed -> findFlawOfHeights(node, missed, run);
+      case Claim.BlockTime time ->
+          run.chains().stream()
+              .flatMap(chain -> findFlawOfTime(node, time, chain, run).stream())
+              .findFirst();
+      case Claim.Maintained done -> findMissingCommand(node, done.what(), run);
+      case Claim.Requested request -> findMissingCommand(node, request.operation(), run);
+      case Claim.Seat seat -> Optional.empty();
+      case Claim.Started start -> Optional.empty();
+      case Claim.Stopped stop -> Optional.empty();
+    };
+  }
+
+  /** A sum of several stretches may span heights with votes, but must not count them. */
+  private Optional<String> findFlawOfHeights(String node, Claim.Missed claim, RunFacts run) {
+    ObservedChain chain = run.chain(claim.chain());
+    if (run.roster().find(claim.validator()).isEmpty()
+        || !run.isSound(chain.committee(claim.last()))) {
+      return Optional.empty();
+    }
+    String said =
+        "says that %s missed %s of the heights %s to %s of %s"
+            .formatted(
+                run.nameOf(claim.validator()),
+                claim.count(),
+                claim.first(),
+                claim.last(),
+                FindingPhrases.of(chain.name()));
+    if (claim.last() > chain.frontier() + 1) {
+      return unless(
+          !run.isSimulated() || !run.isFinished(), "%s, but the chain did not get that far", said);
+    }
+    // An event may name a validator by the first key of the one that it has replaced.
+    List<Long> wrong =
+        LongStream.rangeClosed(claim.first(), Math.min(claim.last(), chain.height()))
+            .filter(
+                height ->
+                    chain
+                        .committee(height)
+                        .key(new ValidatorId(claim.validator()))
+                        .map(
+                            key ->
+                                isKnown(
+                                    new Vote(run.nameOf(key), chain.name(), height),
+                                    node,
+                                    claim,
+                                    run))
+                        .orElse(true))
+            .boxed()
+            .toList();
+    return unless(
+        claim.count() <= claim.last() - claim.first() + 1 - wrong.size()
+            && !wrong.contains(claim.first())
+            && !wrong.contains(claim.last()),
+        "%s, but %s",
+        said,
+        wrong.isEmpty()
+            ? "these are fewer"
+            : "it voted, or was no member, at height " + wrong.getFirst());
+  }
+
+  /**
+   * A node knows its own votes. Another validator's may be lost on its way, unless the node has
+   * stored it.
+   */
+  private boolean isKnown(Vote vote, String node, Claim.Missed claim, RunFacts run) {
+    boolean isOwn = claim.cause().isPresent();
+    return votes.contains(vote)
+        && (isOwn
+            || (run.isSimulated()
+                && listMachines(node, run)
+                    .allMatch(machine -> certified.containsEntry(machine, vote))));
+  }
+
+  /** An event gives the time 0 to a block that its node does not have. */
+  private Optional<String> findFlawOfTime(
+      String node, Claim.BlockTime claim, ObservedChain chain, RunFacts run) {
+    long height = claim.place().height();
+    String validator = run.scenario().nodeOf(node);
+    boolean mayLackBlock =
+        !run.isSimulated()
+            || run.scenario().deployment().pruned().contains(validator)
+            || snapshots.containsEntry(validator, chain.name());
+    return chain
+        .block(height)
+        .map(block -> block.block().header())
+        .filter(
+            header ->
+                claim.place().matches(run.alphaOf(chain.name()).id().genesis(), header)
+                    && run.isSound(chain.committee(height)))
+        .flatMap(
+            header ->
+                unless(
+                    claim.blockMillis() == header.timeMillis()
+                        || (claim.blockMillis() == 0 && mayLackBlock),
+                    "gives %s at %s the time %s, but the block has %s",
+                    claim.kind(),
+                    FindingPhrases.at(chain.name(), height),
+                    claim.blockMillis(),
+                    header.timeMillis()));
+  }
+
+  /** Only the history of a finished simulation has all commands. */
+  private Optional<String> findMissingCommand(String node, String event, RunFacts run) {
+    return COMMANDS.getOrDefault(event, List.of()).stream()
+        .filter(
+            words ->
+                run.isSimulated()
+                    && run.isFinished()
+                    && !wasTyped(node, words, 0, Long.MAX_VALUE, run))
+        .findFirst()
+        .map(words -> "says '%s', but nobody has run 'adn %s'".formatted(event, words));
+  }
+
+  private static Optional<String> findFlawOfStop(Lifetime process, RunFacts run) {
+    if (process.stop().isEmpty()) {
+      return Optional.empty();
+    }
+    Claim.Stopped said = process.stop().get();
+    Event.StopCause cause = process.exit().cause();
+    int code = process.exitCode();
+    boolean hasTrueReason =
+        said.reason().startsWith("told to stop")
+            ? cause != Event.StopCause.KILLED && cause != Event.StopCause.POWER_LOSS
+            : said.exitCode() != ExitCode.DONE
+                || (process.isRelease020()
+                    && said.reason().startsWith("restarting to take the seat"));
+    // A signal may reach a process that has journaled another end.
+    return unless(
+        hasTrueReason && (!run.isSimulated() || said.exitCode() == code || code > SIGNALLED),
+        "explains the stop at %s (%s, exit code %s) with exit code %s and '%s'",
+        Diagnosis.moment(process.endMillis()),
+        cause.label(),
+        code,
+        said.exitCode(),
+        said.reason());
+  }
+
+  /** {@code before} is the last process that got far enough to journal its start. */
+  private Optional<String> findFlawOfStart(
+      Lifetime process, Optional<Lifetime> before, RunFacts run) {
+    Claim.Started start = process.start().orElseThrow();
+    String said = start.lastEnd();
+    String node = process.exit().node();
+    long since = before.map(Lifetime::endMillis).orElse(0L);
+    Optional<String> known =
+        before
+            .flatMap(Lifetime::stop)
+            .map(stop -> "exit code " + stop.exitCode() + ", " + stop.reason());
+    boolean hasOtherJournal =
+        wipeMillis.get(node).stream().anyMatch(at -> at >= since && at <= process.startMillis())
+            || wasTyped(
+                node, RESTORE + "|cluster leave|journal .*", since, process.startMillis(), run)
+            // The mainnet build archives the journal, however the previous process has ended.
+            || before
+                .flatMap(Lifetime::start)
+                .filter(last -> !last.build().equals(start.build()))
+                .isPresent();
+    boolean isTrue;
+    if (said.startsWith("unknown")
+        || (process.isRelease020() && said.startsWith("no end is recorded"))) {
+      isTrue = known.isEmpty() || hasOtherJournal;
+    } else if (said.startsWith("nothing is recorded")) {
+      isTrue = before.isEmpty() || hasOtherJournal;
+    } else if (said.contains("left the seat")) {
+      isTrue = run.scenario().isInCluster(node) && hasOtherJournal;
+    } else {
+      // A long text is cut.
+      isTrue = known.filter(end -> end.startsWith(said)).isPresent();
+    }
+    return unless(
+        isTrue,
+        "says of the run before %s: '%s', but %s",
+        Diagnosis.moment(process.startMillis()),
+        said,
+        known.map(end -> "it ended with " + end).orElse("no such end was journaled"));
+  }
+
+  /**
+   * A process whose journal reaches from its start to its stop has had the time to write a restore.
+   */
+  private static Optional<String> findMissingRestore(Lifetime process, RunFacts run) {
+    boolean isDue =
+        process.followsRestore()
+            && process.start().isPresent()
+            && process.stop().filter(stop -> stop.exitCode() == ExitCode.DONE).isPresent()
+            && !run.scenario().isInCluster(process.exit().node());
+    return unless(
+        !isDue
+            || process.claims().stream()
+                .anyMatch(
+                    one ->
+                        one instanceof Claim.Maintained done
+                            && COMMANDS.getOrDefault(done.what(), List.of()).contains(RESTORE)),
+        "lacks the restore before the start at %s",
+        Diagnosis.moment(process.startMillis()));
+  }
+
+  /**
+   * A machine may give the seat up before its term begins. At the end of a life, the holder has
+   * signed.
+   */
+  private Optional<String> findMissingTakeover(Event.SeatRead seat, RunFacts run) {
+    if (!run.scenario().isLife()
+        || !run.isFinished()
+        || !readAtEnd.contains(seat.node())
+        || !run.liveness().owesProgress(seat.node())) {
+      return Optional.empty();
+    }
+    return seat.holder()
+        .flatMap(
+            holder ->
+                unless(
+                    reads.stream()
+                        .flatMap(read -> read.claims().stream())
+                        .anyMatch(
+                            one ->
+                                one instanceof Claim.Seat taken
+                                    && taken.taken()
+                                    && taken.machine().equals(holder)),
+                    "lacks the takeover by %s",
+                    holder));
+  }
+
+  /**
+   * Returns whether a command that matches a pattern ran on a validator's machines during a range.
+   */
+  private boolean wasTyped(
+      String node, String pattern, long fromMillis, long untilMillis, RunFacts run) {
+    return commands.stream()
+        .anyMatch(
+            one ->
+                one.command().sinceMillis() <= untilMillis
+                    && one.untilMillis() >= fromMillis
+                    && one.command().command().matches(pattern)
+                    && listMachines(node, run).anyMatch(one.command().node()::equals));
+  }
+
+  private static Stream<String> listMachines(String machine, RunFacts run) {
+    Scenario scenario = run.scenario();
+    return scenario.deployment().machinesOf(scenario.nodeOf(machine), scenario.network()).stream();
   }
 }

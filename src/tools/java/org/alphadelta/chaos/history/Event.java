@@ -238,7 +238,7 @@ public sealed interface Event {
     public record Watermark(ChainName chain, Position position) {}
   }
 
-  /** A simulated machine of a cluster has answered {@code /livez} with an error. */
+  /** A machine in {@code expect.stays-live} has answered {@code /livez} with an error. */
   record LivenessFailed(String node, String detail) implements Event {}
 
   /**
@@ -404,6 +404,18 @@ public sealed interface Event {
   /** The exchange has read its feed past a block, after which its own ledger has these credits. */
   record LedgerReconciled(String node, ChainName chain, long height, PublicKey owner, long credits)
       implements Event {}
+
+  /**
+   * The scenario of a run of whole nodes is over. The runner now reads the nodes for the last time,
+   * and stops them. A history of 0.3.0 lacks this event.
+   */
+  record ShutdownStarted(EndCause cause) implements Event {}
+
+  /**
+   * The runner has received Ctrl-C or SIGTERM. The signal may have reached the nodes and the
+   * operators' commands too, so later events prove nothing.
+   */
+  record Interrupted() implements Event {}
 
   /** The last event of a complete history. */
   record RunEnded(EndCause cause) implements Event {}

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -16,6 +17,8 @@ public final class RunHistory {
   private final List<Consumer<Entry>> readers = new ArrayList<>();
   private final Deque<Entry> waiting = new ArrayDeque<>();
   private LongSupplier clock = () -> 0;
+  private volatile BooleanSupplier interrupted = () -> false;
+  private boolean hasRecordedInterruption;
   private long count;
   private boolean passing;
 
@@ -28,7 +31,24 @@ public final class RunHistory {
     clock = scheduler::nowMillis;
   }
 
+  /**
+   * Records {@link Event.Interrupted} before the first event that follows a signal, because that
+   * event may already be a consequence, such as the exit of a node.
+   */
+  public void watchInterruption(BooleanSupplier signalled) {
+    interrupted = signalled;
+  }
+
+  /** Returns whether the signal has come. Any thread may call this. */
+  public boolean isInterrupted() {
+    return interrupted.getAsBoolean();
+  }
+
   public void record(Event event) {
+    if (!hasRecordedInterruption && count > 0 && isInterrupted()) {
+      hasRecordedInterruption = true;
+      waiting.add(new Entry(count++, clock.getAsLong(), new Event.Interrupted()));
+    }
     waiting.add(new Entry(count++, clock.getAsLong(), event));
     if (passing) {
       return;

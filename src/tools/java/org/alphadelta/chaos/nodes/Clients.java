@@ -391,7 +391,7 @@ final class Clients implements AutoCloseable {
     long unit = Math.max(1_000, run.scenario().network().blockInterval().toMillis());
     return isDone
         || now - finishingMillis.getAsLong()
-            > unit * (facts.transfers().isCalm() ? CALM_PATIENCE : FAULTY_PATIENCE);
+            > unit * (facts.faults().endedMillis().isPresent() ? CALM_PATIENCE : FAULTY_PATIENCE);
   }
 
   /** Starts a thread that records the supply and a few accounts on each chain of a node. */

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
-import org.alphadelta.chaos.check.NoFalseAlarm;
+import org.alphadelta.chaos.check.Liveness;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.OperationOutcome;
@@ -76,7 +76,7 @@ final class Life {
       clients.pauseAlpha(true);
       Waiting.until(ALARM_DELAY, ALARM_POLL, driver::hasAlarm);
     }
-    Waiting.until(NoFalseAlarm.PATIENCE.plus(ALARM_DELAY), ALARM_POLL, () -> !driver.hasAlarm());
+    Waiting.until(Liveness.PATIENCE.plus(ALARM_DELAY), ALARM_POLL, () -> !driver.hasAlarm());
   }
 
   /** Only a {@link MissionFailed} of a command or a wait can be a node's fault. */

@@ -20,6 +20,7 @@ import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Observation;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.client.EventReader;
 import org.alphadelta.client.NodeHttpClient;
@@ -27,7 +28,6 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.harness.simulator.Simulation;
 import org.alphadelta.ledger.CommittedBlock;
 
 /**
@@ -76,7 +76,7 @@ final class NodeWatcher implements AutoCloseable {
     onDisk.forEach(stored -> fetched.put(stored.chain(), stored.height()));
     threads.add(run.loop().inBackground("blocks of " + node.name(), this::followBlocks));
     threads.add(run.loop().inBackground("journal of " + node.name(), this::followJournal));
-    if (Simulation.isActive() && run.scenario().isInCluster(node.name())) {
+    if (run.scenario().expect().observations().contains(new Observation.StaysLive(node.name()))) {
       threads.add(run.loop().inBackground("liveness of " + node.name(), this::probeLiveness));
     }
   }

@@ -18,7 +18,7 @@ import org.alphadelta.harness.Terminal;
 
 /**
  * The means of a {@link LifeOperation}. Every method blocks. A wait that runs out of patience fails
- * the operation, which violates {@code operations-succeed} unless a fault excuses it.
+ * the operation, which violates {@code operations-succeed} unless a fault is on.
  */
 public final class Operator {
   private final RunContext run;

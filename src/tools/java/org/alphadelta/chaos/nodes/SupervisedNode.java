@@ -18,7 +18,9 @@ import org.alphadelta.chaos.history.Event.StopCause;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.simulator.SimulatedProcess;
+import org.alphadelta.harness.simulator.Simulation;
 
 /**
  * The life of one node across its processes. It runs whenever nothing holds it down.
@@ -33,6 +35,8 @@ import org.alphadelta.harness.simulator.SimulatedProcess;
  */
 final class SupervisedNode {
   static final Duration START_PATIENCE = Duration.ofMinutes(5);
+  private static final Duration SIGNAL_DELAY = Duration.ofSeconds(5);
+  private static final int EXIT_BY_SIGINT = 130;
 
   private enum State {
     DOWN,
@@ -310,10 +314,21 @@ final class SupervisedNode {
     if (isFrozen()) {
       run.processes().freeze(started, true);
     }
-    var unused = started.onExit().thenRun(() -> run.loop().execute(() -> exited(started)));
+    var unused = started.onExit().thenRun(() -> reportExit(started));
     watcher = Optional.of(new NodeWatcher(run, home, record, this::greets));
     watcher.get().start(chains);
     run.record(new Event.NodeStarted(home.name()));
+  }
+
+  /**
+   * Ctrl-C reaches all processes of the terminal, and a starting node may die of it before the
+   * runner has noticed.
+   */
+  private void reportExit(Process ended) {
+    if (!Simulation.isActive() && ended.exitValue() == EXIT_BY_SIGINT) {
+      Waiting.until(SIGNAL_DELAY, run.history()::isInterrupted);
+    }
+    run.loop().execute(() -> exited(ended));
   }
 
   private void exited(Process ended) {

@@ -98,12 +98,11 @@ final class Supervisor implements AutoCloseable {
         .forEach((pair, genesis) -> run.record(new Event.GenesisCreated(pair, genesis)));
     startNodes(stop);
     if (stop.getAsBoolean()) {
-      run.logbook().end();
+      endScenario();
     } else {
       play(stop);
     }
-    EndCause cause = end.orElse(EndCause.VIOLATION);
-    end = Optional.of(cause);
+    EndCause cause = end.orElseThrow();
     traffic.end();
     nodes.endFaults();
     List<Thread> readers =
@@ -132,6 +131,14 @@ final class Supervisor implements AutoCloseable {
     run.record(new Event.RunEnded(cause));
   }
 
+  private void endScenario() {
+    EndCause cause =
+        end.orElse(run.history().isInterrupted() ? EndCause.INTERRUPTED : EndCause.VIOLATION);
+    end = Optional.of(cause);
+    run.record(new Event.ShutdownStarted(cause));
+    run.logbook().end();
+  }
+
   private void narrate(Consumer<Scene> part) throws InterruptedException {
     AtomicBoolean told = new AtomicBoolean();
     loop.inBackground(
@@ -158,7 +165,7 @@ final class Supervisor implements AutoCloseable {
       Thread operators = loop.inBackground(Logbook.OPERATORS, this::operate);
       try {
         loop.runUntil(() -> end.isPresent() || stop.getAsBoolean());
-        run.logbook().end();
+        endScenario();
       } finally {
         life.cancel();
         operators.interrupt();
@@ -232,9 +239,12 @@ final class Supervisor implements AutoCloseable {
           .forEach(node -> driver.services().serveArchive(node.home()));
     }
     isFinishing = isFinishing || (!run.scenario().isLife() && finishLine.isReached());
+    boolean hasTime = now - waitedMillis < run.scenario().end().atMost().toMillis();
     if (isFinishing) {
-      end = Optional.of(EndCause.FINISHED).filter(any -> clients.finish());
-    } else if (now - waitedMillis >= run.scenario().end().atMost().toMillis()) {
+      if (clients.finish() && !(hasTime && run.facts().liveness().awaitsDebts())) {
+        end = Optional.of(EndCause.FINISHED);
+      }
+    } else if (!hasTime) {
       end = Optional.of(EndCause.TIME_LIMIT);
     }
     loop.after(TICK_MILLIS, this::tick);

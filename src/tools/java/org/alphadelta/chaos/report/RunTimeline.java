@@ -171,6 +171,8 @@ final class RunTimeline implements Consumer<Entry> {
       case Event.LedgerReconciled e -> {}
       case Event.JournalRead e -> {}
       case Event.CommandEnded e -> {}
+      case Event.ShutdownStarted e -> {}
+      case Event.Interrupted e -> {}
       case Event.RunEnded e -> {}
       case Event.LineAltered e -> {}
       case Event.LineUnreadable e -> {}

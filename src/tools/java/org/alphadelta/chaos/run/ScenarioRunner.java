@@ -144,6 +144,7 @@ public record ScenarioRunner(
         () -> (checker.violated() && !narrator.persists()) || interrupted.getAsBoolean();
     RunHistory history = new RunHistory();
     history.subscribe(reader.andThen(checker));
+    history.watchInterruption(interrupted);
     UnaryOperator<Result> explained =
         NetworkRun.run(
             scenario,
@@ -184,7 +185,8 @@ public record ScenarioRunner(
     HistoryFile.read(directory.history(), watch);
     Optional<Shrinker.Shrunk> shrunk =
         watch
-            .failure(run.scenario(), run.result(), property -> true)
+            // A scenario without its fault would miss the expected answer too.
+            .failure(run.scenario(), run.result(), property -> !property.startsWith("expected-"))
             .map(failure -> Shrinker.shrink(failure, simulator, budget, interrupted));
     if (shrunk.isPresent()) {
       Files.writeString(

@@ -147,18 +147,29 @@ public record Scenario(
    * @param evidenceAgainst the validators against which an honest node must record evidence
    * @param decidesWithinRounds how many rounds a height may take once the calm period has begun
    * @param allCaughtUp how soon after the calm period begins all honest nodes must have caught up
+   * @param observations what single nodes must say about the fault of a scripted test
    */
   public record Expectations(
       List<String> sometimes,
       List<String> evidenceAgainst,
       OptionalInt decidesWithinRounds,
-      Optional<Duration> allCaughtUp) {
+      Optional<Duration> allCaughtUp,
+      List<Observation> observations) {
     public static final Expectations NONE =
         new Expectations(List.of(), List.of(), OptionalInt.empty(), Optional.empty());
 
     public Expectations {
       sometimes = List.copyOf(sometimes);
       evidenceAgainst = List.copyOf(evidenceAgainst);
+      observations = List.copyOf(observations);
+    }
+
+    public Expectations(
+        List<String> sometimes,
+        List<String> evidenceAgainst,
+        OptionalInt decidesWithinRounds,
+        Optional<Duration> allCaughtUp) {
+      this(sometimes, evidenceAgainst, decidesWithinRounds, allCaughtUp, List.of());
     }
   }
 

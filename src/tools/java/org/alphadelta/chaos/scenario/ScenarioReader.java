@@ -305,7 +305,11 @@ public final class ScenarioReader {
   }
 
   private Scenario.Expectations expectations(ScenarioKey expect, Cast cast) {
-    expect.block(List.of("sometimes", "evidence-against", "after-calm", "operations"));
+    expect.block(
+        Stream.concat(
+                Stream.of("sometimes", "evidence-against", "after-calm", "operations"),
+                ObservationReader.KEYS.stream())
+            .toList());
     ScenarioKey afterCalm =
         expect.get("after-calm").block(List.of("decides-within-rounds", "all-caught-up"));
     if (afterCalm.isGiven() && root.get("calm").is("never")) {
@@ -326,6 +330,7 @@ public final class ScenarioReader {
             .number(1, ScenarioLimits.NUMBER)
             .map(rounds -> OptionalInt.of(rounds.intValue()))
             .orElse(OptionalInt.empty()),
-        afterCalm.get("all-caught-up").duration(MILLISECOND, ScenarioLimits.RUN_DURATION));
+        afterCalm.get("all-caught-up").duration(MILLISECOND, ScenarioLimits.RUN_DURATION),
+        new ObservationReader(cast, modes).readAll(expect));
   }
 }

@@ -4,7 +4,9 @@ import com.typesafe.config.ConfigUtil;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -91,6 +93,14 @@ public final class ScenarioWriter {
     file.unlessEmpty("faults", scenario.faults(), ScenarioWriter::rules);
     ending(scenario, file);
     file.block("expect", expectations(scenario.expect()));
+    scenario.expect().observations().stream()
+        .map(ScenarioWriter::observation)
+        .collect(
+            Collectors.groupingBy(
+                Map.Entry::getKey,
+                LinkedHashMap::new,
+                Collectors.mapping(Map.Entry::getValue, Collectors.toList())))
+        .forEach((key, elements) -> file.add("expect." + key, oneOnEachLine(elements)));
     return String.join("\n", file.written) + "\n";
   }
 
@@ -278,6 +288,30 @@ public final class ScenarioWriter {
             new Keys()
                 .unless(-1, "decides-within-rounds", expect.decidesWithinRounds().orElse(-1))
                 .optional("all-caught-up", expect.allCaughtUp(), ScenarioWriter::text));
+  }
+
+  /** Returns the key under {@code expect}, and the element of its list. */
+  private static Map.Entry<String, String> observation(Observation expected) {
+    Keys keys = new Keys().add("node", word(expected.node()));
+    return switch (expected) {
+      case Observation.Reports e ->
+          Map.entry(
+              "reports",
+              keys.add("condition", e.condition())
+                  .optional("names", e.names(), ScenarioWriter::words)
+                  .toString());
+      case Observation.NeverReports e ->
+          Map.entry("never-reports", keys.add("condition", e.condition()).toString());
+      case Observation.MissesHeights e ->
+          Map.entry("misses-heights", keys.add("cause", e.cause()).toString());
+      case Observation.FailsOver e ->
+          Map.entry(
+              "fails-over",
+              keys.add("within", text(e.within()))
+                  .unless("", "reason", e.reason(), ScenarioWriter::word)
+                  .toString());
+      case Observation.StaysLive e -> Map.entry("stays-live", word(e.node()));
+    };
   }
 
   private static String word(String text) {

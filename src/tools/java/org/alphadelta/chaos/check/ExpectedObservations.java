@@ -1,0 +1,282 @@
+package org.alphadelta.chaos.check;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.alphadelta.chaos.history.Claim;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.Observation;
+
+/**
+ * The properties of a scripted test, one for each {@link Observation} of the scenario. They know
+ * nothing about faults: the scenario has the fault, and states the answer.
+ */
+final class ExpectedObservations {
+  private ExpectedObservations() {}
+
+  static Property of(Observation observation) {
+    return switch (observation) {
+      case Observation.Reports expected -> new Reports(expected);
+      case Observation.NeverReports expected -> new NeverReports(expected);
+      case Observation.MissesHeights expected -> new MissesHeights(expected);
+      case Observation.FailsOver expected -> new FailsOver(expected);
+      case Observation.StaysLive expected -> new StaysLive(expected);
+    };
+  }
+
+  /**
+   * Something that a node must have done by the end. Its name is like
+   * "expected-report/v1/node-stuck".
+   */
+  private abstract static class Awaited extends NamedProperty {
+    final String node;
+
+    Awaited(String name, String node, String detail, String clause) {
+      super(Kind.EXPECTATION, "expected-" + name + "/" + node + detail, node + " " + clause + ".");
+      this.node = node;
+    }
+
+    /**
+     * Returns a clause that says what the node has done instead, or empty if it has done as
+     * expected.
+     */
+    abstract Optional<String> findDifference();
+
+    @Override
+    public final void atEnd(RunFacts run, PropertyFindings findings) {
+      findings.checked();
+      Optional<String> difference = findDifference();
+      if (difference.isEmpty()) {
+        return;
+      }
+      String sentence =
+          "The scenario expects that %s, but %s."
+              .formatted(FindingPhrases.clause(description()), difference.get());
+      if (run.isFinished()
+          && run.scenario().rules().stream().allMatch(rule -> run.fired(rule) > 0)) {
+        findings.violation(sentence, node);
+      } else {
+        findings.unknown(sentence + " The run has not finished, or a rule never fired.", node);
+      }
+    }
+  }
+
+  private static String listOrNone(Collection<String> words) {
+    return words.isEmpty() ? "none" : FindingPhrases.list(List.copyOf(words));
+  }
+
+  private static final class Reports extends Awaited {
+    private final Observation.Reports expected;
+    private final Set<String> codes = new TreeSet<>();
+    private final Set<Set<String>> namings = new LinkedHashSet<>();
+
+    Reports(Observation.Reports expected) {
+      super(
+          "report",
+          expected.node(),
+          "/" + expected.condition(),
+          "reports "
+              + expected.condition()
+              + expected.names().map(names -> ", naming " + listOrNone(names)).orElse(""));
+      this.expected = expected;
+    }
+
+    @Override
+    public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
+      if (event instanceof Event.HealthReported report
+          && report.node().equals(node)
+          && run.stopCause().isEmpty()) {
+        codes.addAll(report.conditions());
+        if (report.conditions().contains(expected.condition())) {
+          namings.add(
+              report.blamed().stream()
+                  .filter(one -> one.code().equals(expected.condition()))
+                  .map(Event.HealthReported.Blame::validator)
+                  .collect(Collectors.toCollection(TreeSet::new)));
+        }
+      }
+    }
+
+    @Override
+    Optional<String> findDifference() {
+      if (namings.isEmpty()) {
+        return Optional.of(
+            "it reported " + (codes.isEmpty() ? "no condition" : "only " + listOrNone(codes)));
+      }
+      return expected
+          .names()
+          .filter(names -> !namings.contains(Set.copyOf(names)))
+          .map(
+              names ->
+                  "it named "
+                      + namings.stream()
+                          .map(ExpectedObservations::listOrNone)
+                          .collect(Collectors.joining(", then ")));
+    }
+  }
+
+  private static final class NeverReports extends NamedProperty {
+    private final Observation.NeverReports expected;
+
+    NeverReports(Observation.NeverReports expected) {
+      super(
+          Kind.EXPECTATION,
+          "expected-no-report/" + expected.node() + "/" + expected.condition(),
+          expected.node() + " never reports " + expected.condition() + ".");
+      this.expected = expected;
+    }
+
+    @Override
+    public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
+      if (event instanceof Event.HealthReported report
+          && report.node().equals(expected.node())
+          && run.stopCause().isEmpty()) {
+        findings.checked();
+        if (report.conditions().contains(expected.condition())) {
+          findings.violation(
+              "%s reported %s, which the scenario rules out."
+                  .formatted(report.node(), expected.condition()),
+              report.node());
+        }
+      }
+    }
+  }
+
+  private static final class MissesHeights extends Awaited {
+    private final String cause;
+    private final Set<String> causes = new TreeSet<>();
+
+    MissesHeights(Observation.MissesHeights expected) {
+      super(
+          "missed-heights",
+          expected.node(),
+          "/" + expected.cause(),
+          "journals missed heights with the cause " + expected.cause());
+      this.cause = expected.cause();
+    }
+
+    @Override
+    public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
+      if (event instanceof Event.JournalRead read
+          && run.scenario().nodeOf(read.node()).equals(run.scenario().nodeOf(node))) {
+        for (Claim claim : read.claims()) {
+          if (claim instanceof Claim.Missed missed) {
+            missed.cause().ifPresent(causes::add);
+          }
+        }
+      }
+    }
+
+    @Override
+    Optional<String> findDifference() {
+      if (causes.contains(cause)) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          causes.isEmpty()
+              ? "its journal has no missed height"
+              : "its journal gives only " + listOrNone(causes));
+    }
+  }
+
+  private static final class FailsOver extends Awaited {
+    private final Observation.FailsOver expected;
+    private final List<Claim.Seat> takeovers = new ArrayList<>();
+    private Optional<String> holder = Optional.empty();
+    private Optional<String> successor = Optional.empty();
+    private long tookMillis;
+
+    FailsOver(Observation.FailsOver expected) {
+      super(
+          "failover",
+          expected.node(),
+          "",
+          "has another holder within "
+              + FindingPhrases.seconds(expected.within().toMillis())
+              + " of the first fault"
+              + (expected.reason().isEmpty()
+                  ? ""
+                  : ", for the reason '" + expected.reason() + "'"));
+      this.expected = expected;
+    }
+
+    @Override
+    public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
+      switch (event) {
+        case Event.SeatRead e
+            when e.node().equals(node)
+                && e.holder().isPresent()
+                && successor.isEmpty()
+                && run.stopCause().isEmpty() -> {
+          OptionalLong faultMillis = run.faults().firstMillis();
+          if (faultMillis.isEmpty() || holder.isEmpty()) {
+            holder = e.holder();
+          } else if (!holder.equals(e.holder())) {
+            successor = e.holder();
+            tookMillis = run.millis() - faultMillis.getAsLong();
+          }
+        }
+        case Event.JournalRead e -> {
+          for (Claim claim : e.claims()) {
+            if (claim instanceof Claim.Seat seat && seat.taken()) {
+              takeovers.add(seat);
+            }
+          }
+        }
+        default -> {}
+      }
+    }
+
+    @Override
+    Optional<String> findDifference() {
+      if (successor.isEmpty()) {
+        return Optional.of("no other machine took the seat");
+      }
+      if (tookMillis > expected.within().toMillis()) {
+        return Optional.of(
+            successor.get() + " took the seat after " + FindingPhrases.seconds(tookMillis));
+      }
+      List<String> reasons =
+          takeovers.stream()
+              .filter(seat -> seat.machine().equals(successor.get()))
+              .map(Claim.Seat::reason)
+              .toList();
+      if (reasons.stream().anyMatch(reason -> reason.contains(expected.reason()))) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          reasons.isEmpty()
+              ? "the journal lacks the takeover by " + successor.get()
+              : "the journal says '" + String.join("', then '", reasons) + "'");
+    }
+  }
+
+  private static final class StaysLive extends NamedProperty {
+    private final String node;
+
+    StaysLive(Observation.StaysLive expected) {
+      super(
+          Kind.EXPECTATION,
+          "expected-live/" + expected.node(),
+          expected.node() + " never fails /livez.");
+      this.node = expected.node();
+    }
+
+    @Override
+    public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
+      switch (event) {
+        case Event.NodeStarted e when e.node().equals(node) -> findings.checked();
+        case Event.LivenessFailed e when e.node().equals(node) ->
+            findings.violation(
+                node + " failed /livez: " + FindingPhrases.clause(e.detail()) + ".", node);
+        default -> {}
+      }
+    }
+  }
+}

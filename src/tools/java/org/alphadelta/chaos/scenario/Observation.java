@@ -1,0 +1,39 @@
+package org.alphadelta.chaos.scenario;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a scripted test expects one node to say about its fault. Each record is a key under {@code
+ * expect}.
+ */
+public sealed interface Observation {
+  String node();
+
+  /**
+   * An element of {@code reports}: some status of the node has this condition.
+   *
+   * @param names exactly the validators that the condition names then, or empty if they do not
+   *     matter
+   */
+  record Reports(String node, String condition, Optional<List<String>> names)
+      implements Observation {}
+
+  /** An element of {@code never-reports}: no status of the node has this condition. */
+  record NeverReports(String node, String condition) implements Observation {}
+
+  /** An element of {@code misses-heights}: the node journals missed heights with this cause. */
+  record MissesHeights(String node, String cause) implements Observation {}
+
+  /**
+   * An element of {@code fails-over}: another machine of this cluster takes the seat.
+   *
+   * @param within counts from the first act of a fault
+   * @param reason a part of the reason that the journal gives, or "" if that does not matter
+   */
+  record FailsOver(String node, Duration within, String reason) implements Observation {}
+
+  /** An element of {@code stays-live}: the node never fails {@code /livez}. */
+  record StaysLive(String node) implements Observation {}
+}

@@ -1,0 +1,108 @@
+package org.alphadelta.chaos.scenario;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.journal.MissCause;
+
+/** Reads the keys under {@code expect} that state an {@link Observation}. */
+record ObservationReader(Cast cast, Set<Mode> modes) {
+  static final List<String> KEYS =
+      List.of("reports", "never-reports", "misses-heights", "fails-over", "stays-live");
+
+  List<Observation> readAll(ScenarioKey expect) {
+    List<Observation> all = new ArrayList<>();
+    for (String key : KEYS) {
+      ScenarioKey list = expect.get(key);
+      if (list.isGiven() && key.equals("fails-over") && modes.contains(Mode.REAL)) {
+        list.refuse("'fails-over' needs simulated nodes. Use --on sim.");
+      } else if (list.isGiven() && modes.contains(Mode.ENGINE)) {
+        list.refuse("'" + key + "' needs whole nodes. Use --on sim.");
+      }
+      list.elements().forEach(element -> read(key, element).ifPresent(all::add));
+    }
+    return all.stream().distinct().toList();
+  }
+
+  private Optional<Observation> read(String key, ScenarioKey element) {
+    if (key.equals("stays-live")) {
+      return readMachine(element).map(Observation.StaysLive::new);
+    }
+    if (!element.isBlock()) {
+      return element.wrong("a block such as { node = v1, ... }");
+    }
+    return switch (key) {
+      case "reports" -> {
+        ScenarioKey names = element.block(List.of("node", "condition", "names")).get("names");
+        Optional<List<String>> named =
+            names.isGiven()
+                ? Optional.of(names.someOf("validator", cast.network().members()))
+                : Optional.empty();
+        yield combine(
+            readNode(element),
+            readCondition(element),
+            (node, code) -> new Observation.Reports(node, code, named));
+      }
+      case "never-reports" -> {
+        element.block(List.of("node", "condition"));
+        yield combine(readNode(element), readCondition(element), Observation.NeverReports::new);
+      }
+      case "misses-heights" -> {
+        element.block(List.of("node", "cause"));
+        yield combine(
+            readNode(element),
+            require(element, "cause").label("cause", List.of(MissCause.values())),
+            (node, cause) -> new Observation.MissesHeights(node, cause.label()));
+      }
+      default -> readFailOver(element.block(List.of("node", "within", "reason")));
+    };
+  }
+
+  private Optional<Observation> readFailOver(ScenarioKey element) {
+    String reason = element.get("reason").text().orElse("");
+    Optional<String> cluster = readNode(element);
+    if (cluster.isPresent() && !cast.network().clustered().contains(cluster.get())) {
+      element.refuse(
+          "'fails-over' needs a cluster. Add " + cluster.get() + " to 'network.clustered'.");
+    }
+    return combine(
+        cluster,
+        require(element, "within").duration(Duration.ofMillis(1), ScenarioLimits.RUN_DURATION),
+        (node, within) -> new Observation.FailsOver(node, within, reason));
+  }
+
+  private Optional<String> readNode(ScenarioKey element) {
+    return readMachine(require(element, "node"));
+  }
+
+  private Optional<String> readMachine(ScenarioKey name) {
+    return name.oneOf(
+        "node",
+        cast.nodes().stream()
+            .flatMap(node -> cast.deployment().machinesOf(node, cast.network()).stream())
+            .distinct()
+            .toList());
+  }
+
+  private static Optional<String> readCondition(ScenarioKey element) {
+    return require(element, "condition")
+        .label("condition", List.of(ConditionCode.values()))
+        .map(ConditionCode::label);
+  }
+
+  private static ScenarioKey require(ScenarioKey element, String key) {
+    if (!element.get(key).isGiven()) {
+      element.refuse("Each element of '" + element.key() + "' needs '" + key + "'.");
+    }
+    return element.get(key);
+  }
+
+  private static <T> Optional<Observation> combine(
+      Optional<String> node, Optional<T> value, BiFunction<String, T, Observation> create) {
+    return node.flatMap(name -> value.map(given -> create.apply(name, given)));
+  }
+}
