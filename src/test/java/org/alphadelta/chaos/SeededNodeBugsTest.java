@@ -97,13 +97,15 @@ class SeededNodeBugsTest {
         "if (now < 0) {",
         diagnosis(
             ALONE
-                + "network.remote-signers = [v1]\nlife = [{ does = wait }]\nfaults = [{ does = signer-kill, node = v1, during = 1, for = 40s }]")),
+                + "network.remote-signers = [v1]\nlife = [{ does = wait }]\nfaults = [{ does = signer-kill, node = v1, during = 1, for = 40s }]",
+            "reports = { node = v1, condition = signer-away }")),
     WORKING_VALIDATORS_BLAMED(
         "health.ChainRules",
         "found.naming(blamed(facts, chain))",
         "found.naming(chain.committee().keys())",
         diagnosis(
-            "network { governors = 2, block-interval = 2s }\nlife = [{ does = wait, blocks = 45 }, { does = wait, blocks = 2 }]\nfaults = [{ does = kill, node = v2, during = 2, for = 20s }]")),
+            "network { governors = 2, block-interval = 2s }\nlife = [{ does = wait, blocks = 45 }, { does = wait, blocks = 2 }]\nfaults = [{ does = kill, node = v2, during = 2, for = 20s }]",
+            "reports = { node = v1, condition = chain-stalled, names = [v2] }")),
     VOTE_NOT_RESENT(
         "voting.GovernorDuties",
         "vote -> send(chain, new Payload.CastVote(vote.proposal(), vote.ballot()))",
@@ -202,29 +204,39 @@ class SeededNodeBugsTest {
         "node.NodeHistory",
         "MissCause.DISK : MissCause.DOWN",
         "MissCause.DOWN : MissCause.DISK",
-        journal("", "does = kill, node = v2, for = 6s")),
+        journal(
+            "",
+            "does = kill, node = v2, for = 6s",
+            "misses-heights = { node = v2, cause = down }")),
     JOURNAL_CALLS_A_FROZEN_NODE_DOWN(
         "node.DutyWatch",
         "MissCause.PAUSED",
         "MissCause.DOWN",
-        journal("", "does = pause, node = v2, for = 6s")),
+        journal(
+            "",
+            "does = pause, node = v2, for = 6s",
+            "misses-heights = { node = v2, cause = paused }")),
     JOURNAL_BLAMES_PEERS_FOR_THE_SIGNER(
         "health.Episode",
         "MissCause.SIGNER,",
         "MissCause.PEERS,",
-        journal("network.remote-signers = [v2]", "does = signer-kill, node = v2, for = 6s")),
+        journal(
+            "network.remote-signers = [v2]",
+            "does = signer-kill, node = v2, for = 6s",
+            "misses-heights = { node = v2, cause = signer }")),
     JOURNAL_CALLS_A_KILL_A_STOP(
         "node.NodeHistory",
         "NodeEvent.NodeStarted.NO_END",
         "\"exit code 0, told to stop\"",
-        journal(ALONE, "does = kill, node = v1, for = 1s")),
+        life(oneFault(ALONE, "does = kill, node = v1, for = 1s"), "true-journal"::equals)),
     JOURNAL_BLAMES_THE_DATABASE_FOR_A_TAKEOVER(
         "cluster.Heartbeats",
         "poll.isChecked() ?",
         "!poll.isChecked() ?",
         journal(
             ALONE + "network.clustered = [v1]",
-            "does = kill, node = v1, machine = holder, for = 6s")),
+            "does = kill, node = v1, machine = holder, for = 6s",
+            "fails-over = { node = v1, within = 5s, reason = session }")),
     BACKUP_NOT_SYNCED(
         "backup.Backup",
         "sync(unfinished);",
@@ -261,14 +273,20 @@ class SeededNodeBugsTest {
     System.out.println(bug + ": " + problems);
   }
 
-  /** A short life with one fault, in which only true-journal may find anything. */
-  private static Trial journal(String network, String fault) {
-    return life(
-        network
-            + "\nload.transfers-per-second = 0\nlife = [{ does = wait }]\nfaults = [{ during = 1, "
-            + fault
-            + " }]",
-        "true-journal"::equals);
+  private static String oneFault(String network, String fault) {
+    return network
+        + "\nload.transfers-per-second = 0\nlife = [{ does = wait }]\nfaults = [{ during = 1, "
+        + fault
+        + " }]";
+  }
+
+  /** A scripted test, in which only the expectation may find anything. */
+  private static Trial expecting(String text, String expect) {
+    return life(text + "\nexpect." + expect, name -> name.startsWith("expected-"));
+  }
+
+  private static Trial journal(String network, String fault, String expect) {
+    return expecting(oneFault(network, fault), expect);
   }
 
   private static Trial life(String text) {
@@ -290,14 +308,10 @@ class SeededNodeBugsTest {
     };
   }
 
-  private static Trial diagnosis(String text) {
-    return (classes, directory) -> {
-      List<String> problems =
-          life(text + "\nnetwork.relays = false\nload.transfers-per-second = 0\nend.at-most = 300s")
-              .problems(classes, directory);
-      assertThat(problems).allMatch(one -> one.contains("violates true-diagnosis"));
-      return problems;
-    };
+  private static Trial diagnosis(String text, String expect) {
+    return expecting(
+        text + "\nnetwork.relays = false\nload.transfers-per-second = 0\nend.at-most = 300s",
+        expect);
   }
 
   private static Trial crashes(String part, String cases) {
