@@ -319,25 +319,12 @@ public class ArchitectureTest {
           .dependOnClassesThat(perClass(resideInAnyPackage("akka..", "scala..")))
           .because("rules must be testable without actors");
 
-  /** These operations do not yet check their work through {@code Operator.check}. Add none. */
-  private static final List<String> OPERATIONS_WITH_OWN_VERDICTS =
-      List.of(
-          "Drill",
-          "FailOver",
-          "HostileNode",
-          "Life",
-          "Maintenance",
-          "NewBinary",
-          "Restart",
-          "SwapFailover");
-
   @ArchTest
   static final ArchRule onlyPropertiesJudgeAChaosRun =
       noClasses()
           .that()
           .haveNameNotMatching(
-              "org[.]alphadelta[.]chaos[.]nodes[.](Operator|Scene|RunContext|%s)([$].*)?"
-                  .formatted(String.join("|", OPERATIONS_WITH_OWN_VERDICTS)))
+              "org[.]alphadelta[.]chaos[.]nodes[.](Operator|Scene|RunContext)([$].*)?")
           .should()
           .accessTargetWhere(
               perTarget(

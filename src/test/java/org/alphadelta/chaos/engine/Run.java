@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import org.alphadelta.chaos.attack.Attacks;
 import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.check.Checker;
-import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
@@ -17,6 +16,7 @@ import org.alphadelta.chaos.history.RunHistory;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
 
@@ -27,7 +27,7 @@ record Run(List<Entry> entries, Result result) {
   static Scenario scenario(String text) {
     List<CatalogEntry> all = new ArrayList<>(BEHAVIORS.entries());
     all.addAll(Checker.catalog());
-    Stream.of(HostFault.values()).map(HostFault::entry).forEach(all::add);
+    HostFault.ofRules().map(HostFault::entry).forEach(all::add);
     Stream.of(NetworkFault.values()).map(NetworkFault::entry).forEach(all::add);
     return ScenarioReader.read("test", text, new Catalog(all));
   }

@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.HistoryFile;
+import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.consensus.message.OwnMessage;
@@ -139,8 +139,7 @@ end { height = 12, at-most = 60m }
   }
 
   static Stream<HostFault> hostFaults() {
-    return Stream.of(HostFault.values())
-        .filter(fault -> fault.entry().runsOn().contains(Mode.ENGINE));
+    return HostFault.ofRules().filter(fault -> fault.entry().runsOn().contains(Mode.ENGINE));
   }
 
   @ParameterizedTest

@@ -17,6 +17,7 @@ import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
+import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
@@ -76,7 +77,7 @@ class FaultPlanTest implements Scheduler, Machines {
 
   private FaultPlan plan(String fault) {
     List<CatalogEntry> entries = new ArrayList<>();
-    Stream.of(HostFault.values()).map(HostFault::entry).forEach(entries::add);
+    HostFault.ofRules().map(HostFault::entry).forEach(entries::add);
     Stream.of(NetworkFault.values()).map(NetworkFault::entry).forEach(entries::add);
     String text =
         "calm { height = 40, at-latest = 60s }, end { height = 50, at-most = 120s }, faults = [{ "

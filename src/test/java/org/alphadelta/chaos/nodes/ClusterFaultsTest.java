@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Set;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.ScenarioSource;
-import org.alphadelta.chaos.scenario.ClusterFault;
+import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,8 @@ class ClusterFaultsTest {
 
     assertThat(campaign.life())
         .flatMap(one -> one.fault().stream().toList())
-        .containsExactlyInAnyOrder(ClusterFault.values());
+        .containsExactlyInAnyOrderElementsOf(
+            HostFault.OF_FAIL_OVER.stream().filter(fault -> fault.runsOn(Mode.REAL)).toList());
   }
 
   @ParameterizedTest
@@ -34,6 +35,8 @@ class ClusterFaultsTest {
       delimiter = '|',
       value = {
         "life = [{ does = fail-over, node = v1, fault = peers-cut }] | network.relays",
+        "life = [{ does = fail-over, node = v1, fault = suspend }] | --on sim",
+        "faults = [{ does = suspend, node = v2 }] | simulator",
         "faults = [{ does = database-restart, node = v2 }] | network.clustered",
         "faults = [{ does = kill, node = v2, machine = holder }] | network.clustered",
         "faults = [{ does = signer-kill, node = v1 }] | network.remote-signers"

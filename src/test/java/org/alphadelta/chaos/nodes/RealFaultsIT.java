@@ -2,9 +2,9 @@ package org.alphadelta.chaos.nodes;
 
 import java.util.stream.Stream;
 import org.alphadelta.ShortRun;
-import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.run.ChaosRun;
+import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Mode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +20,7 @@ class RealFaultsIT {
                     fault ->
                         fault.label()
                             + (fault == NetworkFault.PARTITION ? ", sides = [[v2]]" : "")),
-            Stream.of(HostFault.values())
+            HostFault.ofRules()
                 .filter(fault -> fault.entry().runsOn().contains(Mode.REAL))
                 .filter(fault -> !fault.needsCluster() && !fault.needsSigner())
                 .map(fault -> fault.label() + ", node = v2"))

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.scenario.CatalogEntry.Category;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
@@ -56,7 +55,7 @@ class ScenarioReaderTest {
   private static Catalog catalog() {
     List<CatalogEntry> entries = new ArrayList<>();
     List.of(NetworkFault.values()).forEach(fault -> entries.add(fault.entry()));
-    List.of(HostFault.values()).forEach(fault -> entries.add(fault.entry()));
+    HostFault.ofRules().forEach(fault -> entries.add(fault.entry()));
     entries.add(entry("equivocate", Category.BEHAVIOUR, Set.of(Need.MEMBER)));
     entries.add(entry("twin", Category.BEHAVIOUR, Set.of(Need.GOVERNOR)));
     entries.add(entry("lie", Category.BEHAVIOUR, Set.of(Need.JOINER, Need.UPGRADE)));

@@ -8,7 +8,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
@@ -16,6 +15,7 @@ import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
 
@@ -30,7 +30,7 @@ record FakeRunner(Function<Scenario, Optional<String>> violation) implements Run
     Stream<CatalogEntry> faults =
         Stream.concat(
             Stream.of(NetworkFault.values()).map(NetworkFault::entry),
-            Stream.of(HostFault.values()).map(HostFault::entry));
+            HostFault.ofRules().map(HostFault::entry));
     return ScenarioReader.read(
         "test", text, new Catalog(Stream.concat(faults, behaviours().stream()).toList()));
   }

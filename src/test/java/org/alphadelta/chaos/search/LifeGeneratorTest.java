@@ -10,13 +10,13 @@ import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.ShortRun;
-import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.nodes.NetworkRun;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.scenario.Catalog;
+import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.OperationList;
 import org.alphadelta.chaos.scenario.Rule;
@@ -140,8 +140,11 @@ class LifeGeneratorTest {
             "signer-power-loss-at-sync");
     EnumSet.complementOf(EnumSet.of(UpgradeStep.ANNOUNCED))
         .forEach(step -> assertThat(drawn).contains("outage at " + step));
-    Stream.of(HostFault.values())
-        .filter(fault -> fault.needsCluster() || fault == HostFault.HUNG_DISK)
+    HostFault.ofRules()
+        .filter(
+            fault ->
+                fault.needsCluster() || fault == HostFault.HUNG_DISK || fault == HostFault.SUSPEND)
+        .filter(fault -> !LifeTrouble.LEFT_TO_FAIL_OVER.contains(fault))
         .forEach(fault -> assertThat(drawn).contains(fault.label()));
   }
 

@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Dice;
+import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -48,7 +48,7 @@ class ScenarioGeneratorTest {
         .containsAll(FakeRunner.behaviours().stream().map(CatalogEntry::name).toList())
         .containsAll(Stream.of(NetworkFault.values()).map(Labeled::label).toList())
         .containsAll(
-            Stream.of(HostFault.values())
+            HostFault.ofRules()
                 .filter(fault -> fault.entry().runsOn().contains(Mode.ENGINE))
                 .map(Labeled::label)
                 .toList());

@@ -9,8 +9,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 

@@ -1,8 +1,8 @@
 package org.alphadelta.chaos.engine;
 
 import java.util.Optional;
-import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Rule;
 
 /** Decides whether every honest node has reached its last height. */

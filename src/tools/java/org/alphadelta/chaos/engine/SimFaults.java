@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
-import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.Machines;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.Draws;
+import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Trigger;
 

@@ -3,11 +3,15 @@ package org.alphadelta.chaos.nodes;
 import com.google.common.base.Splitter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -16,17 +20,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.NodeApi.SeatJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
-import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.scenario.ClusterFault;
+import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.cluster.PositionText;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.harness.ClusterDatabase;
+import org.alphadelta.harness.PgBouncer;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.Postgres;
 import org.alphadelta.harness.Relay;
+import org.alphadelta.harness.SettableClock;
 import org.alphadelta.harness.SimulatedDatabase;
 import org.alphadelta.harness.SimulatedDatabase.Fate;
 import org.alphadelta.harness.SimulatedDatabase.Mishap;
@@ -40,15 +45,6 @@ import org.alphadelta.journal.JournalRecord;
  * docs/tasks/run-a-clustered-validator.md. All methods block.
  */
 final class Cluster implements AutoCloseable {
-
-  /** The faults that cut or redirect a machine's connections to the database. */
-  private static final Set<ClusterFault> REROUTING =
-      Set.of(
-          ClusterFault.DATABASE_CUT,
-          ClusterFault.FAILOVER,
-          ClusterFault.HOLDER_AND_PRIMARY,
-          ClusterFault.TWO_PRIMARIES,
-          ClusterFault.POOLER);
 
   /** How long a late write takes. Another machine may have the seat by then. */
   private static final Duration LATE = Duration.ofSeconds(20);
@@ -66,6 +62,7 @@ final class Cluster implements AutoCloseable {
   enum Copy implements Labeled {
     DUMP,
     SNAPSHOT,
+    DISK,
     PROMOTION
   }
 
@@ -79,6 +76,9 @@ final class Cluster implements AutoCloseable {
   private volatile ClusterDatabase database;
   private final Set<NodeHome> isolated = new LinkedHashSet<>();
   private Optional<ClusterDatabase> standby = Optional.empty();
+  private Optional<ClusterDatabase> secondPrimary = Optional.empty();
+  private final Map<NodeHome, PgBouncer> poolers = new LinkedHashMap<>();
+  private volatile Optional<Process> secondStart = Optional.empty();
   private boolean isDown;
   private int restores;
   private Optional<SmallDisk> disk = Optional.empty();
@@ -90,20 +90,24 @@ final class Cluster implements AutoCloseable {
     this.journal = new JournalClaims(run, machines.getFirst());
     this.database = ClusterDatabase.start();
     this.ports = Ports.free(machines.size(), database.port());
-    String node = machines.getFirst().name();
     for (int port : ports) {
-      if (REROUTING.stream().anyMatch(fault -> fault.strikes(run.scenario(), node))
-          || suffers(fault -> fault == HostFault.DATABASE_CUT || fault.losesCommits())) {
+      if (needsRelays(HostFault::reroutesDatabase)) {
         toDatabase.add(Relay.to(port(machines.get(toDatabase.size()))));
       }
-      if (ClusterFault.MACHINES_CUT.strikes(run.scenario(), node)
-          || suffers(HostFault.MACHINES_CUT::equals)) {
+      if (needsRelays(HostFault.MACHINES_CUT::equals)) {
         // A relay tells the machines apart by their addresses.
         fromMachines.add(Relay.to("127.0.1." + (fromMachines.size() + 1), port));
       }
     }
   }
 
+  private boolean needsRelays(Predicate<HostFault> kind) {
+    return suffers(kind)
+        || run.scenario().life().stream()
+            .anyMatch(one -> one.fault().filter(kind).isPresent() && one.node().equals(name()));
+  }
+
+  /** Returns whether a rule has such a fault for this cluster. */
   private boolean suffers(Predicate<HostFault> kind) {
     return run.scenario().faults().stream()
         .anyMatch(
@@ -117,7 +121,7 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Returns the port of the present database server for a machine. */
-  int port(NodeHome machine) {
+  private int port(NodeHome machine) {
     return database.port(machine.name());
   }
 
@@ -203,6 +207,7 @@ final class Cluster implements AutoCloseable {
     switch (copy) {
       case DUMP -> database.saveDump();
       case SNAPSHOT -> database.save();
+      case DISK -> database.saveDisk();
       case PROMOTION -> {
         try (Relay replication = Relay.to(database.port())) {
           standby = Optional.of(database.standby(replication.port()));
@@ -218,7 +223,7 @@ final class Cluster implements AutoCloseable {
     readJournal();
     switch (copy) {
       case DUMP -> database.restoreDump();
-      case SNAPSHOT -> database.restore();
+      case SNAPSHOT, DISK -> database.restore();
       case PROMOTION -> {
         database.close();
         database = standby.orElseThrow();
@@ -318,6 +323,77 @@ final class Cluster implements AutoCloseable {
     ((SimulatedDatabase) database).vanish(machine);
   }
 
+  /** Leads a machine to a promoted copy of the database, or back to the first primary. */
+  synchronized void splitPrimaries(NodeHome machine, boolean split) {
+    secondPrimary.ifPresent(ClusterDatabase::close);
+    try {
+      secondPrimary = split ? Optional.of(database.standby(database.port())) : Optional.empty();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    secondPrimary.ifPresent(ClusterDatabase::promote);
+    toDatabase(machine)
+        .redirect(secondPrimary.map(ClusterDatabase::port).orElseGet(() -> port(machine)));
+  }
+
+  /** Leads a machine through PgBouncer, or straight to the database again. */
+  synchronized void pool(NodeHome machine, boolean pooled) {
+    if (pooled) {
+      try {
+        PgBouncer pooler = PgBouncer.before(database.port());
+        poolers.put(machine, pooler);
+        toDatabase(machine).redirect(pooler.port());
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    } else {
+      toDatabase(machine).redirect(port(machine));
+      Objects.requireNonNull(poolers.remove(machine)).close();
+    }
+  }
+
+  /** Copies the home of a machine, which must be frozen meanwhile. */
+  void copyHome(NodeHome machine) {
+    Path copy = machine.beside("again");
+    run.terminal().shell("rm -rf %s; cp -a %s %s", copy, machine.path(), copy);
+  }
+
+  /** Starts the result of {@link #copyHome} on other ports. */
+  void startCopy(NodeHome machine) {
+    Path copy = machine.beside("again");
+    run.terminal()
+        .configure(
+            copy,
+            Stream.of("p2p.", "rest.", "signer.", "cluster.", "cluster.advertised-")
+                .map(
+                    key ->
+                        "adn."
+                            + key
+                            + "port="
+                            + Ports.free(1, machine.member().p2pPort()).getFirst())
+                .toList());
+    String name = copyName(machine);
+    secondStart =
+        Optional.of(
+            run.terminal()
+                .on(machine.build())
+                .start(run.processes(), name, run.log(name), "start --home %s", copy));
+  }
+
+  static String copyName(NodeHome machine) {
+    return machine.name() + "-again";
+  }
+
+  /** Returns the process of the last {@link #startCopy}. */
+  Optional<Process> secondStart() {
+    return secondStart;
+  }
+
+  /** Returns the clock of a machine, which it obeys if it was started with that environment. */
+  static SettableClock clock(NodeHome machine) {
+    return SettableClock.at(machine.beside("clock")).orElseThrow();
+  }
+
   void cutDatabase(NodeHome machine, boolean cut) {
     if (cut) {
       toDatabase(machine).cut();
@@ -341,7 +417,7 @@ final class Cluster implements AutoCloseable {
     return database;
   }
 
-  Relay toDatabase(NodeHome machine) {
+  private Relay toDatabase(NodeHome machine) {
     return toDatabase.get(machines.indexOf(machine));
   }
 
@@ -352,10 +428,13 @@ final class Cluster implements AutoCloseable {
   /**
    * Moves a stopped machine's home to a small disk, until {@link #unmount} or the end of the run.
    */
-  synchronized SmallDisk mount(NodeHome machine) {
+  synchronized void mount(NodeHome machine) {
     run.terminal().configure(machine.path(), List.of("adn.disk.warn-below-mib=64"));
     disk = Optional.of(SmallDisk.under(machine.path()));
-    return disk.get();
+  }
+
+  synchronized void fillDisk() {
+    disk.orElseThrow().fill();
   }
 
   synchronized void unmount() {
@@ -399,6 +478,8 @@ final class Cluster implements AutoCloseable {
   public void close() {
     toDatabase.forEach(Relay::close);
     fromMachines.forEach(Relay::close);
+    poolers.values().forEach(PgBouncer::close);
+    secondPrimary.ifPresent(ClusterDatabase::close);
     standby.ifPresent(ClusterDatabase::close);
     database.close();
     unmount();

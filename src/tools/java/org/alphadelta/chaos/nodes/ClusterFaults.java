@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.nodes;
 
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -11,20 +12,25 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.NodeApi.SeatJson;
-import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.Machines;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.Draws;
+import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Labeled;
+import org.alphadelta.harness.PgBouncer;
+import org.alphadelta.harness.SettableClock;
+import org.alphadelta.harness.SystemCommand;
 import org.alphadelta.harness.simulator.Simulation;
 
 /**
- * The timed faults of clusters. It also records what their simulated databases hold. Only the
- * loop's thread may call it.
+ * The faults of clusters. It also records what their simulated databases hold. Only the loop's
+ * thread may call it.
  */
 final class ClusterFaults implements Machines {
   private static final long READ_MILLIS = 500;
@@ -50,6 +56,20 @@ final class ClusterFaults implements Machines {
     this.run = run;
     this.nodes = nodes;
     this.services = services;
+  }
+
+  /** Returns what this computer lacks for a fault, if anything. */
+  static Optional<String> lacks(HostFault fault) {
+    if (fault == HostFault.POOLER && !Files.exists(PgBouncer.PROGRAM)) {
+      return Optional.of("the Debian package pgbouncer");
+    }
+    if (fault == HostFault.CLOCK && SettableClock.installed().isEmpty()) {
+      return Optional.of("the Debian package faketime");
+    }
+    if (fault == HostFault.SMALL_DISK && !SystemCommand.isRoot()) {
+      return Optional.of("root, to mount a small disk");
+    }
+    return Optional.empty();
   }
 
   /** Starts the standbys, unless a life's operators do that. */
@@ -138,6 +158,9 @@ final class ClusterFaults implements Machines {
     UnaryOperator<String> word =
         name ->
             rule.arguments().text(name).orElseGet(() -> draws.of(name).among(fault.choices(name)));
+    Supplier<Cluster.Copy> copy =
+        () -> Labeled.of(Cluster.Copy.class, word.apply("by")).orElseThrow();
+    String node = run.scenario().nodeOf(machine.name());
     if (fault.strikesServer() && !occupied.add(cluster)) {
       return;
     }
@@ -146,16 +169,49 @@ final class ClusterFaults implements Machines {
         fired(rule, "restarts the database");
         work(cluster::restartDatabase, () -> occupied.remove(cluster));
       }
-      case DATABASE_KILL -> {
-        fired(rule, "kills the database");
-        work(cluster::killDatabase, () -> {});
-        endings.put(rule, () -> work(cluster::startDatabase, () -> occupied.remove(cluster)));
-      }
-      case DATABASE_ROLLBACK, DATABASE_RESTORE ->
-          rollBack(
+      case DATABASE_KILL ->
+          occupyServer(
               rule,
-              Labeled.of(Cluster.Copy.class, word.apply("by")).orElseThrow(),
-              fault == HostFault.DATABASE_RESTORE);
+              "kills the database",
+              on -> {
+                if (on) {
+                  cluster.killDatabase();
+                } else {
+                  cluster.startDatabase();
+                }
+              });
+      case DATABASE_ROLLBACK -> rollBack(rule, copy.get(), List.of(), List.of());
+      case DATABASE_RESTORE -> rollBack(rule, copy.get(), standbys(node), machines(node));
+      case DATABASE_FAILOVER -> rollBack(rule, Cluster.Copy.PROMOTION, List.of(), List.of());
+      case DISK_SNAPSHOT -> rollBack(rule, Cluster.Copy.DISK, List.of(), List.of());
+      case HOLDER_AND_PRIMARY ->
+          rollBack(rule, Cluster.Copy.PROMOTION, List.of(), List.of(process));
+      case STANDBY_LOST ->
+          occupyServer(
+              rule,
+              "lets commits wait for a lost standby",
+              on -> cluster.database().waitFor(on ? "lost" : ""));
+      case TWO_PRIMARIES ->
+          occupyServer(
+              rule,
+              "leads the machine to a second primary",
+              on -> cluster.splitPrimaries(machine, on));
+      case POOLER ->
+          hold(
+              rule,
+              "leads the machine through a pooler",
+              on -> work(() -> cluster.pool(machine, on), () -> {}));
+      case SECOND_START -> startCopy(rule, process);
+      case CLOCK -> {
+        Duration by = rule.arguments().duration("by").orElseThrow();
+        hold(rule, "sets the clock", on -> Cluster.clock(machine).set(on ? by : Duration.ZERO));
+      }
+      case SMALL_DISK -> {
+        process.expectExit(ExitCode.NO_ROOM);
+        process.holdDown(rule.id());
+        fired(rule, "fills the disk");
+        work(cluster::fillDisk, () -> {});
+      }
       case DATABASE_WRITE_ERROR -> {
         String outcome = word.apply("outcome");
         endings.put(
@@ -214,6 +270,24 @@ final class ClusterFaults implements Machines {
     fired(rule, action);
   }
 
+  /** Switches a fault of the server on and off. That may block. */
+  private void occupyServer(Rule rule, String action, Consumer<Boolean> fault) {
+    fired(rule, action);
+    work(() -> fault.accept(true), () -> {});
+    endings.put(rule, () -> work(() -> fault.accept(false), () -> occupied.remove(cluster(rule))));
+  }
+
+  private void startCopy(Rule rule, SupervisedNode original) {
+    Cluster cluster = cluster(rule);
+    String copying = "copying for " + rule.id();
+    original.freeze(copying);
+    work(() -> cluster.copyHome(original.home()), () -> original.thaw(copying));
+    work(() -> cluster.startCopy(original.home()), () -> fired(rule, "starts a copy of the home"));
+    endings.put(
+        rule,
+        () -> work(() -> cluster.secondStart().ifPresent(Process::destroyForcibly), () -> {}));
+  }
+
   private void move(Rule rule, NodeHome machine) {
     unfinished++;
     fired(rule, "asks for the seat");
@@ -228,17 +302,21 @@ final class ClusterFaults implements Machines {
             });
   }
 
-  private void rollBack(Rule rule, Cluster.Copy copy, boolean staleFirst) {
+  /**
+   * Copies the database, and returns to that copy when the rule ends.
+   *
+   * @param stale the machines that are down from the copy until the restore
+   * @param dying the machines that die at the restore. Unless stale, they start 8 s after it.
+   */
+  private void rollBack(
+      Rule rule, Cluster.Copy copy, List<SupervisedNode> stale, List<SupervisedNode> dying) {
     Cluster cluster = cluster(rule);
-    String node = run.scenario().nodeOf(rule.node().orElseThrow());
     String reason = "the restore of " + rule.id();
     Consumer<SupervisedNode> kill =
         one -> {
           one.holdDown(reason);
           one.kill();
         };
-    List<SupervisedNode> stale = staleFirst ? standbys(node) : List.of();
-    List<SupervisedNode> all = staleFirst ? machines(node) : List.of();
     stale.forEach(kill);
     fired(rule, "copies the database for a " + copy.label());
     work(() -> cluster.save(copy), () -> {});
@@ -251,9 +329,9 @@ final class ClusterFaults implements Machines {
           unfinished++;
           run.loop()
               .after(
-                  staleFirst ? STALE_MILLIS : 0,
+                  dying.isEmpty() ? 0 : STALE_MILLIS,
                   () -> {
-                    all.forEach(one -> one.release(reason));
+                    dying.forEach(one -> one.release(reason));
                     occupied.remove(cluster);
                     unfinished--;
                   });
@@ -262,7 +340,7 @@ final class ClusterFaults implements Machines {
         rule,
         () -> {
           if (!over) {
-            all.forEach(kill);
+            dying.forEach(kill);
             work(() -> cluster.restore(copy), restored);
           }
         });
@@ -285,6 +363,6 @@ final class ClusterFaults implements Machines {
 
   private void fired(Rule rule, String action) {
     run.terminal().comment(rule.node().orElseThrow() + ": " + rule.id() + " " + action);
-    run.record(new Event.RuleFired(rule.id(), rule.node().orElseThrow(), action, Optional.empty()));
+    Nodes.recordFired(run, rule, action);
   }
 }

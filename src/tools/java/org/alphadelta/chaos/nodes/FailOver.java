@@ -1,35 +1,27 @@
 package org.alphadelta.chaos.nodes;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.alphadelta.chaos.history.Event;
+import java.util.function.BooleanSupplier;
+import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.ClusterFault;
+import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Operation;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Window;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.harness.ClusterDatabase;
-import org.alphadelta.harness.PgBouncer;
-import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.Processes;
-import org.alphadelta.harness.Relay;
 import org.alphadelta.harness.SettableClock;
-import org.alphadelta.harness.SmallDisk;
-import org.alphadelta.harness.SystemCommand;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.simulator.Simulation;
 
 /**
- * Strikes a clustered validator with one {@link ClusterFault}, waits until it signs again, and
- * repairs the damage.
+ * Strikes a clustered validator with one {@link HostFault}, waits until it signs again, and lifts
+ * the fault. {@link Nodes} injects it, as for a rule. This class knows only what to wait for.
  */
 final class FailOver {
 
@@ -38,8 +30,10 @@ final class FailOver {
   /** A validator that signs nothing for this long is silent, even if the chains wait for it. */
   private static final long SILENCE_MILLIS = 15_000;
 
-  private static final String HOLD = "(fail-over)";
+  /** The id of the rule through which the fault is injected. */
+  static final String RULE_ID = "(fail-over)";
 
+  private final Operator operator;
   private final RunContext run;
   private final OperatorDriver driver;
   private final String node;
@@ -47,9 +41,10 @@ final class FailOver {
   private final NodeHome holder;
   private final List<NodeHome> standbys;
 
-  FailOver(RunContext run, OperatorDriver driver, String node) {
-    this.run = run;
-    this.driver = driver;
+  FailOver(Operator operator, String node) {
+    this.operator = operator;
+    this.run = operator.run();
+    this.driver = operator.driver();
     this.node = node;
     this.cluster = driver.services().cluster(node);
     driver.await(
@@ -59,96 +54,110 @@ final class FailOver {
     this.standbys = driver.machines(node).stream().filter(one -> !one.equals(holder)).toList();
   }
 
-  /** Returns what this computer lacks for a fault, if anything. */
-  static Optional<String> lacks(ClusterFault fault) {
-    return switch (fault) {
-      case POOLER ->
-          Optional.of("the Debian package pgbouncer")
-              .filter(any -> !Files.exists(PgBouncer.PROGRAM));
-      case CLOCK ->
-          Optional.of("the Debian package faketime")
-              .filter(any -> SettableClock.installed().isEmpty());
-      case FULL_DISK ->
-          Optional.of("root, to mount a small disk").filter(any -> !SystemCommand.isRoot());
-      default -> Optional.empty();
-    };
-  }
-
   /** A kill may come at any time. All other faults begin and end with a complete Akka cluster. */
   void perform(Operation operation) {
-    ClusterFault fault = operation.fault().orElseThrow();
-    Runnable settle = fault == ClusterFault.KILL ? () -> {} : this::awaitJoined;
+    HostFault fault = operation.fault().orElseThrow();
+    NodeHome standby = standbys.getFirst();
+    Runnable settle = fault == HostFault.KILL ? () -> {} : this::awaitJoined;
     settle.run();
-    try {
-      switch (fault) {
-        case KILL -> displace(() -> driver.kill(holder), () -> driver.start(holder));
-        case PAUSE -> pause(operation.arguments().duration("pause").orElse(Duration.ZERO));
-        case DATABASE_CUT ->
-            displace(cluster.toDatabase(holder)::cut, cluster.toDatabase(holder)::heal);
-        case PEERS_CUT ->
-            displace(
-                () -> driver.tell(holder, one -> one.cutOff(true)),
-                () -> driver.tell(holder, one -> one.cutOff(false)));
-        case MACHINES_CUT -> cutMachines();
-        case DATABASE_RESTART -> survive(cluster::restartDatabase);
-        case DATABASE_RESTORE -> restore(cluster.database()::save);
-        case DISK_SNAPSHOT -> restore(cluster.database()::saveDisk);
-        case FAILOVER -> promote(false);
-        case HOLDER_AND_PRIMARY -> promote(true);
-        case STANDBY_LOST -> loseStandby();
-        case TWO_PRIMARIES -> promoteBeside();
-        case POOLER -> pool();
-        case CLOCK -> setClock(standbys.getFirst());
-        case FULL_DISK -> fillDisk(standbys.getFirst());
-        case SECOND_START -> startAgain();
-        case MOVE -> displace(() -> driver.seat(standbys.getFirst()), () -> {});
-        case RESTART -> displace(() -> driver.stop(holder), () -> driver.start(holder));
+    switch (fault) {
+      case KILL, SHUTDOWN, DATABASE_CUT, PEERS_CUT -> strike(fault, holder, this::awaitTakeover);
+      case PAUSE, SUSPEND ->
+          freezeHolder(fault, operation.arguments().duration("pause").orElse(Duration.ZERO));
+      case SEAT_MOVE -> {
+        // The operator repeats the command if the standby was not ready.
+        strike(fault, standby, () -> driver.seat(standby));
+        awaitTakeover();
       }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      case MACHINES_CUT -> cutMachines();
+      case DATABASE_RESTART -> strike(fault, holder, this::awaitSignatures);
+      case DATABASE_ROLLBACK, DISK_SNAPSHOT, DATABASE_FAILOVER -> {
+        // The copy must lack signatures.
+        strike(
+            fault,
+            holder,
+            Arguments.NONE.with("by", new Arguments.Text("snapshot")),
+            this::awaitSignatures);
+        awaitSignatures();
+      }
+      case HOLDER_AND_PRIMARY -> loseHolderAndPrimary(standby);
+      case STANDBY_LOST -> {
+        strike(fault, holder, this::awaitSilence);
+        awaitSignatures();
+      }
+      case TWO_PRIMARIES -> {
+        strike(
+            fault,
+            standby,
+            () -> {
+              driver.machines(node).forEach(one -> awaitWarning(one, "two database servers"));
+              awaitSilence();
+            });
+        awaitSignatures();
+      }
+      case POOLER ->
+          strike(
+              fault,
+              holder,
+              () -> {
+                awaitTakeover();
+                awaitWarning(holder, "pooler");
+              });
+      case CLOCK -> setClock(standby);
+      case SMALL_DISK -> fillDisk(standby);
+      case SECOND_START -> strike(fault, holder, this::checkSecondStart);
+      default -> throw new IllegalArgumentException(fault.label() + " is no fault of a fail-over");
     }
     settle.run();
   }
 
-  /** Injects a fault during which another machine must sign. */
-  private void displace(Runnable fault, Runnable repair) {
-    fault.run();
-    driver.await(
-        "another machine of " + node + " to take the seat",
-        () -> standbys.stream().anyMatch(Cluster::holdsSeat));
-    awaitSignatures();
-    repair.run();
+  private void strike(HostFault fault, NodeHome machine, Runnable meanwhile) {
+    strike(fault, machine, Arguments.NONE, meanwhile);
   }
 
-  /** Injects a fault after which any machine may sign. */
-  private void survive(Runnable fault) {
-    fault.run();
-    awaitSignatures();
+  /** Keeps a fault on for as long as {@code meanwhile} takes. */
+  private void strike(HostFault fault, NodeHome machine, Arguments arguments, Runnable meanwhile) {
+    Rule rule =
+        new Rule(
+                RULE_ID,
+                fault.label(),
+                Optional.empty(),
+                Window.EVERYWHERE,
+                Optional.empty(),
+                Optional.empty(),
+                1,
+                arguments)
+            .on(machine.name());
+    driver.inject(fault, rule);
+    meanwhile.run();
+    driver.lift(fault, rule);
   }
 
-  private void pause(Duration least) {
+  private void freezeHolder(HostFault fault, Duration least) {
     long wakeMillis = run.loop().nowMillis() + least.toMillis();
-    displace(
-        () -> driver.tell(holder, one -> one.freeze(HOLD)),
-        () -> Waiting.until(least, () -> run.loop().nowMillis() >= wakeMillis));
-    driver.tell(holder, one -> one.thaw(HOLD));
+    strike(
+        fault,
+        holder,
+        () -> {
+          awaitTakeover();
+          Waiting.until(least, () -> run.loop().nowMillis() >= wakeMillis);
+        });
   }
 
   /** Akka's split-brain resolver removes one side from the cluster. Signing goes on. */
   private void cutMachines() {
     long before = dropOuts();
     long endMillis = run.loop().nowMillis() + SILENCE_MILLIS;
-    cluster.cutMachines(holder, true);
     // Simulated machines have no membership.
-    survive(
-        () ->
-            driver.await(
-                "a machine of " + node + " to drop out",
-                () ->
-                    Simulation.isActive()
-                        ? run.loop().nowMillis() > endMillis
-                        : dropOuts() > before));
-    cluster.cutMachines(holder, false);
+    BooleanSupplier hasDroppedOut =
+        () -> Simulation.isActive() ? run.loop().nowMillis() > endMillis : dropOuts() > before;
+    strike(
+        HostFault.MACHINES_CUT,
+        holder,
+        () -> {
+          driver.await("a machine of " + node + " to drop out", hasDroppedOut);
+          awaitSignatures();
+        });
   }
 
   private long dropOuts() {
@@ -158,63 +167,21 @@ final class FailOver {
         .count();
   }
 
-  private void restore(Runnable save) {
-    save.run();
-    awaitSignatures();
-    survive(() -> cluster.restore(Cluster.Copy.SNAPSHOT));
-  }
-
-  /** Promotes a standby that lacks the latest signatures. */
-  private void promote(boolean losesHolder) {
-    cluster.save(Cluster.Copy.PROMOTION);
-    awaitSignatures();
-    if (losesHolder) {
-      driver.kill(holder);
+  /** The holder stays down until another machine signs, so it cannot vouch for the database. */
+  private void loseHolderAndPrimary(NodeHome survivor) {
+    strike(
+        HostFault.HOLDER_AND_PRIMARY,
+        holder,
+        () -> {
+          awaitSignatures();
+          driver.tell(holder, one -> one.holdDown(OperatorDriver.OPERATOR));
+        });
+    // A signer has every signature, so nothing needs to be recovered.
+    if (!driver.stage().hasSigner(node)) {
+      new Maintenance(run, driver, survivor).recover();
     }
-    cluster.restore(Cluster.Copy.PROMOTION);
-    if (losesHolder) {
-      // A signer has every signature, so nothing needs to be recovered.
-      Maintenance survivor = new Maintenance(run, driver, standbys.getFirst());
-      displace(
-          driver.stage().hasSigner(node) ? () -> {} : survivor::recover,
-          () -> driver.start(holder));
-    } else {
-      survive(() -> {});
-    }
-  }
-
-  private void loseStandby() {
-    cluster.database().waitFor("lost");
-    awaitSilence();
-    survive(() -> cluster.database().waitFor(""));
-  }
-
-  private void promoteBeside() throws IOException {
-    Relay misled = cluster.toDatabase(standbys.getFirst());
-    try (ClusterDatabase second = cluster.database().standby(cluster.database().port())) {
-      second.promote();
-      misled.redirect(second.port());
-      for (NodeHome machine : driver.machines(node)) {
-        driver.await(
-            machine.name() + " to warn of two primaries",
-            () -> machine.member().status().toString().contains("two database servers"));
-      }
-      awaitSilence();
-    }
-    survive(() -> misled.redirect(cluster.port(standbys.getFirst())));
-  }
-
-  private void pool() throws IOException {
-    Relay way = cluster.toDatabase(holder);
-    try (PgBouncer pooler = PgBouncer.before(cluster.database().port())) {
-      displace(
-          () -> way.redirect(pooler.port()),
-          () ->
-              driver.await(
-                  holder.name() + " to refuse the pooler",
-                  () -> holder.member().status().toString().contains("pooler")));
-      way.redirect(cluster.database().port());
-    }
+    awaitTakeover();
+    driver.start(holder);
   }
 
   /**
@@ -229,59 +196,61 @@ final class FailOver {
   }
 
   private void setClock(NodeHome machine) {
-    SettableClock clock = SettableClock.at(machine.beside("clock")).orElseThrow();
     driver.stop(machine);
-    run.processes().setVariables(machine.name(), clock.environment());
+    run.processes().setVariables(machine.name(), Cluster.clock(machine).environment());
     startSeated(machine);
-    for (int hours : List.of(1, -1, 0)) {
-      clock.set(Duration.ofHours(hours));
-      Waiting.until(SettableClock.LAG, () -> false);
-      awaitSignatures();
+    Runnable signWithNewTime =
+        () -> {
+          Waiting.until(SettableClock.LAG, () -> false);
+          awaitSignatures();
+        };
+    for (int hours : List.of(1, -1)) {
+      Arguments by = Arguments.NONE.with("by", new Arguments.Time(Duration.ofHours(hours)));
+      strike(HostFault.CLOCK, machine, by, signWithNewTime);
     }
+    signWithNewTime.run();
     run.processes().setVariables(machine.name(), Map.of());
   }
 
   private void fillDisk(NodeHome machine) {
     driver.stop(machine);
-    SmallDisk disk = cluster.mount(machine);
+    cluster.mount(machine);
     startSeated(machine);
-    driver.tell(machine, one -> one.expectExit(ExitCode.NO_ROOM));
-    driver.end(machine, any -> run.loop().inBackground("full disk", disk::fill));
-    awaitSignatures();
-    cluster.unmount();
+    strike(
+        HostFault.SMALL_DISK,
+        machine,
+        () -> {
+          driver.end(machine, any -> {}); // it must exit by itself
+          awaitSignatures();
+          cluster.unmount();
+        });
     driver.start(machine);
   }
 
-  /** Starts a copy of the holder's home on other ports. */
-  private void startAgain() {
-    Path copy = holder.beside("again");
-    driver.tell(holder, one -> one.freeze(HOLD));
-    run.terminal().shell("rm -rf %s; cp -a %s %s", copy, holder.path(), copy);
-    driver.tell(holder, one -> one.thaw(HOLD));
-    run.terminal()
-        .configure(
-            copy,
-            Stream.of("p2p.", "rest.", "signer.", "cluster.", "cluster.advertised-")
-                .map(
-                    key ->
-                        "adn."
-                            + key
-                            + "port="
-                            + Ports.free(1, holder.member().p2pPort()).getFirst())
-                .toList());
-    String name = holder.name() + "-again";
-    Process again =
-        run.terminal()
-            .on(holder.build())
-            .start(run.processes(), name, run.log(name), "start --home %s", copy);
-    survive(() -> driver.await("the exit of " + name, () -> !again.isAlive()));
+  private void checkSecondStart() {
+    Process again = cluster.secondStart().orElseThrow();
+    String name = Cluster.copyName(holder);
+    driver.await("the exit of " + name, () -> !again.isAlive());
+    awaitSignatures();
     String words = Processes.exitReason(run.log(name));
-    driver.record(
-        new Event.Inspected(
-            holder.name(),
-            "cluster.second-start-refused",
-            again.exitValue() == ExitCode.USAGE,
-            "exit code " + again.exitValue() + ": " + words));
+    operator.check(
+        holder.name(),
+        "cluster.second-start-refused",
+        again.exitValue() == ExitCode.USAGE,
+        "exit code " + again.exitValue() + ": " + words);
+  }
+
+  private void awaitTakeover() {
+    driver.await(
+        "another machine of " + node + " to take the seat",
+        () -> standbys.stream().anyMatch(Cluster::holdsSeat));
+    awaitSignatures();
+  }
+
+  private void awaitWarning(NodeHome machine, String words) {
+    driver.await(
+        machine.name() + " to warn of " + words,
+        () -> machine.member().status().toString().contains(words));
   }
 
   private void awaitJoined() {

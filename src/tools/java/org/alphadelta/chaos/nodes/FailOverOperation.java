@@ -5,16 +5,16 @@ import static org.alphadelta.chaos.scenario.OperationType.unless;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.Arguments;
-import org.alphadelta.chaos.scenario.ClusterFault;
+import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Drawing;
+import org.alphadelta.chaos.scenario.HostFault;
+import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
-import org.alphadelta.core.Labeled;
 
 /** The operation {@code fail-over}. {@link FailOver} has its steps. */
 final class FailOverOperation implements LifeOperation {
@@ -34,9 +34,11 @@ final class FailOverOperation implements LifeOperation {
     return List.of(
         Parameter.node(),
         Parameter.optional("fault", Parameter.Type.WORD, "What goes wrong. The default is kill.")
-            .oneOf(Stream.of(ClusterFault.values()).map(ClusterFault::label).toList()),
+            .oneOf(HostFault.failOverNames()),
         Parameter.optional(
-            "pause", Parameter.Type.DURATION, "The least time that the fault 'pause' lasts."));
+            "pause",
+            Parameter.Type.DURATION,
+            "The least time that the fault 'pause' or 'suspend' lasts."));
   }
 
   @Override
@@ -53,8 +55,8 @@ final class FailOverOperation implements LifeOperation {
   }
 
   @Override
-  public Optional<ClusterFault> fault(Arguments given) {
-    return Labeled.of(ClusterFault.class, given.text("fault").orElse("kill"));
+  public Optional<HostFault> fault(Arguments given) {
+    return Optional.of(HostFault.ofFailOver(given.text("fault").orElse("kill")));
   }
 
   @Override
@@ -66,7 +68,7 @@ final class FailOverOperation implements LifeOperation {
             () ->
                 unless(
                     first.deployment().relays()
-                        || !fault(given).equals(Optional.of(ClusterFault.PEERS_CUT)),
+                        || !fault(given).equals(Optional.of(HostFault.PEERS_CUT)),
                     "Only relays can cut a machine off from its peers. Remove 'network.relays'."));
   }
 
@@ -104,12 +106,11 @@ final class FailOverOperation implements LifeOperation {
 
   @Override
   public Arguments draw(Drawing drawing) {
-    List<ClusterFault> faults =
-        Stream.of(ClusterFault.values())
-            .filter(
-                fault ->
-                    !fault.needsRealProcesses()
-                        && (fault != ClusterFault.PEERS_CUT || drawing.now().deployment().relays()))
+    Deployment deployment = drawing.now().deployment();
+    List<HostFault> faults =
+        HostFault.OF_FAIL_OVER.stream()
+            .filter(fault -> fault.runsOn(Mode.SIM) && fault.runsOn(deployment.chooseMode()))
+            .filter(fault -> fault != HostFault.PEERS_CUT || deployment.relays())
             .toList();
     return drawing
         .chooseSubject(this)
@@ -118,6 +119,6 @@ final class FailOverOperation implements LifeOperation {
 
   @Override
   public void perform(Operator operator, Arguments given) {
-    new FailOver(operator.run(), operator.driver(), given.node()).perform(operator.operation());
+    new FailOver(operator, given.node()).perform(operator.operation());
   }
 }

@@ -2,9 +2,9 @@ package org.alphadelta.chaos.nodes;
 
 import java.util.List;
 import java.util.Map;
-import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 

@@ -13,14 +13,13 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.check.RunFacts;
-import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.EndCause;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.RunHistory;
-import org.alphadelta.chaos.scenario.ClusterFault;
 import org.alphadelta.chaos.scenario.Deployment;
+import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -90,8 +89,11 @@ public final class NetworkRun {
   private static Optional<String> ofFault(HostFault fault, Rule rule, Scenario scenario) {
     String node = rule.node().orElse("");
     Stage first = scenario.firstStage();
-    if (!fault.entry().runsOn().contains(Mode.SIM)) {
+    if (!fault.runsOn(Mode.SIM) && !fault.runsOn(Mode.REAL)) {
       return Optional.of("runs only in the engine simulator. Remove it, or use --on engine.");
+    }
+    if (rule.arguments().flag("every-access") && rule.arguments().text("directory").isPresent()) {
+      return Optional.of("hangs the whole disk with 'every-access'. Remove 'directory'.");
     }
     if (fault.needsSigner() && !first.hasSigner(node)) {
       return Optional.of("needs a signer. Add " + node + " to 'network.remote-signers'.");
@@ -149,11 +151,14 @@ public final class NetworkRun {
         && OtherBuilds.isNeededFor(NetworkId.TESTNET)) {
       lacks.add("This build cannot run the scenario's networks. Unset ADN_BUILD.");
     }
-    String advice = "The fault %s needs %s. Choose another 'fault'.";
-    for (ClusterFault fault :
-        scenario.life().stream().flatMap(one -> one.fault().stream()).distinct().toList()) {
-      FailOver.lacks(fault).ifPresent(what -> lacks.add(advice.formatted(fault, what)));
-    }
+    String advice = "The fault %s needs %s. Choose another fault.";
+    scenario
+        .hostFaults()
+        .distinct()
+        .forEach(
+            fault ->
+                ClusterFaults.lacks(fault)
+                    .ifPresent(what -> lacks.add(advice.formatted(fault.label(), what))));
     return lacks;
   }
 

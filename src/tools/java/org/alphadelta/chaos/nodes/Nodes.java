@@ -12,18 +12,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.Machines;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.StopCause;
 import org.alphadelta.chaos.nodes.agent.NodeAgent;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
+import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Trigger;
 import org.alphadelta.core.ExitCode;
-import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.simulator.SimulatedProcess;
@@ -53,14 +52,6 @@ final class Nodes implements Machines {
   /** A Byzantine node is started again after this many exits that nothing explains. */
   private static final int MAX_BYZANTINE_CRASHES = 3;
 
-  private static final Set<HostFault> STOPPING =
-      Set.of(
-          HostFault.FULL_DISK,
-          HostFault.IO_ERROR,
-          HostFault.FAILED_FSYNC,
-          HostFault.TORN_WRITE,
-          HostFault.FAIL_AT_SYNC);
-
   private final RunContext run;
   private final NodeLauncher launcher;
   private final Services services;
@@ -70,7 +61,7 @@ final class Nodes implements Machines {
   /** Each fault that is on, and the same fault with the machine that it has chosen. */
   private final Map<Rule, Rule> aimed = new LinkedHashMap<>();
 
-  /** The hung disks that have held a sync back, each with the time of the first. */
+  /** The hung disks that have held a call back, each with the time of the first. */
   private final Map<Rule, Long> hanging = new HashMap<>();
 
   /** The nodes whose disk has just returned, too late to keep them from stopping. */
@@ -167,6 +158,7 @@ final class Nodes implements Machines {
               process -> {
                 process.onSync(file -> syncing(get(name), process, file));
                 process.hangDisk(file -> hangs(get(name), file));
+                process.freezeDisk(() -> !active.isEmpty() && hangsEveryAccess(get(name)));
               });
     }
     if (event instanceof Event.RuleFired fired
@@ -177,23 +169,19 @@ final class Nodes implements Machines {
   }
 
   private static boolean stops(Rule rule) {
-    return Labeled.of(HostFault.class, rule.does()).filter(STOPPING::contains).isPresent();
+    return HostFault.of(rule).filter(HostFault::breaksDisk).isPresent();
   }
 
   @Override
   public void inject(HostFault fault, Rule rule, Draws draws) {
     if (!over) {
-      clusters
-          .aim(fault, rule, draws)
-          .ifPresent(
-              own -> {
-                aimed.put(rule, own);
-                strike(fault, own, draws);
-              });
+      clusters.aim(fault, rule, draws).ifPresent(own -> injectAimed(fault, rule, own, draws));
     }
   }
 
-  private void strike(HostFault fault, Rule rule, Draws draws) {
+  /** Starts a fault on the machine that {@code rule} names. {@link #lift} takes {@code given}. */
+  void injectAimed(HostFault fault, Rule given, Rule rule, Draws draws) {
+    aimed.put(given, rule);
     if (fault.cutsPower()) {
       power.inject(fault, rule, draws);
       return;
@@ -215,6 +203,15 @@ final class Nodes implements Machines {
         node.kill();
         struck(node, rule, "kills the process");
       }
+      case SHUTDOWN -> {
+        node.holdDown(rule.id());
+        node.stop();
+        struck(node, rule, "stops the process");
+      }
+      case SUSPEND -> {
+        node.suspend(rule.id());
+        struck(node, rule, "suspends the machine");
+      }
       case PAUSE -> {
         node.freeze(rule.id());
         struck(node, rule, "freezes the process");
@@ -232,6 +229,15 @@ final class Nodes implements Machines {
           DATABASE_KILL,
           DATABASE_ROLLBACK,
           DATABASE_RESTORE,
+          DATABASE_FAILOVER,
+          DISK_SNAPSHOT,
+          HOLDER_AND_PRIMARY,
+          STANDBY_LOST,
+          TWO_PRIMARIES,
+          POOLER,
+          SECOND_START,
+          CLOCK,
+          SMALL_DISK,
           DATABASE_WRITE_ERROR,
           DATABASE_CLOCK_JUMP,
           DATABASE_CUT,
@@ -239,7 +245,7 @@ final class Nodes implements Machines {
           PEERS_CUT,
           SEAT_MOVE ->
           clusters.inject(fault, rule, draws);
-      case HUNG_DISK -> {} // each sync asks for the active faults
+      case HUNG_DISK -> {} // each access asks for the active faults
 
       case KILL_AT_SYNC, FAIL_AT_SYNC ->
           syncsLeft.put(rule, rule.arguments().number("sync").orElse(1));
@@ -296,7 +302,17 @@ final class Nodes implements Machines {
   }
 
   private void fired(Rule rule, String action) {
-    run.record(new Event.RuleFired(rule.id(), rule.node().orElseThrow(), action, Optional.empty()));
+    recordFired(run, rule, action);
+  }
+
+  /**
+   * The fault of a {@code fail-over} is no rule of the scenario. Its operation is in the history.
+   */
+  static void recordFired(RunContext run, Rule rule, String action) {
+    if (!rule.id().equals(FailOver.RULE_ID)) {
+      run.record(
+          new Event.RuleFired(rule.id(), rule.node().orElseThrow(), action, Optional.empty()));
+    }
   }
 
   /**
@@ -336,6 +352,19 @@ final class Nodes implements Machines {
         if (hanging.putIfAbsent(rule, run.loop().nowMillis()) == null) {
           run.loop()
               .execute(() -> fired(rule, "holds back a sync of " + run.computers().name(file)));
+        }
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Runs on a thread of the node, like {@link #syncing}. */
+  private boolean hangsEveryAccess(SupervisedNode node) {
+    for (Rule rule : faultsOf(node)) {
+      if (!over && rule.arguments().flag("every-access")) {
+        if (hanging.putIfAbsent(rule, run.loop().nowMillis()) == null) {
+          run.loop().execute(() -> fired(rule, "holds back every access to the disk"));
         }
         return true;
       }

@@ -22,8 +22,10 @@ import org.alphadelta.chaos.check.NoFalseAlarm;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
+import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.OperationOutcome;
 import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.Address;
@@ -434,6 +436,19 @@ final class OperatorDriver {
   /** Acts on a machine's process, on the loop's thread. */
   void tell(NodeHome machine, Consumer<SupervisedNode> action) {
     onLoop(() -> action.accept(nodes.get(machine.name())));
+  }
+
+  /** Starts a fault on the machine that a rule names, and returns once it is in effect. */
+  void inject(HostFault fault, Rule rule) {
+    onLoop(
+        () -> nodes.injectAimed(fault, rule, rule, new Draws(run.scenario().seed()).of(operation)));
+    await("the start of " + fault.label(), () -> !run.loop().ask(nodes.clusters()::isBusy));
+  }
+
+  /** Ends a fault of {@link #inject}, and returns once that has taken effect. */
+  void lift(HostFault fault, Rule rule) {
+    onLoop(() -> nodes.lift(fault, rule));
+    await("the end of " + fault.label(), () -> !run.loop().ask(nodes.clusters()::isBusy));
   }
 
   void start(NodeHome machine) {

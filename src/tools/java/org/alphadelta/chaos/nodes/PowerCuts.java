@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.Machines;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.nodes.Computers.Place;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Draws;
+import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.harness.simulator.Computer;
 

@@ -59,6 +59,7 @@ final class SupervisedNode {
   private final JournalClaims journal;
   private final Set<String> heldDownBy = new HashSet<>();
   private final Set<String> frozenBy = new HashSet<>();
+  private final Set<String> suspendedBy = new HashSet<>();
   private final Queue<Runnable> diskWork = new ArrayDeque<>();
   private final Map<ChainName, Position> lastSigned = new EnumMap<>(ChainName.class);
   private State state = State.DOWN;
@@ -208,7 +209,17 @@ final class SupervisedNode {
     process.ifPresent(running -> run.processes().freeze(running, true));
   }
 
+  /** Freezes a simulated process together with its monotonic clock, until {@link #thaw}. */
+  void suspend(String reason) {
+    suspendedBy.add(reason);
+    simulated().ifPresent(SimulatedProcess::suspend);
+    freeze(reason);
+  }
+
   void thaw(String reason) {
+    if (suspendedBy.remove(reason) && suspendedBy.isEmpty()) {
+      simulated().ifPresent(SimulatedProcess::wake);
+    }
     if (frozenBy.remove(reason) && frozenBy.isEmpty()) {
       process.ifPresent(running -> run.processes().freeze(running, false));
     }
@@ -313,6 +324,9 @@ final class SupervisedNode {
     enter(State.STARTING);
     if (isFrozen()) {
       run.processes().freeze(started, true);
+    }
+    if (!suspendedBy.isEmpty()) {
+      simulated().ifPresent(SimulatedProcess::suspend);
     }
     var unused = started.onExit().thenRun(() -> reportExit(started));
     watcher = Optional.of(new NodeWatcher(run, home, record, this::greets));

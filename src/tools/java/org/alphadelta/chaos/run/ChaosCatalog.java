@@ -20,9 +20,9 @@ import org.alphadelta.chaos.nodes.LifeOperation;
 import org.alphadelta.chaos.nodes.NetworkRun;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
-import org.alphadelta.chaos.scenario.ClusterFault;
 import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.Extensions;
+import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -210,8 +210,8 @@ public record ChaosCatalog(
                           scenario.deployment().tokens().stream().map(any -> "A token"),
                           scenario.life().stream()
                               .flatMap(one -> one.fault().stream())
-                              .filter(ClusterFault::needsRealProcesses)
-                              .map(fault -> "The fault " + fault))
+                              .filter(HostFault::needsRealProcesses)
+                              .map(fault -> "The fault " + fault.label()))
                       .distinct()
                       .map(part -> part + " needs real processes. Use --on real."))
               .toList();
@@ -219,7 +219,19 @@ public record ChaosCatalog(
           scenario.isLife() || !scenario.deployment().equals(Deployment.DEFAULT)
               ? List.of("A life, and the settings of a deployment, need whole nodes. Use --on sim.")
               : Simulator.refusals(scenario);
-      case REAL -> NetworkRun.refusals(scenario);
+      case REAL ->
+          Stream.concat(
+                  NetworkRun.refusals(scenario).stream(),
+                  scenario.life().stream()
+                      .flatMap(one -> one.fault().stream())
+                      .filter(fault -> !fault.runsOn(Mode.REAL))
+                      .distinct()
+                      .map(
+                          fault ->
+                              "The fault "
+                                  + fault.label()
+                                  + " runs only in the simulator. Use --on sim."))
+              .toList();
     };
   }
 

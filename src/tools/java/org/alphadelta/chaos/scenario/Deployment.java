@@ -117,4 +117,9 @@ public record Deployment(
         sentries,
         releases);
   }
+
+  /** Returns the simulator, unless tokens need real processes. */
+  public Mode chooseMode() {
+    return tokens.isEmpty() ? Mode.SIM : Mode.REAL;
+  }
 }

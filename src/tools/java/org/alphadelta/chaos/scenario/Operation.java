@@ -106,7 +106,7 @@ public record Operation(OperationType type, Arguments arguments, Set<OperationOu
   }
 
   /** Returns the fault with which the operation itself strikes a cluster, if any. */
-  public Optional<ClusterFault> fault() {
+  public Optional<HostFault> fault() {
     return type.fault(arguments);
   }
 

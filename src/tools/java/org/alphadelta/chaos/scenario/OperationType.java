@@ -77,7 +77,7 @@ public interface OperationType {
   }
 
   /** Returns the fault with which the operation itself strikes a cluster, if any. */
-  default Optional<ClusterFault> fault(Arguments given) {
+  default Optional<HostFault> fault(Arguments given) {
     return Optional.empty();
   }
 

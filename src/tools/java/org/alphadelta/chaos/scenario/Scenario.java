@@ -227,12 +227,17 @@ public record Scenario(
         .filter(this::isInCluster)
         .flatMap(
             any ->
-                fault.does().matches("standby-power-loss|seat-move")
-                    ? Optional.of("standby")
-                    : fault
-                        .arguments()
-                        .text("machine")
-                        .or(() -> Optional.of("holder").filter(role -> !isLife())));
+                HostFault.of(fault)
+                    .flatMap(HostFault::role)
+                    .or(() -> fault.arguments().text("machine"))
+                    .or(() -> Optional.of("holder").filter(role -> !isLife())));
+  }
+
+  /** Returns the host faults of all rules and operations. */
+  public Stream<HostFault> hostFaults() {
+    return Stream.concat(
+        rules.stream().flatMap(rule -> HostFault.of(rule).stream()),
+        life.stream().flatMap(one -> one.fault().stream()));
   }
 
   /** Returns the machines that a fault may strike. */

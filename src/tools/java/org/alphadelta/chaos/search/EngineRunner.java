@@ -12,13 +12,13 @@ import org.alphadelta.chaos.check.Property;
 import org.alphadelta.chaos.engine.Engines;
 import org.alphadelta.chaos.engine.Simulator;
 import org.alphadelta.chaos.engine.VerificationCache;
-import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.RunHistory;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.OperationList;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
@@ -65,7 +65,7 @@ public record EngineRunner(
   public Catalog catalog() {
     List<CatalogEntry> entries = new ArrayList<>(behaviors.entries());
     Stream.of(NetworkFault.values()).map(NetworkFault::entry).forEach(entries::add);
-    Stream.of(HostFault.values()).map(HostFault::entry).forEach(entries::add);
+    HostFault.ofRules().map(HostFault::entry).forEach(entries::add);
     OperationList.builtIn().forEach(one -> entries.add(CatalogEntry.of(one.type())));
     entries.addAll(Checker.catalog());
     properties.get().forEach(one -> entries.add(Checker.entry(one, CatalogEntry.Category.ALWAYS)));

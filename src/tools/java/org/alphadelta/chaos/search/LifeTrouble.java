@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Arguments.Text;
@@ -21,7 +20,7 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Dice;
 import org.alphadelta.chaos.scenario.Forecast;
-import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.OperationType.Trait;
 import org.alphadelta.chaos.scenario.PairName;
@@ -56,12 +55,12 @@ record LifeTrouble(
           UpgradeStep.ALPHA_GENESIS_VERIFIED,
           UpgradeStep.HANDED_OVER);
 
-  /** The first two would make a node faulty, and the others are drawn by themselves. */
+  /** The first two would make a node faulty, and the others are drawn in other ways. */
   private static final Set<HostFault> APART =
       Set.of(
           HostFault.FLIPPED_BIT,
           HostFault.RESTORED_DISK,
-          HostFault.HUNG_DISK,
+          HostFault.SHUTDOWN,
           HostFault.COMMAND_POWER_LOSS,
           HostFault.TOTAL_POWER_LOSS);
 
@@ -69,18 +68,33 @@ record LifeTrouble(
       List.of(
           HostFault.KILL,
           HostFault.PAUSE,
+          HostFault.SUSPEND,
           HostFault.POWER_LOSS,
           HostFault.HUNG_DISK,
           HostFault.DATABASE_CUT,
           HostFault.PEERS_CUT);
 
+  /** These are drawn only for {@code fail-over}, which checks how the cluster responds. */
+  static final Set<HostFault> LEFT_TO_FAIL_OVER =
+      Set.of(
+          HostFault.DATABASE_FAILOVER,
+          HostFault.DISK_SNAPSHOT,
+          HostFault.HOLDER_AND_PRIMARY,
+          HostFault.STANDBY_LOST,
+          HostFault.TWO_PRIMARIES,
+          HostFault.POOLER,
+          HostFault.SECOND_START);
+
   /** A fault that is listed twice is drawn twice as often. */
   private static final List<HostFault> OF_CLUSTERS =
       Streams.concat(
               LASTING.stream(),
-              Stream.of(HostFault.values()).filter(HostFault::needsCluster),
+              HostFault.ofRules()
+                  .filter(kind -> kind.needsCluster() && !LEFT_TO_FAIL_OVER.contains(kind)),
               Stream.of(
                   HostFault.KILL,
+                  HostFault.SUSPEND,
+                  HostFault.HUNG_DISK,
                   HostFault.HUNG_DISK,
                   HostFault.DATABASE_WRITE_ERROR,
                   HostFault.DATABASE_ROLLBACK,
@@ -297,13 +311,15 @@ record LifeTrouble(
         name -> fault.with(name, new Text(dice.among(kind.choices(name))));
     return switch (kind) {
       case HUNG_DISK ->
-          dice.oneIn(4)
-              ? fault
-              : dice.oneIn(2)
-                  ? fault.with(
-                      "directory",
-                      new Text(dice.among(List.of("chains", "chains", "signing", "follower"))))
-                  : choosing.apply("directory").lasting(dice.millis(1000, 14_000));
+          switch (dice.between(0, 5)) {
+            case 0 -> fault;
+            case 1, 2 -> fault.flag("every-access");
+            case 3 ->
+                fault.with(
+                    "directory",
+                    new Text(dice.among(List.of("chains", "chains", "signing", "follower"))));
+            default -> choosing.apply("directory").lasting(dice.millis(1000, 14_000));
+          };
       case DATABASE_ROLLBACK, DATABASE_RESTORE -> choosing.apply("by");
       case DATABASE_WRITE_ERROR -> choosing.apply("outcome");
       case DATABASE_CLOCK_JUMP -> fault.with("by", Duration.ofHours(dice.oneIn(2) ? 1 : -1));
@@ -324,6 +340,7 @@ record LifeTrouble(
             Stream.of(
                     HostFault.KILL,
                     HostFault.PAUSE,
+                    HostFault.SUSPEND,
                     HostFault.POWER_LOSS,
                     HostFault.TOTAL_POWER_LOSS)
                 .filter(this::canStrike)
@@ -348,7 +365,7 @@ record LifeTrouble(
     boolean cutsPower = canStrike(HostFault.POWER_LOSS) && dice.oneIn(3);
     HostFault drawn =
         dice.among(
-            Stream.of(HostFault.values())
+            HostFault.ofRules()
                 .filter(
                     kind ->
                         canStrike(kind) && !APART.contains(kind) && kind.cutsPower() == cutsPower)
@@ -356,14 +373,15 @@ record LifeTrouble(
                 .filter(kind -> !kind.needsCluster())
                 .toList());
     RuleDraft fault = aimed(drawn, node);
+    if (drawn == HostFault.HUNG_DISK) {
+      return fault.flag("every-access");
+    }
     return drawn.countsSyncs()
         ? fault.with("sync", new Arguments.Amount(dice.between(1, 30)))
         : fault;
   }
 
-  /** Tokens need real processes. */
   private boolean canStrike(HostFault fault) {
-    boolean isReal = !model.deployment().tokens().isEmpty();
-    return fault.entry().runsOn().contains(isReal ? Mode.REAL : Mode.SIM);
+    return fault.runsOn(model.deployment().chooseMode());
   }
 }

@@ -3,7 +3,7 @@ package org.alphadelta.chaos.search;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 

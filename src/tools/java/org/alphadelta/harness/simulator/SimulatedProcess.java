@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -39,6 +40,8 @@ public final class SimulatedProcess extends Process {
     /** May kill the process, or throw to make the sync fail. */
     void syncing(Path file) throws IOException;
   }
+
+  private record Suspension(long sinceNanos, List<Simulation.Timer> timers) {}
 
   record Output(OutputStream out, OutputStream err) {}
 
@@ -70,7 +73,12 @@ public final class SimulatedProcess extends Process {
   private OptionalInt exitCode = OptionalInt.empty();
   private boolean isPaused;
   private Predicate<Path> isHung = file -> false;
-  private boolean isDiskFrozen;
+  private BooleanSupplier isDiskFrozen = () -> false;
+
+  /** While the machine is suspended: the time at which that began, and the timers that ran then. */
+  private Optional<Suspension> suspension = Optional.empty();
+
+  private long suspendedNanos;
   private boolean isExiting;
 
   SimulatedProcess(
@@ -133,7 +141,7 @@ public final class SimulatedProcess extends Process {
   }
 
   void perform(Runnable action) {
-    if (isAlive() && isPaused) {
+    if (isAlive() && (isPaused || suspension.isPresent())) {
       postponed.add(action);
     } else if (isAlive()) {
       action.run();
@@ -158,6 +166,34 @@ public final class SimulatedProcess extends Process {
     isPaused = paused;
     postponed.forEach(action -> simulation.after(0, this, action));
     postponed.clear();
+  }
+
+  /**
+   * Suspends the machine of this process until {@link #wake}. Unlike a pause, that also stops the
+   * monotonic clock, so each timer keeps the time that it had left. The wall clock goes on.
+   */
+  public void suspend() {
+    if (suspension.isEmpty()) {
+      suspension = Optional.of(new Suspension(simulation.nanos(), simulation.withdrawTimers(this)));
+    }
+  }
+
+  /** Ends a suspension. A pause goes on. */
+  public void wake() {
+    suspension.ifPresent(
+        ended -> {
+          suspendedNanos += simulation.nanos() - ended.sinceNanos();
+          ended
+              .timers()
+              .forEach(timer -> simulation.after(timer.leftNanos(), this, timer.action()));
+        });
+    suspension = Optional.empty();
+    pause(isPaused);
+  }
+
+  /** Returns the monotonic clock of this process, which leaves out its suspensions. */
+  long nanos() {
+    return simulation.nanos() - suspendedNanos;
   }
 
   /** Replaces the listener for the syncs of files, directories and LevelDB. */
@@ -209,12 +245,17 @@ public final class SimulatedProcess extends Process {
    * go on. A network file system whose server is gone behaves like that.
    */
   public void freezeDisk(boolean frozen) {
+    freezeDisk(() -> frozen);
+  }
+
+  /** Like {@link #freezeDisk(boolean)}. Each access asks, on the thread that makes it. */
+  public void freezeDisk(BooleanSupplier frozen) {
     isDiskFrozen = frozen;
   }
 
   /** Returns once the disk is not frozen. It takes no time otherwise. */
   void awaitAccess() {
-    while (isDiskFrozen) {
+    while (isDiskFrozen.getAsBoolean()) {
       new WaitList().awaitUninterruptibly(TimeUnit.MILLISECONDS.toNanos(100), () -> false);
     }
   }

@@ -168,6 +168,21 @@ public final class Simulation {
     }
   }
 
+  /** An action that was due after {@code leftNanos}. */
+  record Timer(long leftNanos, Runnable action) {}
+
+  /** Takes the actions of a process out of the queue, and returns them in their order. */
+  List<Timer> withdrawTimers(SimulatedProcess process) {
+    List<Timer> timers =
+        queue.stream()
+            .filter(one -> one.process() == process)
+            .sorted()
+            .map(one -> new Timer(one.dueNanos() - nowNanos, one.action()))
+            .toList();
+    queue.removeIf(one -> one.process() == process);
+    return timers;
+  }
+
   /** Ends the run with an exception. Any thread may call this method. */
   void fail(Throwable cause) {
     result.completeExceptionally(cause);

@@ -32,7 +32,7 @@ public final class TimeCalls {
 
   @Replaces(System.class)
   public static long nanoTime() {
-    return Simulation.current().nanos();
+    return SimulatedProcess.current().nanos();
   }
 
   @Replaces(System.class)
@@ -42,7 +42,7 @@ public final class TimeCalls {
 
   @Replaces(Instant.class)
   public static Instant now() {
-    return START.plusNanos(nanoTime());
+    return START.plusNanos(Simulation.current().nanos());
   }
 
   @Replaces(InstantSource.class)

@@ -33,7 +33,7 @@ final class WaitList {
 
   boolean awaitUnlessInterrupted(long nanos, BooleanSupplier condition) {
     SimulatedThread self = SimulatedThread.current();
-    Simulation clock = self.process.simulation;
+    SimulatedProcess clock = self.process;
     long start = clock.nanos();
     while (!condition.getAsBoolean()) {
       long left = nanos - (clock.nanos() - start);

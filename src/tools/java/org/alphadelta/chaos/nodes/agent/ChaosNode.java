@@ -14,12 +14,12 @@ import org.alphadelta.app.NodeWiring;
 import org.alphadelta.chaos.attack.Attacks;
 import org.alphadelta.chaos.attack.KeyFiles;
 import org.alphadelta.chaos.behavior.Behaviors;
-import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.HistoryJson;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.Catalog;
+import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
 import org.alphadelta.cli.CliContext;
@@ -131,7 +131,7 @@ public final class ChaosNode {
             Stream.of(
                     behaviors.entries().stream(),
                     Arrays.stream(NetworkFault.values()).map(NetworkFault::entry),
-                    Arrays.stream(HostFault.values()).map(HostFault::entry))
+                    HostFault.ofRules().map(HostFault::entry))
                 .flatMap(entries -> entries)
                 .toList());
     return ScenarioReader.read("scenario", setup.scenario(), catalog);

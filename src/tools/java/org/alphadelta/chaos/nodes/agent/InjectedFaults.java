@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiConsumer;
-import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;

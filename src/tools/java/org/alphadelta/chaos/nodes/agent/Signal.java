@@ -2,9 +2,9 @@ package org.alphadelta.chaos.nodes.agent;
 
 import java.util.List;
 import org.alphadelta.chaos.behavior.ProcessHost;
-import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.HistoryJson;
+import org.alphadelta.chaos.scenario.HostFault;
 
 /** What a {@link NodeAgent} and its {@link ChaosNode} tell each other. */
 sealed interface Signal {
