@@ -39,6 +39,9 @@ class WallClockTest {
               "org.alphadelta.signer.serve.Approvals",
               "a date of expiry, which outlasts the process"),
           Map.entry("org.alphadelta.api.routes.AdminTokens", "a token's date of expiry"),
+          Map.entry(
+              "org.alphadelta.runtime.RequestDeadline",
+              "only it shows that the machine was suspended"),
           Map.entry("org.alphadelta.cli.node.TokenCommand$Create", "sets that date"),
           Map.entry(
               "org.alphadelta.runtime.AuditWriter", "when a request was recorded, for people"),

@@ -1,6 +1,7 @@
 package org.alphadelta.runtime;
 
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.Rejection;
 
@@ -24,10 +25,26 @@ public record RequestDeadline(MonotonicClock clock, long atMillis) {
           "deadline-passed",
           "The node could not begin the request in time, so nothing was done. See 'adn status', and try again.");
 
-  /** Returns the deadline that is {@code time} from now, on this process's monotonic clock. */
+  /** Returns the deadline that is {@code time} from now. */
   public static RequestDeadline after(Duration time) {
-    MonotonicClock clock = MonotonicClock.system();
-    return new RequestDeadline(clock, clock.millis() + time.toMillis());
+    return new RequestDeadline(startStopwatch(MonotonicClock.system()), time.toMillis());
+  }
+
+  /**
+   * Returns a clock for deadlines, which begins at 0 and also counts the time for which the machine
+   * is suspended. The monotonic clock stands still meanwhile, but the caller's does not.
+   *
+   * <p>Only the wall clock shows a suspension, so the faster of the two counts. If somebody sets
+   * the wall clock forwards, the requests that wait at that moment are refused, and can be
+   * repeated.
+   */
+  public static MonotonicClock startStopwatch(MonotonicClock monotonic) {
+    long startNanos = monotonic.nanos();
+    long startMillis = System.currentTimeMillis();
+    return () ->
+        Math.max(
+            monotonic.nanos() - startNanos,
+            TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis() - startMillis));
   }
 
   public boolean hasPassed() {

@@ -24,6 +24,7 @@ import org.alphadelta.core.ProcessLocal;
 import org.alphadelta.crypto.SyncedFiles;
 import org.alphadelta.harness.simulator.Computer;
 import org.alphadelta.harness.simulator.SimulatedProcess;
+import org.alphadelta.runtime.RequestDeadline;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.junit.jupiter.api.Tag;
@@ -97,6 +98,50 @@ class SimulatedMachineTest {
     process.destroy();
     assertThat(process.waitFor()).isEqualTo(143);
     assertThat(log()).containsExactly("start 1", "tick", "hook");
+  }
+
+  @Test
+  void aSuspensionLeavesEachTimerTheTimeThatItHadLeft() throws Exception {
+    SimulatedProcess process = start();
+    Thread.sleep(Duration.ofSeconds(29));
+    process.suspend();
+    Thread.sleep(Duration.ofHours(1));
+    process.wake();
+
+    Thread.sleep(Duration.ofSeconds(29));
+    assertThat(log()).containsExactly("start 1");
+    Thread.sleep(Duration.ofSeconds(2));
+    assertThat(log()).containsExactly("start 1", "tick");
+  }
+
+  /** Prints what its clocks and a request's deadline say after five seconds of sleep. */
+  public static final class Sleeper {
+    private Sleeper() {}
+
+    public static void main(String[] arguments) throws InterruptedException {
+      long nanos = System.nanoTime();
+      long millis = System.currentTimeMillis();
+      RequestDeadline deadline = RequestDeadline.after(Duration.ofSeconds(10));
+      Thread.sleep(Duration.ofSeconds(5));
+      System.out.println("monotonic " + Duration.ofNanos(System.nanoTime() - nanos).toSeconds());
+      System.out.println(
+          "wall " + Duration.ofMillis(System.currentTimeMillis() - millis).toSeconds());
+      System.out.println("deadline passed " + deadline.hasPassed());
+    }
+  }
+
+  @Test
+  void aSuspensionMovesOnlyTheWallClockAndYetEndsARequestsDeadline() throws Exception {
+    var process =
+        (SimulatedProcess)
+            Launch.start(List.of("java", Sleeper.class.getName()), Map.of(), home.resolve("log"));
+    Thread.sleep(Duration.ofSeconds(1));
+    process.suspend();
+    Thread.sleep(Duration.ofHours(1));
+    process.wake();
+    Thread.sleep(Duration.ofSeconds(5));
+
+    assertThat(log()).containsExactly("monotonic 5", "wall 3605", "deadline passed true");
   }
 
   @Test

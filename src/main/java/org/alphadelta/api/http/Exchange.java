@@ -52,6 +52,7 @@ final class Exchange {
   private static final String FORWARDED_FOR = "X-Forwarded-For";
   private static final String FILE_ORIGIN = "null";
   private static final String FORWARDED = "Forwarded";
+
   private static final MonotonicClock CLOCK = MonotonicClock.system();
 
   private enum BodyState {
@@ -65,7 +66,7 @@ final class Exchange {
   private final Response response;
   private final EndPoint plaintext;
   private final ClientConnection connection;
-  private final long arrivedMillis = CLOCK.millis();
+  private final MonotonicClock age = RequestDeadline.startStopwatch(CLOCK);
   private BodyState body = BodyState.UNREAD;
   private Optional<String> route = Optional.empty();
 
@@ -79,7 +80,7 @@ final class Exchange {
 
   /** Returns the deadline that is {@code time} after the arrival of the request's head. */
   RequestDeadline deadline(Duration time) {
-    return new RequestDeadline(CLOCK, arrivedMillis + time.toMillis());
+    return new RequestDeadline(age, time.toMillis());
   }
 
   Client client() {

@@ -41,7 +41,7 @@ final class HolderInbox {
       BooleanSupplier isHeld,
       BiFunction<AdminRequest, RequestDeadline, HolderPort.AdminResponse> handler) {}
 
-  private record Upload(List<Bytes> parts, long arrivedMillis) {}
+  private record Upload(List<Bytes> parts, MonotonicClock age) {}
 
   private final MachineLink link;
   private final MachinePort machine;
@@ -62,9 +62,7 @@ final class HolderInbox {
   }
 
   synchronized void expire() {
-    uploads
-        .values()
-        .removeIf(upload -> clock.millis() - upload.arrivedMillis() > UPLOAD_RETENTION.toMillis());
+    uploads.values().removeIf(upload -> upload.age().millis() > UPLOAD_RETENTION.toMillis());
   }
 
   synchronized void append(ListenAddress from, RequestPart part) {
@@ -78,7 +76,7 @@ final class HolderInbox {
       return;
     }
     parts.add(part.bytes());
-    uploads.put(part.id(), new Upload(parts, clock.millis()));
+    uploads.put(part.id(), new Upload(parts, RequestDeadline.startStopwatch(clock)));
     link.send(from, new PartReceived(part.id()));
   }
 
@@ -112,10 +110,7 @@ final class HolderInbox {
         || !machine.view().server().equals(Optional.of(order.server()))) {
       return Unanswered.NO_HOLDER;
     }
-    return run(
-        now,
-        request.get(),
-        new RequestDeadline(clock, upload.arrivedMillis() + order.remainingMillis()));
+    return run(now, request.get(), new RequestDeadline(upload.age(), order.remainingMillis()));
   }
 
   /** Executes a request of this machine's own port on the calling thread, if it holds the seat. */
