@@ -1,22 +1,21 @@
 package org.alphadelta.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.SimulatedDatabase.Mishap;
-import org.alphadelta.harness.Terminal;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * The transactions that a clustered validator signs survive every takeover, and none is signed
@@ -26,89 +25,40 @@ import org.junit.jupiter.params.provider.EnumSource;
 @NotInMainnetBuild
 class AdminPaymentsIT extends OnSimulatedCluster {
 
-  /** Leaves several payments pending at each takeover. */
-  static final List<String> SLOW_BLOCKS =
-      Terminal.words(
-          "--block-interval-ms 1500 --min-block-interval-ms 1000 --delta-min-alpha-blocks 3");
-
-  /** The ways in which a holder loses the seat. */
-  enum Trouble {
-    MOVE,
-    KILL,
-    FREEZE,
-    FROZEN_DISK,
-    /** The database stores a payment, and the holder never learns that. */
-    LOST_CONFIRMATION
-  }
-
+  /**
+   * The other kinds of takeover are in .ci/simulated/admin-payments.conf. No fault of a scenario
+   * can aim at this one write.
+   */
   @Test
-  void eachAcceptedPaymentIsMadeOnceThroughEveryKindOfTakeover() throws IOException {
-    payThrough(Trouble.values());
-  }
-
-  @ParameterizedTest
-  @EnumSource
-  @Tag("full")
-  void eachAcceptedPaymentIsMadeOnceThroughRepeatedTakeovers(Trouble trouble) throws IOException {
-    payThrough(trouble, trouble, trouble, trouble);
-  }
-
-  private void payThrough(Trouble... troubles) throws IOException {
-    genesisOptions = () -> SLOW_BLOCKS;
+  void aPaymentWhoseRecordWasNotConfirmedIsMadeOnceByTheNextTerm() throws IOException {
     start(1);
-    Payroll payroll = new Payroll(m1, m2);
-    for (Trouble trouble : troubles) {
-      awaitPayments(payroll);
-      strike(holder(), trouble);
-      awaitReadyStandby();
-    }
-    awaitPayments(payroll);
-    payroll.assertPaidOnce(holder(), network.pair().network());
-  }
-
-  private static void awaitPayments(Payroll payroll) {
-    int goal = payroll.accepted() + 5;
-    await("payments are accepted", () -> payroll.accepted() >= goal);
-  }
-
-  private void strike(LiveMember old, Trouble trouble) {
-    String epoch = database.query("SELECT epoch FROM adn.seat");
-    Runnable repair =
-        switch (trouble) {
-          case MOVE -> {
-            adn(old, "cluster seat move %s", old.equals(m1) ? "m2" : "m1");
-            yield () -> {};
-          }
-          case KILL -> {
-            network.kill(old);
-            yield () -> network.start(old);
-          }
-          case FREEZE -> {
-            freeze(old, true);
-            yield () -> freeze(old, false);
-          }
-          case FROZEN_DISK -> {
-            network.simulated(old).freezeDisk(true);
-            yield () -> network.simulated(old).freezeDisk(false);
-          }
-          case LOST_CONFIRMATION -> loseConfirmationOfAPayment(old);
-        };
-    await(
-        "another term begins after " + trouble,
-        () ->
-            database
-                .query("SELECT holder <> '' AND epoch > " + epoch + " FROM adn.seat")
-                .equals("t"));
-    pass(1_000); // the new holder pays before the old one returns
-    repair.run();
-  }
-
-  private Runnable loseConfirmationOfAPayment(LiveMember holder) {
+    LiveMember old = holder();
+    long transactions = signedTransactions();
     AtomicBoolean isLost = new AtomicBoolean();
-    return disturb(
+    disturb(
         Mishap.LOST_ANSWER,
         0,
-        request -> request.commits() && isInOutbox(holder) && !isLost.getAndSet(true));
+        request -> request.commits() && isInOutbox(old) && !isLost.getAndSet(true));
+
+    assertThatThrownBy(() -> orderPayment(old))
+        .isInstanceOfSatisfying(
+            OperatorError.class,
+            failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.CANNOT_TELL));
+    assertThat(isLost).isTrue();
+    awaitSigning(PATIENCE_SECONDS);
+    orderPayment(holder());
+
+    long resumed = m1.height(ChainKind.ALPHA);
+    await("both payments would be in a block", () -> m1.height(ChainKind.ALPHA) > resumed + 12);
+    assertThat(signedTransactions()).isEqualTo(transactions + 2);
+  }
+
+  private void orderPayment(LiveMember machine) {
+    machine
+        .adminClient()
+        .submit(
+            "/v1/admin/transfers",
+            Map.of("chain", "alpha", "to", m1.address().toString(), "amount", "1"));
   }
 
   private boolean isInOutbox(LiveMember machine) {

@@ -136,6 +136,13 @@ class LifeGeneratorTest {
             "command-power-loss + backup",
             "command-power-loss + restore",
             "power-loss-at-sync",
+            "flood-slot-grab",
+            "rival-transfers",
+            "admin pay",
+            "admin pay on a cluster",
+            "frozen disk",
+            "frozen disk of holder",
+            "frozen disk of standby",
             "signer-power-loss",
             "signer-power-loss-at-sync");
     EnumSet.complementOf(EnumSet.of(UpgradeStep.ANNOUNCED))
@@ -155,6 +162,9 @@ class LifeGeneratorTest {
     for (Operation operation : life.life()) {
       String kind = operation.name();
       traits.add(kind + " among " + model.committee().members().size());
+      if (operation.arguments().flag("admin")) {
+        traits.add("admin pay" + (life.isInCluster(operation.node()) ? " on a cluster" : ""));
+      }
       if (operation.willComeToNothing(model)) {
         traits.add("refused " + kind);
       } else if (!operation.willSucceed(model)) {
@@ -167,7 +177,13 @@ class LifeGeneratorTest {
     if (life.byzantine().stream().anyMatch(life.network()::hasSigner)) {
       traits.add("liar with a signer");
     }
+    life.rules().stream()
+        .filter(rule -> rule.actor().isPresent())
+        .forEach(lie -> traits.add(lie.does()));
     for (Rule fault : life.faults()) {
+      if (fault.arguments().flag("every-access")) {
+        traits.add("frozen disk" + life.aim(fault).map(role -> " of " + role).orElse(""));
+      }
       traits.add((life.deployment().sentries().isEmpty() ? "" : "sentries with ") + fault.does());
       long together =
           life.faults().stream().filter(one -> one.during().equals(fault.during())).count();

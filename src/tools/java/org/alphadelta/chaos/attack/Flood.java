@@ -15,6 +15,7 @@ import org.alphadelta.chaos.flood.FloodKind;
 import org.alphadelta.chaos.flood.FloodTarget;
 import org.alphadelta.chaos.flood.Victim;
 import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
@@ -46,7 +47,8 @@ final class Flood extends Attack {
         entry.name(),
         entry.description(),
         entry.mustHold(),
-        Set.of(Mode.REAL),
+        // The other floods attack with load, which costs a simulated node no time.
+        kind == FloodKind.SLOT_GRAB ? CatalogEntry.ON_NODES : Set.of(Mode.REAL),
         entry.needs().toArray(Need[]::new));
     this.kind = kind;
   }

@@ -27,7 +27,7 @@ final class PaidOnce extends NamedProperty {
   PaidOnce() {
     super(
         "paid-once",
-        "A payer's command has paid once if it exits with 0, never if it exits with 2, 3 or 5, and otherwise at most once. All commands with one idempotency key share one payment.");
+        "A payer's command has paid once if it exits with 0, never if it exits with 2, 3 or 5, and otherwise at most once. All commands with one idempotency key share one payment. An order on an admin port counts as a command, and status 202 as exit code 0.");
   }
 
   @Override
@@ -40,8 +40,9 @@ final class PaidOnce extends NamedProperty {
   }
 
   private static void findSurplus(PaymentFacts facts, PropertyFindings findings) {
-    Set<PublicKey> payers =
-        facts.commands().map(one -> one.terms().sender()).collect(Collectors.toSet());
+    // A validator's account also makes transfers that no payer has ordered, to other recipients.
+    SetMultimap<PublicKey, PublicKey> payees = HashMultimap.create();
+    facts.commands().forEach(one -> payees.put(one.terms().sender(), one.terms().recipient()));
     List<Terms> allowed =
         facts
             .commands()
@@ -52,7 +53,10 @@ final class PaidOnce extends NamedProperty {
     for (Transfer transfer :
         facts
             .transfers()
-            .filter(one -> one.counts() && payers.contains(one.terms().sender()))
+            .filter(
+                one ->
+                    one.counts()
+                        && payees.containsEntry(one.terms().sender(), one.terms().recipient()))
             .toList()) {
       Terms terms = transfer.terms();
       boolean again = terms.key().isPresent() && !keys.put(terms.sender(), terms.key().get());

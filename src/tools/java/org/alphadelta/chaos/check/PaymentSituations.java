@@ -38,6 +38,21 @@ final class PaymentSituations {
             (command, paid, facts) ->
                 command.pair().compareTo(paid.chain().pair()) > 0
                     && command.terms().key().isPresent()),
+        new Situation(
+            "paid-by-validator", "A validator pays an order that its admin port has accepted.") {
+          @Override
+          public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
+            if (event instanceof Event.RunEnded) {
+              run.payments()
+                  .commands()
+                  .filter(
+                      one ->
+                          run.nameOf(one.terms().sender())
+                              .equals(run.scenario().nodeOf(one.node())))
+                  .forEach(one -> reachedIf(run.payments().paid(one).isPresent(), findings));
+            }
+          }
+        },
         exited("payment-refused", ExitCode.NO),
         exited("payment-undecided", ExitCode.CANNOT_TELL),
         counted(

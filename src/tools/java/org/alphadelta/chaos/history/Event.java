@@ -382,7 +382,10 @@ public sealed interface Event {
   record SupplyServed(String node, ChainName chain, long height, long accounts, long credits)
       implements Event {}
 
-  /** A payer has started {@code adn tx transfer --wait}. {@code id} numbers these commands. */
+  /**
+   * A payer has started {@code adn tx transfer --wait}, or sends an order to an admin port. {@code
+   * id} numbers these commands.
+   */
   record PaymentStarted(long id, String node, PaymentOrder order) implements Event {}
 
   /** A payer's command has exited. With code 0, it names the transaction that has paid. */

@@ -70,7 +70,6 @@ final class Cashier {
   /** Pays on a pair with the pin file of {@code pinned}. The bill's key is no older than that. */
   int pay(
       Bill bill, String node, PairName pair, PairName pinned, Duration timeout, StringWriter err) {
-    long id = payments.incrementAndGet();
     NetworkId network = run.homes().pair(pair).network();
     List<String> words =
         Terminal.words(
@@ -87,12 +86,11 @@ final class Cashier {
     if (since > 0 && run.homes().pair(pinned).network() == network) {
       words.addAll(Terminal.words("--key-since %s", since));
     }
-    record(
-        new Event.PaymentStarted(
-            id,
+    long id =
+        recordStart(
             node,
             new PaymentOrder(
-                bill.chain(), bill.from().key(), bill.to().key(), bill.credits(), bill.key())));
+                bill.chain(), bill.from().key(), bill.to().key(), bill.credits(), bill.key()));
     Terminal.Outcome outcome = run.terminal().type(words, err);
     Optional<Hash> transaction = Optional.empty();
     if (outcome.exitCode() == ExitCode.DONE) {
@@ -157,6 +155,13 @@ final class Cashier {
 
   ChainName chain(JsonNode genesisHash) {
     return run.homes().chain(Hash.ofHex(genesisHash.asText())).orElseThrow();
+  }
+
+  /** Records that a payment begins through a node, and returns its number. */
+  long recordStart(String node, PaymentOrder order) {
+    long id = payments.incrementAndGet();
+    record(new Event.PaymentStarted(id, node, order));
+    return id;
   }
 
   /** Adds an event to the history without waiting, because a command may outlive the run. */

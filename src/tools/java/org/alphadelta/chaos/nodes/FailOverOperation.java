@@ -43,7 +43,7 @@ final class FailOverOperation implements LifeOperation {
 
   @Override
   public Set<Trait> traits() {
-    return Set.of(Trait.TAKES_MACHINE);
+    return Set.of(Trait.TAKES_MACHINE, Trait.KEEPS_ORDERS);
   }
 
   @Override

@@ -40,6 +40,7 @@ public final class Operator {
   void perform(int next) {
     number = next;
     Operation operation = operation();
+    trading.payroll().prepareFor(operation);
     if (!operation.has(Trait.KEEPS_LAG)) {
       trading.reconnect(operation.node());
       operation.newcomers().forEach(trading::reconnect);

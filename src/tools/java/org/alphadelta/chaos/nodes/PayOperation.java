@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Drawing;
 import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.SafetyMargin;
@@ -24,7 +25,12 @@ final class PayOperation implements LifeOperation {
 
   @Override
   public List<Parameter> parameters() {
-    return List.of(Parameter.node());
+    return List.of(
+        Parameter.node(),
+        Parameter.optional(
+            "admin",
+            Parameter.Type.FLAG,
+            "Also orders payments on the validator's admin ports, now and during each 'wait' or 'fail-over' that follows directly."));
   }
 
   @Override
@@ -63,7 +69,15 @@ final class PayOperation implements LifeOperation {
   }
 
   @Override
+  public Arguments draw(Drawing drawing) {
+    return drawing.maybeSet(2, "admin", drawing.chooseSubject(this));
+  }
+
+  @Override
   public void perform(Operator operator, Arguments given) {
+    if (given.flag("admin")) {
+      operator.trading().payroll().start(given.node(), operator.number());
+    }
     operator.trading().pay(given.node(), operator.number());
   }
 }

@@ -51,6 +51,7 @@ final class Trading implements AutoCloseable {
   private final Keepers keepers;
   private final Cashier cashier;
   private final ModelExchange exchange;
+  private final Payroll payroll;
   private final Set<String> lagging = ConcurrentHashMap.newKeySet();
   private final List<Bill> keyed = new ArrayList<>();
   private final List<Job> jobs = new CopyOnWriteArrayList<>();
@@ -62,10 +63,15 @@ final class Trading implements AutoCloseable {
     this.keepers = new Keepers(run, driver);
     this.cashier = new Cashier(run, driver, keepers);
     this.exchange = new ModelExchange(driver, cashier, keepers);
+    this.payroll = new Payroll(run, driver, cashier);
   }
 
   Cashier cashier() {
     return cashier;
+  }
+
+  Payroll payroll() {
+    return payroll;
   }
 
   Keepers keepers() {
@@ -102,6 +108,7 @@ final class Trading implements AutoCloseable {
    * is that of the operation.
    */
   void pay(String node, int number) {
+
     paySteadily();
     PairName pair = driver.place(node);
     boolean isPatient =
@@ -247,6 +254,7 @@ final class Trading implements AutoCloseable {
 
   @Override
   public void close() {
+    payroll.close();
     List<Job> left = List.copyOf(jobs);
     jobs.clear();
     left.forEach(job -> job.thread().interrupt());

@@ -42,7 +42,7 @@ final class WaitOperation implements LifeOperation {
 
   @Override
   public Set<Trait> traits() {
-    return Set.of(Trait.NEEDS_BLOCKS);
+    return Set.of(Trait.NEEDS_BLOCKS, Trait.KEEPS_ORDERS);
   }
 
   @Override

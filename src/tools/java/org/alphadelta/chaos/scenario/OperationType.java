@@ -32,6 +32,11 @@ public interface OperationType {
     PAYS,
     /** A node that lags stays cut off. Any other operation first reconnects its node. */
     KEEPS_LAG,
+    /**
+     * It changes neither chains nor fees, so the orders of a {@code pay} with {@code admin} go on.
+     */
+    KEEPS_ORDERS,
+
     /** Its node has no home for a while, although it loses no block. */
     SETS_HOME_ASIDE,
     /** It may give halted chains their quorum back, so the explorer draws it for those too. */

@@ -95,6 +95,9 @@ public final class LifeGenerator {
    */
   public static Scenario draw(Catalog catalog, long seed, boolean hasCluster) {
     Dice dice = new Dice(seed);
+    if (!hasCluster && dice.oneIn(RivalLife.ONE_IN)) {
+      return RivalLife.draw(catalog, dice, seed);
+    }
     return Stream.generate(() -> new LifeGenerator(catalog, dice, hasCluster).draw(seed))
         .flatMap(Optional::stream)
         .findFirst()
@@ -184,6 +187,19 @@ public final class LifeGenerator {
     if (model.forecast().hasSnapshot()
         && model.deployment().pruned().containsAll(drawing(model, false).newNames(1))) {
       return operations(named("join"), model, false).limit(2).toList();
+    }
+    if (last.arguments().flag("admin")) {
+      return operations(named("fail-over", "wait"), model, false).limit(4).toList();
+    }
+    List<String> clustered = model.committee().clustered();
+    if (!clustered.isEmpty()
+        && model.forecast().proposals() == 0
+        && !model.forecast().trades()
+        && dice.oneIn(5)) {
+      Operation pay = Operation.of("pay", dice.among(clustered));
+      return List.of(
+          new Operation(
+              pay.type(), pay.arguments().with("admin", new Arguments.Flag(true)), pay.expected()));
     }
     if (hasCluster && model.forecast().proposals() == 0 && dice.oneIn(4)) {
       return operations(named("fail-over"), model, false).limit(2).toList();

@@ -46,6 +46,8 @@ record LifeTrouble(
   private static final Set<String> UNFIT =
       Set.of("twin", "costly-proposal", "false-readiness", "rival-transfers", Rule.ROTATE_AGAIN);
 
+  private static final String SLOT_GRAB = Rule.FLOOD_PREFIX + "slot-grab";
+
   private static final List<UpgradeStep> SWAP =
       List.copyOf(EnumSet.range(UpgradeStep.PREFLIGHTED, UpgradeStep.COMPLETED));
   private static final List<UpgradeStep> HANDOVER =
@@ -125,6 +127,7 @@ record LifeTrouble(
     if (!operation.has(Trait.BRIEF)) {
       for (String liar : liars.stream().filter(one -> !model.isDead(one)).toList()) {
         lies(liar, operation).forEach(lie -> rules.add(new RuleDraft(lie.name()).by(liar)));
+        drawSlotGrab(liar, operation).ifPresent(rules::add);
       }
       if (hasFaults) {
         faults(operation).forEach(fault -> rules.add(fault.lasting(dice.millis(1000, 4000))));
@@ -170,6 +173,20 @@ record LifeTrouble(
             dice.some(dice.between(0, 3), lies).stream())
         .distinct()
         .toList();
+  }
+
+  /** It has one victim, because each of its 64 connections costs two TLS handshakes. */
+  private Optional<RuleDraft> drawSlotGrab(String liar, Operation operation) {
+    List<String> victims =
+        model.running().stream()
+            .filter(
+                node -> !liars.contains(node) && !model.deployment().sentries().containsKey(node))
+            .filter(node -> model.place(node) == model.place(liar))
+            .toList();
+    if (victims.isEmpty() || !has(liar, Need.MEMBER, operation) || !dice.oneIn(12)) {
+      return Optional.empty();
+    }
+    return Optional.of(new RuleDraft(SLOT_GRAB).by(liar).with("to", List.of(dice.among(victims))));
   }
 
   private boolean has(String liar, Need need, Operation operation) {
