@@ -1,12 +1,12 @@
 package org.alphadelta.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -33,18 +33,18 @@ class AdminPaymentsIT extends OnSimulatedCluster {
   void aPaymentWhoseRecordWasNotConfirmedIsMadeOnceByTheNextTerm() throws IOException {
     start(1);
     LiveMember old = holder();
+    orderPayment(old); // creates the outbox, so that the next write is a record
     long transactions = signedTransactions();
     AtomicBoolean isLost = new AtomicBoolean();
     disturb(
         Mishap.LOST_ANSWER,
         0,
-        request -> request.commits() && isInOutbox(old) && !isLost.getAndSet(true));
+        request ->
+            request.hasSeat() && request.commits() && isInOutbox(old) && !isLost.getAndSet(true));
 
-    assertThatThrownBy(() -> orderPayment(old))
-        .isInstanceOfSatisfying(
-            OperatorError.class,
-            failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.CANNOT_TELL));
+    OperatorError failure = catchThrowableOfType(OperatorError.class, () -> orderPayment(old));
     assertThat(isLost).isTrue();
+    assertThat(failure).extracting(OperatorError::exitCode).isEqualTo(ExitCode.CANNOT_TELL);
     awaitSigning(PATIENCE_SECONDS);
     orderPayment(holder());
 
@@ -61,12 +61,11 @@ class AdminPaymentsIT extends OnSimulatedCluster {
             Map.of("chain", "alpha", "to", m1.address().toString(), "amount", "1"));
   }
 
+  /** While the outbox only waits for the seat's session, the request is that of another thread. */
   private boolean isInOutbox(LiveMember machine) {
     return network.simulated(machine).threads().stream()
-        .flatMap(thread -> Stream.of(thread.getStackTrace()))
-        .anyMatch(
-            frame ->
-                frame.getClassName().endsWith(".Outbox") && frame.getMethodName().equals("store"));
+        .map(thread -> Arrays.toString(thread.getStackTrace()))
+        .anyMatch(stack -> stack.contains(".Outbox.store(") && stack.contains("org.postgresql."));
   }
 
   @Test

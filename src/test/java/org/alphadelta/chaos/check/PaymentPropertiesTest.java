@@ -176,6 +176,8 @@ class PaymentPropertiesTest {
         run.result(Event.EndCause.FINISHED, PaymentSituations.all().toArray(Property[]::new));
     return PaymentSituations.all()
         .map(Property::name)
+        // The payer of all these histories is the validator v1.
+        .filter(name -> !name.equals("paid-by-validator"))
         .filter(name -> HandMadeRun.property(result, name).verdict() == Verdict.VALID)
         .toList();
   }

@@ -36,7 +36,7 @@ class ClusterFaultsTest {
       value = {
         "life = [{ does = fail-over, node = v1, fault = peers-cut }] | network.relays",
         "life = [{ does = fail-over, node = v1, fault = suspend }] | --on sim",
-        "faults = [{ does = suspend, node = v2 }] | simulator",
+        "faults = [{ does = suspend, node = v2 }] | --on sim",
         "faults = [{ does = database-restart, node = v2 }] | network.clustered",
         "faults = [{ does = kill, node = v2, machine = holder }] | network.clustered",
         "faults = [{ does = signer-kill, node = v1 }] | network.remote-signers"

@@ -87,6 +87,15 @@ class LifeGeneratorTest {
     assertThat(Tolerance.holds(read("life=[" + life + "], " + rest))).isEqualTo(holds);
   }
 
+  @Test
+  void drawsLivesWithRivalTransfersThatReadBackEqual() {
+    for (int seed = 0; seed < 5; seed++) {
+      Scenario life = RivalLife.draw(CATALOG.names(), seed);
+      assertThat(read(ScenarioWriter.write(life))).isEqualTo(life);
+      assertThat(Features.planned(life)).contains("rival-transfers + wait");
+    }
+  }
+
   private static Scenario read(String text) {
     return CATALOG.read(new ScenarioSource("life", text), Set.of());
   }
@@ -137,7 +146,6 @@ class LifeGeneratorTest {
             "command-power-loss + restore",
             "power-loss-at-sync",
             "flood-slot-grab",
-            "rival-transfers",
             "admin pay",
             "admin pay on a cluster",
             "frozen disk",

@@ -90,7 +90,7 @@ final class FailOver {
             fault,
             standby,
             () -> {
-              driver.machines(node).forEach(one -> awaitWarning(one, "two database servers"));
+              driver.machines(node).forEach(this::awaitWarningOfTwoPrimaries);
               awaitSilence();
             });
         awaitSignatures();
@@ -101,7 +101,10 @@ final class FailOver {
               holder,
               () -> {
                 awaitTakeover();
-                awaitWarning(holder, "pooler");
+                // The public status does not say why the database is refused.
+                driver.await(
+                    holder.name() + " to refuse the pooler",
+                    () -> run.logged(holder.name()).contains("connection pooler"));
               });
       case CLOCK -> setClock(standby);
       case SMALL_DISK -> fillDisk(standby);
@@ -247,10 +250,10 @@ final class FailOver {
     awaitSignatures();
   }
 
-  private void awaitWarning(NodeHome machine, String words) {
+  private void awaitWarningOfTwoPrimaries(NodeHome machine) {
     driver.await(
-        machine.name() + " to warn of " + words,
-        () -> machine.member().status().toString().contains(words));
+        machine.name() + " to warn of two primaries",
+        () -> machine.member().status().toString().contains("two database servers"));
   }
 
   private void awaitJoined() {

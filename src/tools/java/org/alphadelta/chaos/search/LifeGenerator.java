@@ -95,9 +95,7 @@ public final class LifeGenerator {
    */
   public static Scenario draw(Catalog catalog, long seed, boolean hasCluster) {
     Dice dice = new Dice(seed);
-    if (!hasCluster && dice.oneIn(RivalLife.ONE_IN)) {
-      return RivalLife.draw(catalog, dice, seed);
-    }
+
     return Stream.generate(() -> new LifeGenerator(catalog, dice, hasCluster).draw(seed))
         .flatMap(Optional::stream)
         .findFirst()

@@ -48,6 +48,12 @@ public final class LifeGuide implements Explorer.Guide {
   /** New pairs get rare as a search goes on. */
   private static final int LATER_CANDIDATES = 300;
 
+  /**
+   * Every so many lives, one is a {@link RivalLife}, unless a cluster is due. It has too few pairs
+   * to be chosen for them.
+   */
+  private static final int RIVALS_EVERY = 40;
+
   /** The life after this many is to make up for the themes that they have all left out. */
   private static final int REMEMBERED = 4;
 
@@ -154,6 +160,9 @@ public final class LifeGuide implements Explorer.Guide {
   private List<Explorer.Trial> plan(boolean hasCluster) {
     while (recent.size() > lookahead()) {
       known.addAll(recent.remove().met());
+    }
+    if (!hasCluster && (begun + 1) % RIVALS_EVERY == 0) {
+      return List.of(trial(RivalLife.draw(catalog, dice.seed())));
     }
     List<Scenario> lives =
         Stream.generate(() -> LifeGenerator.draw(catalog, dice.seed(), hasCluster))

@@ -11,9 +11,6 @@ import org.alphadelta.chaos.scenario.ScenarioReader;
  * whose peers are all sentries, because a validator among them would put each rival into a block.
  */
 final class RivalLife {
-  /** About one life in so many is of this kind. */
-  static final int ONE_IN = 50;
-
   private static final String SCENARIO =
       """
       network { relays = false, sentries { v1 = [s1], v2 = [s2], v3 = [s3], v4 = [s4] } }
@@ -25,7 +22,8 @@ final class RivalLife {
 
   private RivalLife() {}
 
-  static Scenario draw(Catalog catalog, Dice dice, long seed) {
+  static Scenario draw(Catalog catalog, long seed) {
+    Dice dice = new Dice(seed);
     String text =
         SCENARIO.formatted(
             dice.between(40, 60),
