@@ -27,6 +27,13 @@ public final class FairQueue<T> {
    */
   static final long BURST_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
+  /**
+   * The longest time for which one piece of work makes its class wait. Callers measure elapsed
+   * time, which includes any wait for a disk that hangs, and any pause of the process. With a
+   * budget of 2 %, each second of that would otherwise keep innocent peers waiting for 50 s.
+   */
+  static final long LONGEST_WAIT_NANOS = TimeUnit.SECONDS.toNanos(3);
+
   /** The peer classes in order of priority. */
   private static final List<PeerClass> ORDER =
       List.of(PeerClass.MEMBER, PeerClass.PINNED, PeerClass.UNTRUSTED);
@@ -117,7 +124,7 @@ public final class FairQueue<T> {
 
   /** Charges {@code nanos} of CPU time to the budget of a peer class. */
   public void spent(PeerClass from, long nanos, long nowNanos) {
-    queue(from).bucket.charge(nanos * 100 / percent(from), nowNanos);
+    queue(from).bucket.charge(Math.min(nanos * 100 / percent(from), LONGEST_WAIT_NANOS), nowNanos);
   }
 
   /** Returns the time until {@link #next} will return work, or empty if nothing is queued. */

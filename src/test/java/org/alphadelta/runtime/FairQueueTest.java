@@ -80,6 +80,17 @@ class FairQueueTest {
   }
 
   @Test
+  void workThatHasWaitedForAHungDiskDelaysItsClassOnlyBriefly() {
+    now = TimeUnit.MINUTES.toNanos(1);
+    queue.spent(PeerClass.PINNED, now, now);
+    queue.add(PeerClass.PINNED, "sentry", "s");
+
+    assertThat(next()).isEmpty();
+    now += FairQueue.LONGEST_WAIT_NANOS;
+    assertThat(next()).contains("s");
+  }
+
+  @Test
   void dropsTheWorkOfADisconnectedPeer() {
     queue.add(PeerClass.UNTRUSTED, "gone", "g");
     queue.forget("g"::equals);
