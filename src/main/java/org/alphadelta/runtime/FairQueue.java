@@ -28,7 +28,7 @@ public final class FairQueue<T> {
   static final long BURST_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   /**
-   * The longest time for which one piece of work makes its class wait. Callers measure elapsed
+   * The longest time for which one piece of work makes its class wait. A caller may measure elapsed
    * time, which includes any wait for a disk that hangs, and any pause of the process. With a
    * budget of 2 %, each second of that would otherwise keep innocent peers waiting for 50 s.
    */
