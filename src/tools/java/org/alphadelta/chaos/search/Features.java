@@ -144,6 +144,7 @@ public final class Features implements Consumer<Entry> {
     has.put("upgraded", model.place(node) != model.founding());
     has.put("restarted", model.founding() != PairName.SOURCE);
     has.put("racing", operation.races());
+    has.put("admin", operation.arguments().flag("admin"));
     has.put("stayer", model.isStayer(node));
     has.put("observer", model.isObserver(node));
     has.put("sentry", model.deployment().allSentries().contains(node));
