@@ -17,25 +17,45 @@
  *   <li>A Byzantine node is an honest node with a {@code chaos/behavior/Adversary} between itself
  *       and its peers. That node starts from the tools jar, so the node's own jar has no attack
  *       code.
- *   <li>A runner only records events in a {@code chaos/history/RunHistory}. {@code
- *       chaos/check/Checker} judges them with its own quorum arithmetic, and {@code
- *       chaos/report/Report} draws them. Neither sees a node's memory. {@code chaos/nodes/Logbook}
- *       keeps commands and statuses outside the history, to explain a failure. {@code
- *       chaos/nodes/Breakpoint} stops a replay.
+ *   <li>A runner only records what it did and saw, in a {@code chaos/history/RunHistory}.
+ *   <li>{@code chaos/check/Checker} judges that history with its own arithmetic, and never sees a
+ *       node's memory. So {@code adn chaos replay --check-only} can repeat every verdict.
+ *   <li>{@code chaos/check/FindingEvidence} adds to each violation what a person needs to begin,
+ *       and {@code chaos/report/Report} draws the run.
  * </ol>
  *
- * <p>A scenario may also have a <em>life</em>: operations such as a rotation, a restore or an
- * upgrade. {@code chaos/nodes/Life} carries them out with the commands of the runbooks. Nothing
- * predicts their outcomes: {@code chaos/history/ObservedLife} reads the committee and each node's
- * chains from the blocks, and {@code chaos/check/RefusalGrounds} decides whether a refusal was
- * right. {@code adn testnet run} narrates such a scenario, so real networks have one runner and one
- * judge. {@code chaos/nodes/StatusAudit}, {@code NodeAudit} and {@code LogAudit} compare what
- * simulated nodes report with the blocks. {@code WireAudit} judges their frames, and {@code
- * Outsider} their limits. {@code chaos/nodes/GovernanceAudit} does so during votes, and sends
- * {@code ForbiddenRequests}. {@code chaos/nodes/Clients} sends the transfers of a {@code
- * chaos/workload/Workload}. {@code chaos/check/Books} repeats their arithmetic without the node's
- * rules. A life may also have payers and an exchange ({@code chaos/nodes/Trading}), whose results
- * the checker compares with the blocks.
+ * <h2>What is judged, and when</h2>
+ *
+ * <p>Each {@code chaos/check/Property} has a kind. <em>Safety</em> is judged always, up to an
+ * interruption. A <em>liveness</em> property lists what nodes still owe, and {@code
+ * chaos/check/Liveness} calls that overdue a minute after the faults have ended. What a node must
+ * say about one fault is an <em>expectation</em>, which a scripted scenario states. A check that
+ * needs an excuse for other faults is an expectation too, and does not belong in drawn lives (ADR
+ * 171).
+ *
+ * <h2>Lives</h2>
+ *
+ * <p>A scenario may have a <em>life</em>: operations such as a rotation, a restore or an upgrade,
+ * which {@code chaos/nodes/Life} carries out in order. Each operation is one class that implements
+ * {@code chaos/nodes/LifeOperation} and types the commands of a runbook. It may check its own work
+ * through {@code Operator.check}, and nothing else in a runner gives a verdict. {@code adn testnet
+ * run} narrates such a scenario.
+ *
+ * <p>{@code chaos/scenario/Stage} is the one model of the network. {@code
+ * chaos/history/ObservedLife} advances it by the blocks, and the explorer by what operations
+ * expect. The checker trusts no such prediction: it reads only an operation's {@code
+ * chaos/scenario/Request}, and {@code chaos/check/RefusalGrounds} decides whether a refusal was
+ * right.
+ *
+ * <p>{@code chaos/scenario/HostFault} lists the faults of machines, and {@code chaos/nodes/Nodes}
+ * injects them. {@code chaos/nodes/Clients} sends the transfers of a {@code
+ * chaos/workload/Workload}, and {@code chaos/check/Books} repeats their arithmetic without the
+ * node's rules. A life may also have payers and an exchange ({@code chaos/nodes/Trading}).
+ *
+ * <h2>Many runs</h2>
+ *
+ * <p>{@code chaos/run/Batch} runs several scenarios in warm JVMs, and {@code adn chaos check} gives
+ * it the lives of {@code chaos/run/CheckSet}.
  *
  * <p>Every random draw is a hash of the seed, the rule and the message ({@code
  * chaos/scenario/Draws}). Removing one rule therefore leaves the draws of the others as they were,

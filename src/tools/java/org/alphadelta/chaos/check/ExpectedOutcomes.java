@@ -11,7 +11,8 @@ import org.alphadelta.chaos.scenario.OperationOutcome;
  */
 final class ExpectedOutcomes extends NamedProperty {
   ExpectedOutcomes() {
-    super(Kind.EXPECTATION,
+    super(
+        Kind.EXPECTATION,
         "expected-outcomes",
         "Each operation of a life ends as the scenario expects, if it says so. Otherwise the life has tested something else, and the verdict is unknown.");
   }
