@@ -56,6 +56,9 @@ class Side:
         launcher = ["sh", "-c", ". ./deploy/packaging/adn", "./adn"]
         # The first file runs once more at the end, so that the JVM is still there after the last life that counts.
         arguments = ["chaos", "run", *files, files[0], "--runs", "1", "--no-shrink", "--out", work / "runs"]
+        usage = subprocess.run([*launcher, "chaos", "run", "--help"], cwd=checkout, capture_output=True, text=True).stdout
+        if "--jobs" in usage:  # Older builds always run one life at a time.
+            arguments += ["--jobs", "1"]
         options = f"{os.environ.get('ADN_JAVA_OPTS', '')} -Djava.io.tmpdir={work}"
         with (work / "log").open("w") as log:
             self.process = subprocess.Popen(

@@ -141,6 +141,9 @@ class HistoryFileTest {
             new Event.TallyServed(
                 "v1", ALPHA, 1, B, new Tally(new Votes(3, 2, 1), new Votes(0, 1, 0), 2)),
             new Event.LinksListed("v1", List.of("s1")),
+            new Event.WritesLost(
+                "v1", false, List.of(new Event.WritesLost.Write("v1/journal", "2 batches"))),
+            new Event.JournalExported("v1", List.of(new Claim.Seat(5, "v1b", true, "moved"))),
             new Event.FilesVerified("v1", Event.FilesVerified.JOURNAL, 3, "damaged"),
             new Event.OutputSought("v1", "'adn backup create'", "v1.backup", true),
             new Event.MalformedAnswered("v1", "long-memo", Event.ClientInformed.Reply.REFUSED),
