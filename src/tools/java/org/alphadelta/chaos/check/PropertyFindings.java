@@ -9,7 +9,11 @@ import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.ChainName;
 
-/** Collects what one property has found in one run. */
+/**
+ * Collects what one property has found in one run. A finding with the same sentence as an earlier
+ * one is dropped. The text of a result shows only sentences and evidence, so a sentence should name
+ * its chain and height.
+ */
 public final class PropertyFindings {
   /** Later findings are usually consequences of the first ones. */
   private static final int MAX_FINDINGS = 10;

@@ -137,7 +137,8 @@ public final class ReplayCommand extends ChaosCommand {
             ? ResultText.nextStep(json)
             : "The run and its report said "
                 + before
-                + ", so the history, the scenario or the checker has changed since.");
+                + ", so the history, the scenario or the properties have changed since."
+                + " --check-only does not update the report.");
     print(lines, json);
     return Outcome.exitCode(result.verdict());
   }

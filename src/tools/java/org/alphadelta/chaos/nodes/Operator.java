@@ -119,7 +119,8 @@ public final class Operator {
 
   /**
    * Types an adn command once, with the node's {@code --home}. Each word {@code %s} stands for the
-   * next value.
+   * next value. Any exit code is returned. For a command without the option {@code --home}, use
+   * {@link #terminal}.
    */
   public Terminal.Outcome type(String node, String line, Object... values) {
     return driver.type(driver.holder(known(node)), line, values);
@@ -164,7 +165,11 @@ public final class Operator {
 
   /**
    * Hands a promise of a node, or of one of its machines, to the checker. If it does not hold, the
-   * run is invalid.
+   * run is invalid. The method returns in either case.
+   *
+   * @param promise a short name, such as "config.kept"
+   * @param detail what is wrong if it does not hold. It completes "The check config.kept failed on
+   *     v1:".
    */
   public void check(String node, String promise, boolean holds, String detail) {
     known(run.scenario().nodeOf(node));
