@@ -7,7 +7,11 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
@@ -29,30 +33,26 @@ class UsersJarTest {
 
   @TempDir Path directory;
 
-  /** Builds the example as its README says, without a services file. */
-  static Path exampleJar(Path directory) {
-    String classes = directory.resolve("classes").toString();
+  private static void compile(Stream<Path> sources, String classes) {
     String path =
         System.getProperty("adn.classes")
             + File.pathSeparator
             + System.getProperty("adn.tools.classes");
-    assertThat(
-            ToolProvider.getSystemJavaCompiler()
-                .run(
-                    null,
-                    null,
-                    null,
-                    "-proc:none",
-                    "-nowarn",
-                    "-cp",
-                    path,
-                    "-d",
-                    classes,
-                    EXAMPLE.resolve("LatePrecommits.java").toString(),
-                    EXAMPLE.resolve("HotAccount.java").toString(),
-                    EXAMPLE.resolve("Reconfigure.java").toString(),
-                    EXAMPLE.resolve("FewRounds.java").toString()))
-        .isZero();
+    String[] arguments =
+        Stream.concat(
+                Stream.of("-proc:none", "-nowarn", "-cp", path, "-d", classes),
+                sources.map(Path::toString))
+            .toArray(String[]::new);
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
+  }
+
+  /** Builds the example as its README says, without a services file. */
+  static Path exampleJar(Path directory) {
+    String classes = directory.resolve("classes").toString();
+    compile(
+        Stream.of("LatePrecommits", "HotAccount", "Reconfigure", "FewRounds")
+            .map(name -> EXAMPLE.resolve(name + ".java")),
+        classes);
     Path jar = directory.resolve("late.jar");
     assertThat(
             java.util.spi.ToolProvider.findFirst("jar")
@@ -72,6 +72,22 @@ class UsersJarTest {
 
   private static ChaosRun example(Path directory) {
     return ChaosRun.file(EXAMPLE.resolve("late-precommits.conf")).withJar(exampleJar(directory));
+  }
+
+  @Test
+  @Tag("slow")
+  void everyClassOfTheGuideCompilesAsPrinted() throws IOException {
+    Matcher listing =
+        Pattern.compile("(?s)```java\n(.*?public final class (\\w+).*?)```")
+            .matcher(Files.readString(Path.of("docs/tasks/chaos-testing.md")));
+    List<Path> sources = new ArrayList<>();
+    while (listing.find()) {
+      sources.add(
+          Files.writeString(directory.resolve(listing.group(2) + ".java"), listing.group(1)));
+    }
+
+    assertThat(sources).isNotEmpty();
+    compile(sources.stream(), directory.resolve("classes").toString());
   }
 
   @Test
