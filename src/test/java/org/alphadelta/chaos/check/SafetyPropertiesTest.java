@@ -205,6 +205,46 @@ class SafetyPropertiesTest {
     assertThat(run.violated()).containsExactly("no-crash");
   }
 
+  /** A negative {@code afterSeconds} leaves the fault on. */
+  @ParameterizedTest
+  @CsvSource({
+    "hung-disk, 5, -1, 1, false, VALID",
+    "hung-disk, 60, 20, 1, false, VALID",
+    "hung-disk, 59, 0, 1, false, INVALID",
+    "hung-disk, 60, 21, 1, false, INVALID",
+    "hung-disk, 60, 0, 10, false, INVALID",
+    "hung-disk, 60, 0, 1, true, INVALID",
+    "full-disk, 5, -1, 1, true, VALID",
+    "full-disk, 5, 100, 1, false, VALID",
+    "full-disk, 5, 0, 1, true, INVALID",
+    "pause, 5, -1, 1, false, INVALID"
+  })
+  void theCheckerDecidesWhetherADiskFaultExplainsAStop(
+      String fault,
+      long seconds,
+      long afterSeconds,
+      int exitCode,
+      boolean restarts,
+      Verdict verdict) {
+    HandMadeRun whole = new HandMadeRun(Mode.SIM);
+    whole.withFault(fault, "v2");
+    whole.add(new Event.NodeStarted("v2"));
+    whole.add(new Event.RuleStarted(fault));
+    whole.add(new Event.RuleFired(fault, "v2", "strikes", Optional.empty()));
+    whole.pass(1_000 * seconds);
+    if (afterSeconds >= 0) {
+      whole.add(new Event.RuleEnded(fault));
+      whole.pass(1_000 * afterSeconds);
+    }
+    if (restarts) {
+      whole.add(new Event.NodeStarted("v2"));
+    }
+    whole.add(
+        new Event.NodeStopped(
+            "v2", Event.StopCause.DISK_FAULT, "exit code " + exitCode + ": it ends"));
+    assertThat(whole.verdict("no-crash")).isEqualTo(verdict);
+  }
+
   @ParameterizedTest
   @CsvSource({"flood-future-round, NOT_CHECKED", "mute, INVALID"})
   void onlyTheUnrecordedVotesOfAFloodMayExplainALaterRound(String does, Verdict verdict) {

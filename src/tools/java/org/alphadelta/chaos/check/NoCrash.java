@@ -1,12 +1,37 @@
 package org.alphadelta.chaos.check;
 
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.HostFault;
+import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
 
 /** Reports the stops of honest nodes that no fault explains. */
 final class NoCrash extends NamedProperty {
+  /** A machine that cannot change its role for so long stops (docs/runbooks/resources.md). */
+  private static final long FATAL_HANG_MILLIS = 60_000;
+
+  /**
+   * A machine that has decided to stop can do so only once its disk is back, and takes this long.
+   */
+  private static final long SHUTDOWN_MILLIS = 20_000;
+
+  private record Hang(String machine, long sinceMillis) {}
+
+  /** The hung disks that hold calls back, by the ids of their rules. */
+  private final Map<String, Hang> hangs = new HashMap<>();
+
+  /** The machines whose present process has outlasted a fatal hang, with the time of its end. */
+  private final Map<String, Long> fatalHangEnds = new HashMap<>();
+
+  /** The machines whose disk has refused a call of their present process. */
+  private final Set<String> refused = new HashSet<>();
+
   NoCrash() {
     super(
         "no-crash",
@@ -16,19 +41,77 @@ final class NoCrash extends NamedProperty {
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     switch (event) {
-      case Event.NodeStarted(String node) when run.isHonest(node) -> findings.checked();
+      case Event.NodeStarted(String node) when run.isHonest(node) -> {
+        findings.checked();
+        refused.remove(node);
+        fatalHangEnds.remove(node);
+      }
+      case Event.RuleFired e -> noteStrike(e, run);
+      case Event.RuleEnded e -> {
+        Hang hang = hangs.remove(e.rule());
+        if (hang != null && run.millis() - hang.sinceMillis() >= FATAL_HANG_MILLIS) {
+          fatalHangEnds.put(hang.machine(), run.millis());
+        }
+      }
       case Event.NodeStopped(String node, Event.StopCause cause, String detail)
-          when cause == Event.StopCause.CRASHED
-              && run.isHonest(node)
-              && !run.isDamaged(node)
-              && !isRequired(node, detail, run) ->
+          when run.isHonest(node) && !run.isDamaged(node) && isCrash(node, cause, detail, run) ->
           findings.violation(node + " crashed: " + FindingPhrases.clause(detail) + ".", node);
       default -> {}
     }
   }
 
+  private void noteStrike(Event.RuleFired fired, RunFacts run) {
+    for (Rule rule : run.scenario().faults()) {
+      if (!rule.id().equals(fired.rule())) {
+        continue;
+      }
+      if (breaksDisk(rule)) {
+        refused.add(fired.node());
+      } else if (rule.does().equals(HostFault.HUNG_DISK.label())) {
+        hangs.put(rule.id(), new Hang(fired.node(), run.millis()));
+      }
+    }
+  }
+
+  private static boolean breaksDisk(Rule rule) {
+    return HostFault.of(rule).filter(HostFault::breaksDisk).isPresent();
+  }
+
+  /** In the engine simulator, the injected error itself ends a node, so the cause is certain. */
+  private boolean isCrash(String node, Event.StopCause cause, String detail, RunFacts run) {
+    return switch (cause) {
+      case PLANNED, KILLED, POWER_LOSS -> false;
+      case DISK_FAULT ->
+          !run.isEngineOnly() && !hasBrokenDisk(node, run) && !hasHungDisk(node, detail, run);
+      case CRASHED -> !isRequired(node, detail, run);
+    };
+  }
+
+  /** A real process may exit before it has reported the refused call. */
+  private boolean hasBrokenDisk(String node, RunFacts run) {
+    return refused.contains(node)
+        || run.scenario().faults().stream()
+            .anyMatch(
+                rule ->
+                    breaksDisk(rule)
+                        && run.faults().listOn().contains(rule.id())
+                        && run.scenario().targets(rule).contains(node));
+  }
+
+  private boolean hasHungDisk(String node, String detail, RunFacts run) {
+    Long endMillis = fatalHangEnds.get(node);
+    return hangs.values().stream().anyMatch(hang -> hang.machine().equals(node))
+        || (endMillis != null
+            && run.millis() - endMillis <= SHUTDOWN_MILLIS
+            && hasExitCode(detail, ExitCode.FAILURE));
+  }
+
+  private static boolean hasExitCode(String detail, int exitCode) {
+    return detail.startsWith("exit code " + exitCode + ":");
+  }
+
   private static boolean isRequired(String node, String detail, RunFacts run) {
-    return detail.startsWith("exit code " + ExitCode.SAFETY_STOP + ":")
+    return hasExitCode(detail, ExitCode.SAFETY_STOP)
         && run.life()
             .isAbandoned(ChainName.of(run.life().place(node), ChainKind.ALPHA), Long.MAX_VALUE);
   }

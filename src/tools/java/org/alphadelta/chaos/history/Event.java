@@ -444,9 +444,9 @@ public sealed interface Event {
     PLANNED,
     KILLED,
     POWER_LOSS,
-    /** The node has stopped itself after an injected disk fault, as it must. */
+    /** The node has stopped itself, and a fault had acted on its disk. */
     DISK_FAULT,
-    /** No injected fault explains the stop. For an honest node, this is a violation. */
+    /** The node has stopped itself, and no fault had acted on its disk. */
     CRASHED
   }
 

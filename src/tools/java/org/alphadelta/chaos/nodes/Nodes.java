@@ -44,11 +44,6 @@ final class Nodes implements Machines {
   private static final String REPAIR = "(repair)";
   private static final Duration STORM_EVERY = Duration.ofSeconds(2);
 
-  /** A machine that cannot change its role for so long stops (docs/runbooks/resources.md). */
-  private static final long FATAL_HANG_MILLIS = 60_000;
-
-  private static final long SHUTDOWN_MILLIS = 20_000;
-
   /** A Byzantine node is started again after this many exits that nothing explains. */
   private static final int MAX_BYZANTINE_CRASHES = 3;
 
@@ -61,18 +56,18 @@ final class Nodes implements Machines {
   /** Each fault that is on, and the same fault with the machine that it has chosen. */
   private final Map<Rule, Rule> aimed = new LinkedHashMap<>();
 
-  /** The hung disks that have held a call back, each with the time of the first. */
-  private final Map<Rule, Long> hanging = new HashMap<>();
-
-  /** The nodes whose disk has just returned, too late to keep them from stopping. */
-  private final Set<String> givingUp = new HashSet<>();
+  /** The hung disks that have held a call back. */
+  private final Set<Rule> hanging = new HashSet<>();
 
   private final Map<String, SupervisedNode> nodes = new LinkedHashMap<>();
   private final Map<Rule, HostFault> active = new LinkedHashMap<>();
   private final Map<Rule, CompletableFuture<Path>> images = new HashMap<>();
   private final Map<String, Integer> crashes = new HashMap<>();
 
-  /** For each node, the number of the last start during which its disk has refused a call. */
+  /**
+   * For each node, the number of the last start during which its disk has refused or held back a
+   * call.
+   */
   private final Map<String, Integer> troubledStart = new HashMap<>();
 
   /** The nodes whose disk is damaged or rolled back, and has not been repaired. */
@@ -107,9 +102,7 @@ final class Nodes implements Machines {
 
   boolean responds(String machine) {
     SupervisedNode node = get(machine);
-    return node.isUp()
-        && !node.isFrozen()
-        && faultsOf(node).stream().noneMatch(hanging::containsKey);
+    return node.isUp() && !node.isFrozen() && faultsOf(node).stream().noneMatch(hanging::contains);
   }
 
   /**
@@ -270,12 +263,8 @@ final class Nodes implements Machines {
     SupervisedNode node = get(rule.node().orElseThrow());
     active.remove(rule);
     syncsLeft.remove(rule);
-    Long hungSince = hanging.remove(rule);
-    if (hungSince != null
-        && node.isRunning()
-        && run.loop().nowMillis() - hungSince >= FATAL_HANG_MILLIS) {
-      givingUp.add(node.home().name());
-      run.loop().after(SHUTDOWN_MILLIS, () -> givingUp.remove(node.home().name()));
+    if (hanging.remove(rule)) {
+      troubledStart.put(node.home().name(), node.starts());
     }
     if (fault.needsCluster()) {
       clusters.lift(fault, rule);
@@ -349,7 +338,7 @@ final class Nodes implements Machines {
                       .path()
                       .resolve(rule.arguments().text("directory").orElse(""))
                       .normalize())) {
-        if (hanging.putIfAbsent(rule, run.loop().nowMillis()) == null) {
+        if (hanging.add(rule)) {
           run.loop()
               .execute(() -> fired(rule, "holds back a sync of " + run.computers().name(file)));
         }
@@ -363,7 +352,7 @@ final class Nodes implements Machines {
   private boolean hangsEveryAccess(SupervisedNode node) {
     for (Rule rule : faultsOf(node)) {
       if (!over && rule.arguments().flag("every-access")) {
-        if (hanging.putIfAbsent(rule, run.loop().nowMillis()) == null) {
+        if (hanging.add(rule)) {
           run.loop().execute(() -> fired(rule, "holds back every access to the disk"));
         }
         return true;
@@ -428,6 +417,10 @@ final class Nodes implements Machines {
     run.record(new Event.DiskDamaged(name));
   }
 
+  /**
+   * Says what the run had done to a process that has exited by itself, and decides whether it
+   * starts again. Whether the node was right to exit is for {@code chaos/check/NoCrash} to judge.
+   */
   private StopCause explain(SupervisedNode node, int exitCode) {
     if (exitCode == ExitCode.OTHER_BUILD
         && run.scenario().isLife()
@@ -440,12 +433,10 @@ final class Nodes implements Machines {
     String name = node.home().name();
     List<Rule> faults =
         faultsOf(node).stream()
-            .filter(rule -> stops(rule) || hanging.containsKey(rule))
+            .filter(rule -> stops(rule) || hanging.contains(rule))
             .filter(rule -> !syncsLeft.containsKey(rule))
             .toList();
-    if (!faults.isEmpty()
-        || troubledStart.getOrDefault(name, 0) == node.starts()
-        || (exitCode == ExitCode.FAILURE && givingUp.remove(name))) {
+    if (!faults.isEmpty() || troubledStart.getOrDefault(name, 0) == node.starts()) {
       faults.forEach(rule -> node.holdDown(rule.id()));
       return StopCause.DISK_FAULT;
     }
