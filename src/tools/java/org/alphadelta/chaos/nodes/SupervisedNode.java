@@ -36,7 +36,9 @@ import org.alphadelta.harness.simulator.Simulation;
 final class SupervisedNode {
   static final Duration START_PATIENCE = Duration.ofMinutes(5);
   private static final Duration SIGNAL_DELAY = Duration.ofSeconds(5);
-  private static final int EXIT_BY_SIGINT = 130;
+
+  /** The exit codes after SIGHUP, SIGINT and SIGTERM. */
+  private static final Set<Integer> EXITS_BY_SIGNAL = Set.of(129, 130, 143);
 
   private enum State {
     DOWN,
@@ -328,25 +330,27 @@ final class SupervisedNode {
     if (!suspendedBy.isEmpty()) {
       simulated().ifPresent(SimulatedProcess::suspend);
     }
-    var unused = started.onExit().thenRun(() -> reportExit(started));
+    var unused = started.onExit().thenRun(() -> run.loop().execute(() -> exited(started)));
     watcher = Optional.of(new NodeWatcher(run, home, record, this::greets));
     watcher.get().start(chains);
     run.record(new Event.NodeStarted(home.name()));
   }
 
   /**
-   * Ctrl-C reaches all processes of the terminal, and a starting node may die of it before the
-   * runner has noticed.
+   * Ctrl-C, or the SIGTERM of a CI's timeout, reaches all processes of the group, and a starting
+   * node may die of it before the runner has noticed.
    */
-  private void reportExit(Process ended) {
-    if (!Simulation.isActive() && ended.exitValue() == EXIT_BY_SIGINT) {
+  private void awaitSignal(int exitCode) {
+    if (!Simulation.isActive() && EXITS_BY_SIGNAL.contains(exitCode)) {
       Waiting.until(SIGNAL_DELAY, run.history()::isInterrupted);
     }
-    run.loop().execute(() -> exited(ended));
   }
 
   private void exited(Process ended) {
     boolean ordered = state == State.DYING;
+    if (!ordered) {
+      awaitSignal(ended.exitValue());
+    }
 
     process = Optional.empty();
     watcher.ifPresent(NodeWatcher::close);

@@ -307,7 +307,11 @@ public final class Batch {
 
   /** Returns the code of the worst verdict. A batch that was cut short is at best unknown. */
   public int exitCode() {
-    int code = exitCode(outcomes());
+    // A run that was interrupted is unknown, which is no disagreement with its simulation.
+    int code =
+        interrupted.getAsBoolean()
+            ? Outcome.exitCode(worst(outcomes()).verdict())
+            : exitCode(outcomes());
     return code == ExitCode.DONE && !notRun().isEmpty() ? ExitCode.CANNOT_TELL : code;
   }
 
