@@ -47,7 +47,7 @@ import org.alphadelta.ledger.Transaction;
  */
 final class OperatorDriver {
 
-  /** How long a wait may last after the last start of a node and the last timed fault. */
+  /** How long a wait may last after the last start of a node and the last end of a fault. */
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
   /** On slow chains, a wait may last this many block intervals instead. */
@@ -87,8 +87,10 @@ final class OperatorDriver {
     this.chains = new ChainWatch(run);
     run.subscribe(
         event -> {
-          if (event instanceof Event.OperationStarted(int number)) {
-            operation = number;
+          switch (event) {
+            case Event.OperationStarted(int number) -> operation = number;
+            case Event.RuleEnded ended -> excuse();
+            default -> {}
           }
         });
   }

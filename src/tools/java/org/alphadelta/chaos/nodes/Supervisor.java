@@ -59,6 +59,9 @@ final class Supervisor implements AutoCloseable {
   /** Whether the scenario is over, and only the last transfers of the clients are left. */
   private boolean isFinishing;
 
+  /** Whether a life cannot go on, because an operation or its calm period has failed. */
+  private boolean hasGivenUp;
+
   private Optional<EndCause> end = Optional.empty();
 
   Supervisor(RunContext run, NodeLauncher launcher, Services services, NetworkRun.Options options) {
@@ -177,11 +180,7 @@ final class Supervisor implements AutoCloseable {
   private void operate() {
     try {
       if (run.scenario().isLife()) {
-        EndCause cause = life.live(plan::calm) ? EndCause.FINISHED : EndCause.TIME_LIMIT;
-        loop.execute(
-            cause == EndCause.FINISHED
-                ? () -> isFinishing = true
-                : () -> end = end.or(() -> Optional.of(cause)));
+        loop.execute(life.live(plan::calm) ? () -> isFinishing = true : () -> hasGivenUp = true);
       }
     } catch (CancellationException runIsOver) {
       // A violation, the time limit or the user has ended the life.
@@ -244,7 +243,7 @@ final class Supervisor implements AutoCloseable {
       if (clients.finish() && !(hasTime && run.facts().liveness().awaitsDebts())) {
         end = Optional.of(EndCause.FINISHED);
       }
-    } else if (!hasTime) {
+    } else if (!hasTime || (hasGivenUp && !run.facts().liveness().awaitsDebts())) {
       end = Optional.of(EndCause.TIME_LIMIT);
     }
     loop.after(TICK_MILLIS, this::tick);
