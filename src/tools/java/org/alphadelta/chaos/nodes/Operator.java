@@ -46,7 +46,11 @@ public final class Operator {
       operation.newcomers().forEach(trading::reconnect);
     }
     try {
-      ((LifeOperation) operation.type()).perform(this, operation.arguments());
+      LifeOperation performer =
+          operation.type() instanceof CustomOperation old
+              ? old.getClass().getConstructor().newInstance()
+              : (LifeOperation) operation.type();
+      performer.perform(this, operation.arguments());
     } catch (MissionFailed | NotDone | CancellationException known) {
       throw known;
     } catch (Exception | AssertionError | LinkageError | StackOverflowError e) {
