@@ -90,7 +90,8 @@ class LocalNetworkIT {
     assumeTrue(Postgres.programs().isPresent(), "PostgreSQL is not installed");
     List<String> readme = readmeCommands("# adn");
 
-    assertThat(type(readme.get(0))).containsPattern("fail-over v1 with kill .* done");
+    assertThat(type(readme.get(0)))
+        .contains("VALID", "v1b took over from v1", "journal show --file");
     assertThat(type(readme.get(1))).contains("ok  v4/equivocate-votes");
     assertThat(type(readme.get(2))).contains("evidence against v4", "[evidence-alpha 1]");
   }
