@@ -77,7 +77,7 @@ public record CatalogEntry(
   /**
    * Returns the entry of an operation.
    *
-   * @throws OperatorError if its class fails to describe itself
+   * @throws org.alphadelta.core.OperatorError if its class fails to describe itself
    */
   public static CatalogEntry of(OperationType operation) {
     try {
