@@ -282,9 +282,4 @@ public record Scenario(
   public Scenario withRules(List<Rule> other) {
     return ScenarioDraft.of(this, d -> d.rules = other);
   }
-
-  /** Returns whether no fault changes a machine's clock. */
-  public boolean hasTrueClocks() {
-    return faults().stream().noneMatch(rule -> rule.does().equals("clock-jump"));
-  }
 }
