@@ -3,13 +3,11 @@ package org.alphadelta.chaos.nodes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
@@ -64,8 +62,8 @@ final class GovernanceOperations {
   /** A surge begins this many blocks early, so that some transfers still wait at the activation. */
   private static final long SURGE_BLOCKS = 4;
 
-  /** How long the operators try one voter before they turn to the next. */
-  private static final long TURN_BLOCKS = 3;
+  /** A voter whose node refuses the vote gets new patience after so many blocks. */
+  private static final long RETRY_BLOCKS = 3;
 
   /** The refusals that last for good, or for up to a voting period. */
   private static final Predicate<Terminal.Outcome> FINAL =
@@ -378,16 +376,17 @@ final class GovernanceOperations {
                     "the confirmation of " + node,
                     () -> isDone.test(node, Payload.ConfirmSync.class)));
     hasLeftovers = true;
-    for (String node : voters(change.map(Change::node).orElse(""))) {
-      driver.bringAbout(
-          "a block with the vote of " + node,
-          () -> isDone.test(node, Payload.VoteOnChange.class),
-          () ->
-              driver.ask(
-                  node,
-                  change.map(this::endangers).orElse(any -> false),
-                  () -> typeChange(node, "proposal vote %s yes --yes", id.hex())));
-    }
+    driver.workSideBySide(
+        voters(change.map(Change::node).orElse("")),
+        node ->
+            driver.bringAbout(
+                "a block with the vote of " + node,
+                () -> isDone.test(node, Payload.VoteOnChange.class),
+                () ->
+                    driver.ask(
+                        node,
+                        change.map(this::endangers).orElse(any -> false),
+                        () -> typeChange(node, "proposal vote %s yes --yes", id.hex()))));
     hasLeftovers = false;
     clients.pauseAlpha(false);
     return id;
@@ -491,7 +490,7 @@ final class GovernanceOperations {
     return driver.stage().open().stream().filter(one -> one.id().equals(proposal.id())).findFirst();
   }
 
-  /** Liars vote last, so that their silence cannot use up the voting period of the others. */
+  /** All vote at the same time, so that no silent node uses up the voting period of the others. */
   private void vote(Operation upgrade, Submitted proposal, Stage before) {
     String id = proposal.id().hex();
     List<String> yes = before.supporters(terms(upgrade));
@@ -504,18 +503,18 @@ final class GovernanceOperations {
     }
     List<String> voters = new ArrayList<>(before.signing());
     voters.removeAll(terms(upgrade).absent());
-    Collections.shuffle(voters, new Random(run.scenario().seed()));
-    voters.sort(Comparator.comparing(isHonest.negate()::test));
     BooleanSupplier isOver =
         () ->
             open(proposal).stream()
                 .allMatch(one -> height() >= one.created() + driver.inForce().votingPeriod());
-    while (!voters.isEmpty() && !isOver.getAsBoolean()) {
-      String node = voters.removeFirst();
-      if (!cast(node, id, yes.contains(node), isOver)) {
-        voters.add(node);
-      }
-    }
+    driver.workSideBySide(
+        voters,
+        node -> {
+          boolean isCast = false;
+          while (!isCast && !isOver.getAsBoolean()) {
+            isCast = cast(node, id, yes.contains(node), isOver);
+          }
+        });
     for (String node : yes.stream().filter(isHonest).toList()) {
       driver.await(
           node,
@@ -527,7 +526,7 @@ final class GovernanceOperations {
     }
   }
 
-  /** Returns false if a node has not taken its vote in its turn, so that the others go first. */
+  /** Returns false if a node has not taken its vote within {@link #RETRY_BLOCKS}. */
   private boolean cast(String node, String proposal, boolean agrees, BooleanSupplier isOver) {
     Supplier<Terminal.Outcome> command =
         !agrees && changesItsMind(node)
@@ -535,7 +534,7 @@ final class GovernanceOperations {
             : () -> driver.type(node, "proposal vote %s %s --yes", proposal, agrees ? "yes" : "no");
     // Peers may disconnect a liar before its No reaches them. It stays behind all the same.
     boolean matters = agrees || run.homes().roster().isHonest(node);
-    long turnEnds = height() + TURN_BLOCKS;
+    long retryHeight = height() + RETRY_BLOCKS;
     AtomicBoolean taken = new AtomicBoolean();
     BooleanSupplier isCast =
         () ->
@@ -546,7 +545,7 @@ final class GovernanceOperations {
         () ->
             isOver.getAsBoolean()
                 || isCast.getAsBoolean()
-                || (!taken.get() && height() >= turnEnds),
+                || (!taken.get() && height() >= retryHeight),
         () -> {
           Terminal.Outcome outcome = command.get();
           taken.set(outcome.exitCode() == ExitCode.DONE);

@@ -39,7 +39,7 @@ import org.alphadelta.harness.Terminal;
  * They stay out of the history, because paths and free disk space differ in a replay. Thread-safe.
  */
 final class Logbook implements Terminal.Echo {
-  /** The thread that carries out the operations. Payers type their commands on other threads. */
+  /** The threads that carry out the operations. Payers type their commands on other threads. */
   static final String OPERATORS = "operators";
 
   private static final String RUNNING = "still running";

@@ -1,8 +1,11 @@
 package org.alphadelta.chaos.nodes;
 
+import com.google.common.base.Throwables;
 import com.google.common.collect.Maps;
 import com.google.common.collect.ObjectArrays;
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -11,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -67,18 +71,23 @@ final class OperatorDriver {
   private static final long STALL_MILLIS = 5_000;
   static final String OPERATOR = "(operator)";
 
+  /** The present wait of one operator. */
+  private static final class Wait {
+    String lastRefusal = "";
+    long nextTryMillis;
+    int refusals;
+    Optional<String> node = Optional.empty();
+  }
+
   private final RunContext run;
   private final Nodes nodes;
   private final Services services;
   private final ChainWatch chains;
 
   private volatile long excusedMillis;
-  private String lastRefusal = "";
-  private long nextTryMillis;
-  private int refusals;
   private volatile int operation;
   private long stallMillis = Long.MAX_VALUE;
-  private Optional<String> awaited = Optional.empty();
+  private final ThreadLocal<Wait> waits = ThreadLocal.withInitial(Wait::new);
 
   OperatorDriver(RunContext run, Nodes nodes, Services services) {
     this.run = run;
@@ -138,7 +147,7 @@ final class OperatorDriver {
 
   /** Returns the node on which the last wait has depended, if it was a single one. */
   Optional<String> awaited() {
-    return awaited;
+    return waits.get().node;
   }
 
   /**
@@ -151,6 +160,47 @@ final class OperatorDriver {
       work.run();
     } finally {
       stallMillis = Long.MAX_VALUE;
+    }
+  }
+
+  /**
+   * Lets the operators of these nodes work at the same time, each on a thread of its own, and
+   * returns when all have finished. If some have failed, it throws the failure of the first in the
+   * list.
+   */
+  void workSideBySide(List<String> some, Consumer<String> work) {
+    record Failure(Throwable cause, Wait lastWait) {}
+    Map<String, Failure> failures = new ConcurrentHashMap<>();
+    List<Thread> threads = new ArrayList<>();
+    for (String node : some) {
+      threads.add(
+          Thread.ofPlatform()
+              .daemon()
+              .name(Logbook.OPERATORS)
+              .start(
+                  () -> {
+                    try {
+                      work.accept(node);
+                    } catch (RuntimeException | Error e) {
+                      failures.put(node, new Failure(e, waits.get()));
+                    }
+                  }));
+    }
+    try {
+      for (Thread thread : threads) {
+        thread.join();
+      }
+    } catch (InterruptedException e) {
+      threads.forEach(Thread::interrupt);
+      threads.forEach(Uninterruptibles::joinUninterruptibly);
+      throw new CancellationException();
+    }
+    for (String node : some) {
+      Failure failure = failures.get(node);
+      if (failure != null) {
+        waits.set(failure.lastWait());
+        Throwables.throwIfUnchecked(failure.cause());
+      }
     }
   }
 
@@ -176,10 +226,7 @@ final class OperatorDriver {
   /** Waits for a condition. {@code what} completes "waiting for". */
   void await(String what, BooleanSupplier condition) {
     excuse();
-    lastRefusal = "";
-    nextTryMillis = 0;
-    refusals = 0;
-    awaited = Optional.empty();
+    waits.set(new Wait());
     long patienceMillis = 0;
     while (!Waiting.until(POLL, POLL, condition)) {
       if (Thread.interrupted()) {
@@ -196,7 +243,7 @@ final class OperatorDriver {
                 + " after "
                 + patienceMillis / 1_000
                 + " s"
-                + lastRefusal);
+                + waits.get().lastRefusal);
       }
     }
   }
@@ -216,7 +263,7 @@ final class OperatorDriver {
     await(
         what,
         () -> {
-          awaited = Optional.of(node);
+          waits.get().node = Optional.of(node);
           return condition.getAsBoolean();
         });
   }
@@ -227,7 +274,7 @@ final class OperatorDriver {
    */
   Terminal.Outcome ask(
       String node, Predicate<Terminal.Outcome> isFinal, Supplier<Terminal.Outcome> command) {
-    awaited = Optional.of(node);
+    waits.get().node = Optional.of(node);
     ChainName alpha = ChainName.of(place(node), ChainKind.ALPHA);
     long height = Math.max(chains.lastChange(alpha), chains.height(alpha) - MAX_LAG_BLOCKS);
     boolean isCurrent =
@@ -265,7 +312,8 @@ final class OperatorDriver {
   }
 
   private boolean attempt(Supplier<Terminal.Outcome> command) {
-    if (run.loop().nowMillis() < nextTryMillis) {
+    Wait wait = waits.get();
+    if (run.loop().nowMillis() < wait.nextTryMillis) {
       return false;
     }
     Terminal.Outcome outcome = command.get();
@@ -283,12 +331,12 @@ final class OperatorDriver {
     }
     boolean done = outcome.exitCode() == ExitCode.DONE;
     String refusal = done ? "" : "; " + outcome.complaint();
-    if (!done && !refusal.equals(lastRefusal)) {
+    if (!done && !refusal.equals(wait.lastRefusal)) {
       run.terminal().comment(outcome.complaint());
     }
-    lastRefusal = refusal;
-    refusals += done ? 0 : 1;
-    nextTryMillis = run.loop().nowMillis() + (done ? RESEND_MILLIS : RETYPE_MILLIS);
+    wait.lastRefusal = refusal;
+    wait.refusals += done ? 0 : 1;
+    wait.nextTryMillis = run.loop().nowMillis() + (done ? RESEND_MILLIS : RETYPE_MILLIS);
     return done;
   }
 
@@ -316,7 +364,7 @@ final class OperatorDriver {
 
   Terminal.Outcome type(NodeHome machine, String line, Object... values) {
     String node = run.scenario().nodeOf(machine.name());
-    awaited = Optional.of(node);
+    waits.get().node = Optional.of(node);
     Object[] all = ObjectArrays.concat(values, (Object) machine.path());
     Set<String> approved = new HashSet<>();
     while (true) {
@@ -420,6 +468,7 @@ final class OperatorDriver {
 
   /** Chooses a node to name in a command. After a refusal, the operator tries the next one. */
   Optional<NodeHome> choose(Stream<NodeHome> nodes) {
+    int refusals = waits.get().refusals;
     List<NodeHome> first = nodes.limit(refusals + 1L).toList();
     return first.stream().skip(refusals % Math.max(1, first.size())).findFirst();
   }
