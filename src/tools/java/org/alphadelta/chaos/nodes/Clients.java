@@ -24,6 +24,7 @@ import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Extensions;
+import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.workload.Client;
 import org.alphadelta.chaos.workload.Workload;
 import org.alphadelta.core.PublicKey;
@@ -51,6 +52,13 @@ final class Clients implements AutoCloseable {
 
   private static final int MALFORMED_EVERY = 12;
   private static final int SURGE_TRANSFERS = 75;
+
+  /**
+   * A chain that is hurried gets a transfer this often. It is the shortest block interval of a
+   * life.
+   */
+  private static final long HURRY_MILLIS = 100;
+
   private static final int UNFUNDED_CLIENTS = 2;
   private static final long RESEND_MILLIS = 5_000;
 
@@ -96,6 +104,7 @@ final class Clients implements AutoCloseable {
   private long requests;
   private long turns;
   private long extraTurns;
+  private long hurriedMillis;
   private int surgeLeft;
   private int inFlight;
   private volatile boolean alphaPaused;
@@ -126,6 +135,34 @@ final class Clients implements AutoCloseable {
   /** Adds a transfer to each of the next ticks. Any thread may call this. */
   void surge() {
     run.loop().execute(() -> surgeLeft = SURGE_TRANSFERS);
+  }
+
+  /**
+   * Sends a plain transfer to each chain of a pair that is below its goal, so that it need not wait
+   * for the block interval. Call this as often as you like. It leaves Alpha alone while its
+   * transfers are paused, and does nothing if the scenario has no load.
+   */
+  void hurry(PairName pair, Map<ChainName, Long> goals) {
+    long now = run.loop().nowMillis();
+    if (goals.isEmpty()
+        || now - hurriedMillis < HURRY_MILLIS
+        || run.scenario().transfersPerSecond() == 0) {
+      return;
+    }
+    hurriedMillis = now;
+    for (ChainKind kind : alphaPaused ? List.of(ChainKind.DELTA) : List.of(ChainKind.values())) {
+      ChainName chain = ChainName.of(pair, kind);
+      List<Server> serving = servers(kind).stream().filter(one -> one.chain() == chain).toList();
+      // Each open transfer will bring about a block.
+      if (!serving.isEmpty()
+          && books(chain).height() + waiting(chain).count() < goals.getOrDefault(chain, 0L)) {
+        Draws draws = new Draws(run.scenario().seed()).of("hurry").of(now);
+        idle(chain, draws)
+            .ifPresent(
+                client ->
+                    send(draws.of("node").among(serving), List.of(client.sign(plain(client)))));
+      }
+    }
   }
 
   /** In a life, Alpha gets only as many transfers as Delta while a starting node needs the CPU. */

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -238,9 +239,12 @@ final class GovernanceOperations {
   private void runTo(ChainName chain, long height, BooleanSupplier enough) {
     while (driver.chains().height(chain) < height && !enough.getAsBoolean()) {
       long next = driver.chains().height(chain) + 1;
-      driver.await(
-          chain.words() + " block " + next,
-          () -> driver.chains().height(chain) >= next || enough.getAsBoolean());
+      driver.hurryTo(
+          Map.of(chain, height),
+          () ->
+              driver.await(
+                  chain.words() + " block " + next,
+                  () -> driver.chains().height(chain) >= next || enough.getAsBoolean()));
     }
   }
 

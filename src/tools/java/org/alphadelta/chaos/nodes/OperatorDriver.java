@@ -85,6 +85,7 @@ final class OperatorDriver {
   private final ChainWatch chains;
 
   private volatile long excusedMillis;
+  private volatile Map<ChainName, Long> awaitedHeights = Map.of();
   private volatile int operation;
   private long stallMillis = Long.MAX_VALUE;
   private final ThreadLocal<Wait> waits = ThreadLocal.withInitial(Wait::new);
@@ -202,6 +203,21 @@ final class OperatorDriver {
         Throwables.throwIfUnchecked(failure.cause());
       }
     }
+  }
+
+  /** Does work that waits for these heights, so that the clients may hurry the chains to them. */
+  void hurryTo(Map<ChainName, Long> heights, Runnable waiting) {
+    awaitedHeights = heights;
+    try {
+      waiting.run();
+    } finally {
+      awaitedHeights = Map.of();
+    }
+  }
+
+  /** Returns the heights of {@link #hurryTo}, while that runs. Any thread may call this. */
+  Map<ChainName, Long> awaitedHeights() {
+    return awaitedHeights;
   }
 
   /** Lets the present wait begin anew. Any thread may call this. */
@@ -581,22 +597,31 @@ final class OperatorDriver {
    * not advance.
    */
   void awaitWorking(List<String> some) {
-    Map<ChainName, Long> before = Maps.toMap(List.of(ChainName.values()), chains::height);
-    for (String node : some.stream().filter(run.homes().roster()::isHonest).toList()) {
-      for (ChainKind kind : ChainKind.values()) {
-        await(
-            node,
-            node
-                + (isMember(node) ? " to sign" : " to follow")
-                + " new blocks of "
-                + ChainName.of(place(node), kind).words(),
-            () -> {
-              ChainName chain = ChainName.of(place(node), kind);
-              return !canDecide(chain.pair(), "")
-                  || works(node, chain, before.getOrDefault(chain, 0L) + 2);
-            });
-      }
-    }
+    // The next block may have been under way already.
+    Map<ChainName, Long> goals =
+        Maps.toMap(List.of(ChainName.values()), chain -> chains.height(chain) + 2);
+    hurryTo(
+        goals,
+        () -> {
+          for (String node : some.stream().filter(run.homes().roster()::isHonest).toList()) {
+            for (ChainKind kind : ChainKind.values()) {
+              awaitWorking(node, kind, goals);
+            }
+          }
+        });
+  }
+
+  private void awaitWorking(String node, ChainKind kind, Map<ChainName, Long> goals) {
+    await(
+        node,
+        node
+            + (isMember(node) ? " to sign" : " to follow")
+            + " new blocks of "
+            + ChainName.of(place(node), kind).words(),
+        () -> {
+          ChainName chain = ChainName.of(place(node), kind);
+          return !canDecide(chain.pair(), "") || works(node, chain, goals.getOrDefault(chain, 0L));
+        });
   }
 
   /**

@@ -14,6 +14,7 @@ import org.alphadelta.chaos.history.Event.EndCause;
 import org.alphadelta.chaos.history.MergedLog;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.Directories;
@@ -216,6 +217,15 @@ final class Supervisor implements AutoCloseable {
     return node.isUp() && node.record().heights().containsKey(ChainName.ALPHA);
   }
 
+  /**
+   * Idle nodes cost CPU time too, so the clients hurry a simulated chain for which the operators
+   * wait. They do not while a fault is on or a lie has yet to fire, because that would shorten its
+   * test.
+   */
+  private boolean needsTime(Rule rule) {
+    return plan.schedule().isOn(rule) && (rule.actor().isEmpty() || run.facts().fired(rule) == 0);
+  }
+
   private void tick() {
     if (end.isPresent()) {
       return;
@@ -231,6 +241,11 @@ final class Supervisor implements AutoCloseable {
         || run.scenario().rules().stream()
             .anyMatch(rule -> rule.duration().isPresent() && plan.schedule().isOn(rule))) {
       driver.excuse();
+    }
+    if (Simulation.isActive()
+        && !starting
+        && run.scenario().rules().stream().noneMatch(this::needsTime)) {
+      clients.hurry(driver.stage().pair(), driver.awaitedHeights());
     }
     if (ticks++ % TICKS_PER_ARCHIVE_CHECK == 0) {
       nodes.all().stream()
