@@ -8,6 +8,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.Succession;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.wire.Admission;
 import org.alphadelta.wire.HandshakeMessage;
 import org.alphadelta.wire.Hello;
@@ -54,9 +55,20 @@ record AdmissionPolicy(
         yield scope == null
             ? new Decision.Refused(
                 HandshakeMessage.Refusal.wrongGenesis(
-                    wanted, current, Succession.from(wanted.pair(), certificates)))
+                    wanted, current, selectCertificates(wanted.pair())))
             : new Decision.Granted(scope);
       }
     };
+  }
+
+  /**
+   * A node that has stayed behind leaves out the upgrade that the dialer has followed. Every node
+   * that has left dials it again and again, and each would get its own certificate back every time.
+   */
+  private List<UpgradeCertificate> selectCertificates(GenesisPairId wanted) {
+    boolean isBehind = current.filter(wanted::isLaterThan).isPresent();
+    return Succession.from(wanted, certificates).stream()
+        .filter(one -> !isBehind || !UpgradeCertificates.successor(one.terms()).equals(wanted))
+        .toList();
   }
 }

@@ -57,6 +57,24 @@ class AdmissionPolicyTest {
         .containsExactly(certificates.get(0), certificates.get(1));
   }
 
+  @Test
+  void aNodeThatHasStayedTellsOnlyOfUpgradesThatTheDialerHasNotFollowed() {
+    GenesisPair source = Pairs.testnet(3);
+    GenesisPair target = Pairs.successor(source, 3, 1000);
+    GenesisPair rival = Pairs.successor(source, 3, 2000);
+    UpgradeCertificate certificate = Pairs.certificate(source, target, 40, List.of(1, 2, 3));
+    AdmissionPolicy stayer =
+        new AdmissionPolicy(
+            Set.of(NetworkId.TESTNET),
+            Map.of(),
+            Optional.of(source.id()),
+            List.of(certificate),
+            Map.of());
+
+    assertThat(refused(stayer, target.id())).isEmpty();
+    assertThat(refused(stayer, rival.id())).containsExactly(certificate);
+  }
+
   private static GenesisPairId newest(GenesisPair pinned, Set<UpgradeCertificate> known) {
     return Trust.of(Pins.of(pinned))
         .withCertificates(known, Ed25519.verifier())
