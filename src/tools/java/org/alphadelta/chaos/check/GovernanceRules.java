@@ -40,8 +40,11 @@ import org.alphadelta.ledger.Transaction;
 final class GovernanceRules extends NamedProperty {
   private static final int MAX_CHANGES = 3;
 
-  /** The operators vote one after the other, and each may need this many blocks. */
-  private static final int BLOCKS_PER_VOTE = 2;
+  /**
+   * The operators vote side by side. That may take two blocks, after two for a newcomer's
+   * confirmation.
+   */
+  private static final int VOTING_BLOCKS = 4;
 
   private static final int GOVERNANCE_PERCENT = 67;
 
@@ -170,7 +173,7 @@ final class GovernanceRules extends NamedProperty {
     ChainParameters periods = run.chain(count.chain()).parameters(count.created());
     Optional<String> excuse =
         life.canDecide(life.before().pair(), life.before())
-            ? haste(periods, count.voters().size())
+            ? haste(periods)
             : Optional.of("too many validators were faulty or stopped");
     for (String node : listVoters(upgrade, count, run)) {
       PublicKey key = run.node(node).keyIn(count.voters());
@@ -195,8 +198,8 @@ final class GovernanceRules extends NamedProperty {
     }
   }
 
-  static Optional<String> haste(ChainParameters periods, long voters) {
-    return periods.votingPeriod() < BLOCKS_PER_VOTE * voters
+  static Optional<String> haste(ChainParameters periods) {
+    return periods.votingPeriod() < VOTING_BLOCKS
         ? Optional.of("the scenario's voting period is too short for its operators")
         : Optional.empty();
   }

@@ -113,11 +113,9 @@ record RefusalGrounds(Operation operation, RunFacts run) {
             > MAX_ROTATIONS;
   }
 
-  /** Returns an excuse if the voters and a newcomer had too few blocks to act in turn. */
+  /** Returns an excuse if the voters and a newcomer had too few blocks to act. */
   Optional<String> haste() {
-    return GovernanceRules.haste(
-        inForce(),
-        run.life().before().committee().governors().size() + operation.newcomers().size());
+    return GovernanceRules.haste(inForce());
   }
 
   /** Returns whether a change may have missed its votes. */
