@@ -18,10 +18,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.api.http.HttpGateway;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The ports and connections of the simulated machine. Bytes arrive in order, as soon as their
- * reader wakes up.
+ * reader wakes up. Only the connections of a {@linkplain #markPeerPort peer port} can have a delay.
  */
 final class Loopback {
   /** How many unread bytes block a writer. */
@@ -30,7 +31,16 @@ final class Loopback {
   private static final int FIRST_EPHEMERAL_PORT = 32_768;
 
   private final Map<SocketAddress, Port> ports = new HashMap<>();
+  private final Map<Integer, Wire> wires = new HashMap<>();
   private int ephemeralPorts;
+
+  /** The way between two peers. Its {@code carrier} delivers the bytes, also of a dead sender. */
+  private record Wire(long delayNanos, SimulatedProcess carrier) {}
+
+  /** See {@link Simulation#markPeerPort}. */
+  void markPeerPort(int port, long delayNanos) {
+    wires.put(port, new Wire(delayNanos, SimulatedProcess.current()));
+  }
 
   /** Gives an address with port 0 a free port. */
   SocketAddress assign(SocketAddress address) {
@@ -70,6 +80,9 @@ final class Loopback {
     End near = new End(assign(new InetSocketAddress(from, 0)), to, WINDOW_BYTES);
     near.belongTo(SimulatedProcess.current());
     near.peer.belongTo(port.process);
+    if (to instanceof InetSocketAddress ip && wires.get(ip.getPort()) instanceof Wire wire) {
+      near.lay(wire);
+    }
     port.backlog.add(near.peer);
     port.changes.wakeAll();
     return near;
@@ -135,6 +148,14 @@ final class Loopback {
     private int roomBytes;
     private boolean isClosed;
     private boolean hasStoppedWriting;
+    private @Nullable Wire wire;
+
+    /** The end of TCP's handshake, before which this end sends nothing. */
+    private long establishedNanos;
+
+    // What this end has learnt of the other one, which takes as long as its bytes do.
+    private boolean hasPeerStoppedWriting;
+    private boolean hasPeerClosed;
 
     private End(SocketAddress address, SocketAddress remote, int windowBytes) {
       this.address = address;
@@ -157,12 +178,30 @@ final class Loopback {
       process.open.put(this, Path.of(""));
     }
 
+    private void lay(Wire between) {
+      wire = between;
+      peer.wire = between;
+      establishedNanos = between.carrier().simulation.nanos() + 2 * between.delayNanos();
+      peer.establishedNanos = establishedNanos + between.delayNanos();
+    }
+
+    /** Lets something arrive at the other end, after all that was sent before. */
+    private void send(Runnable arrival) {
+      if (wire == null || wire.delayNanos() == 0) {
+        arrival.run();
+        return;
+      }
+      Simulation simulation = wire.carrier().simulation;
+      long heldNanos = Math.max(0, establishedNanos - simulation.nanos());
+      simulation.after(heldNanos + wire.delayNanos(), wire.carrier(), arrival);
+    }
+
     boolean isReadable() {
-      return !unread.isEmpty() || peer.hasStoppedWriting || isClosed;
+      return !unread.isEmpty() || hasPeerStoppedWriting || isClosed;
     }
 
     boolean isWritable() {
-      return peer.roomBytes > 0 || peer.isClosed || hasStoppedWriting;
+      return peer.roomBytes > 0 || hasPeerClosed || hasStoppedWriting;
     }
 
     /** Returns the number of bytes read, or -1 at the end of the stream. */
@@ -171,7 +210,7 @@ final class Loopback {
         throw new SocketException("Socket closed");
       }
       if (unread.isEmpty()) {
-        return peer.hasStoppedWriting ? -1 : 0;
+        return hasPeerStoppedWriting ? -1 : 0;
       }
       if (roomBytes == 0) {
         peer.onChange.run();
@@ -184,18 +223,27 @@ final class Loopback {
         }
       }
       roomBytes += count;
+      if (wire != null) {
+        owner.orElseThrow().peerBytesReceived += count;
+      }
       return count;
     }
 
     int writeNow(ByteBuffer from) throws SocketException {
-      if (hasStoppedWriting || peer.isClosed) {
+      if (hasStoppedWriting || hasPeerClosed) {
         throw new SocketException("Broken pipe");
       }
       ByteBuffer packet = ByteBuffer.allocate(Math.min(from.remaining(), peer.roomBytes));
       if (move(from, packet) > 0) {
-        peer.unread.add(packet.flip());
         peer.roomBytes -= packet.capacity();
-        peer.onChange.run();
+        if (wire != null) {
+          owner.orElseThrow().peerBytesSent += packet.capacity();
+        }
+        send(
+            () -> {
+              peer.unread.add(packet.flip());
+              peer.onChange.run();
+            });
       }
       return packet.capacity();
     }
@@ -246,7 +294,13 @@ final class Loopback {
 
     void stopWriting() {
       hasStoppedWriting = true;
-      peer.onChange.run();
+      boolean closes = isClosed;
+      send(
+          () -> {
+            peer.hasPeerStoppedWriting = true;
+            peer.hasPeerClosed = closes;
+            peer.onChange.run();
+          });
     }
 
     @Override

@@ -63,7 +63,11 @@ public final class SimulatedProcess extends Process {
 
   Optional<Computer> computer = Optional.empty();
 
+  long peerBytesSent;
+  long peerBytesReceived;
+
   private final long pid;
+
   private final SplittableRandom timing;
   private final Map<Object, Object> statics = new HashMap<>();
   private final List<Runnable> postponed = new ArrayList<>();
@@ -129,6 +133,19 @@ public final class SimulatedProcess extends Process {
   /** Returns the threads that have begun to run and have not ended, the oldest first. */
   public List<Thread> threads() {
     return List.copyOf(threads);
+  }
+
+  /**
+   * Returns the bytes written to the connections of {@linkplain Simulation#markPeerPort peer
+   * ports}.
+   */
+  public long peerBytesSent() {
+    return peerBytesSent;
+  }
+
+  /** Returns the bytes read from the connections of peer ports. */
+  public long peerBytesReceived() {
+    return peerBytesReceived;
   }
 
   boolean isPaused() {

@@ -122,6 +122,16 @@ public final class Simulation {
     return SimulatedThread.current().onCarrier(work);
   }
 
+  /**
+   * Declares that peers connect to this port, on any address. Each process counts its bytes on such
+   * connections. The bytes, and the end of the stream, take {@code delay} in each direction, and a
+   * new connection first takes a round trip for TCP's handshake. Nothing is lost, and there is no
+   * slow start. The calling process must outlive the connections.
+   */
+  public static void markPeerPort(int port, Duration delay) {
+    current().network.markPeerPort(port, delay.toNanos());
+  }
+
   /** A process that {@link #stopAfter} has paused. {@code wasFrozen} if it was paused already. */
   public record Stopped(SimulatedProcess process, boolean wasFrozen) {}
 
