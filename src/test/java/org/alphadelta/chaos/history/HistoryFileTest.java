@@ -162,6 +162,7 @@ class HistoryFileTest {
             new Event.ChangeScheduled("v1", ALPHA, 18),
             new Event.CalmStarted(),
             new Event.Overloaded(700),
+            new Event.TrafficCounted("v1", 5, 7),
             new Event.ClientRequested(
                 1, "v1", ALPHA, run.transaction("v1", 0, new Payload.TransferPublic(key("j"), 1))),
             new Event.ClientInformed(

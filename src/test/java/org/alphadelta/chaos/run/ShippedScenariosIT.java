@@ -19,6 +19,7 @@ class ShippedScenariosIT {
   static List<String> shipped() {
 
     return ScenarioSource.SHIPPED.stream()
+        .filter(name -> !name.equals(ShippedScenariosTest.FORTY))
         .filter(name -> !ShippedScenariosTest.SIMULATED_ONLY.contains(name))
         .filter(name -> name.matches(ShortRun.size(".*", "lying-to-a-joiner")))
         .toList();
@@ -27,6 +28,7 @@ class ShippedScenariosIT {
   static List<String> simulated() {
     ChaosCatalog catalog = ChaosCatalog.builtIn();
     return ScenarioSource.SHIPPED.stream()
+        .filter(name -> !name.equals(ShippedScenariosTest.FORTY))
         .filter(
             name ->
                 catalog

@@ -20,6 +20,11 @@ class ShippedScenariosTest {
   /** Only the engine simulator cuts the power. */
   static final List<String> SIMULATED_ONLY = List.of("rebuilt-node");
 
+  /**
+   * It has a part of its own in .ci/full, and its link delay needs the simulator of whole nodes.
+   */
+  static final String FORTY = "forty";
+
   private static final ChaosCatalog CATALOG = ChaosCatalog.builtIn();
 
   static Verdict expected(String name) {
@@ -50,13 +55,21 @@ class ShippedScenariosTest {
       Scenario scenario =
           CATALOG.read(
               ScenarioSource.shipped(name),
-              Set.of(SIMULATED_ONLY.contains(name) ? Mode.ENGINE : Mode.REAL));
+              Set.of(
+                  SIMULATED_ONLY.contains(name)
+                      ? Mode.ENGINE
+                      : name.equals(FORTY) ? Mode.SIM : Mode.REAL));
 
       assertThat(scenario.about()).as(name).isNotEmpty();
 
       assertThat(CATALOG.read(new ScenarioSource(name, ScenarioWriter.write(scenario)), Set.of()))
           .isEqualTo(scenario);
     }
+  }
+
+  @Test
+  void aLinkDelayNeedsTheSimulatorOfWholeNodes() {
+    assertThat(CATALOG.modes(read(FORTY))).containsExactly(Mode.SIM);
   }
 
   @ParameterizedTest

@@ -47,6 +47,7 @@ public final class Checker implements Consumer<Entry> {
   private final RunFacts run;
   private final HistoryIntact intact = new HistoryIntact();
   private final Takeovers takeovers = new Takeovers();
+  private final CostMeter costs = new CostMeter();
   private final List<Watch> watches = new ArrayList<>();
   private boolean violated;
   private boolean gapSeen;
@@ -181,6 +182,7 @@ public final class Checker implements Consumer<Entry> {
     RunFacts.News news = run.onEntry(entry);
     run.evidence().onEntry(entry, news);
     takeovers.onEntry(entry, news, run);
+    costs.onEvent(entry.event());
     boolean endsScenario = wasPlaying && run.stopCause().isPresent();
     if (wasPlaying) {
       stopMillis = entry.millis();
@@ -325,6 +327,7 @@ public final class Checker implements Consumer<Entry> {
         run.life().results(),
         run.transfers().counts(),
         takeovers.results(run),
+        costs.measure(run),
         Optional.empty());
   }
 

@@ -86,6 +86,12 @@ public sealed interface Event {
   record NodeStopped(String node, StopCause cause, String detail) implements Event {}
 
   /**
+   * A simulated process of a node has ended, after so many bytes to and from its peers, TLS
+   * included.
+   */
+  record TrafficCounted(String node, long sentBytes, long receivedBytes) implements Event {}
+
+  /**
    * A node has opened a chain after a start. A real run also opens the chains of all honest nodes
    * after their last stop, to audit their disks.
    *

@@ -24,6 +24,7 @@ public record Result(
     List<OperationResult> operations,
     Transfers transfers,
     List<Takeover> takeovers,
+    Costs costs,
     Optional<Diagnosis> diagnosis) {
   /**
    * The clients' distinct transfers. The rest of those sent were dropped, lost or still pending.
@@ -106,6 +107,31 @@ public record Result(
       OptionalLong missedHeights,
       String sentence) {}
 
+  /**
+   * What the network has spent. No verdict depends on it.
+   *
+   * @param traffic one element for each machine of a simulated run of whole nodes
+   * @param sentences sum this up, if the run has an upgrade or a link delay
+   */
+  public record Costs(List<Pause> pauses, List<Traffic> traffic, List<String> sentences) {
+    public static final Costs NONE = new Costs(List.of(), List.of(), List.of());
+
+    public Costs {
+      pauses = List.copyOf(pauses);
+      traffic = List.copyOf(traffic);
+      sentences = List.copyOf(sentences);
+    }
+  }
+
+  /**
+   * The time from the last block of a source chain before an upgrade to the first block of the
+   * target chain {@code chain}, by the times in their headers.
+   */
+  public record Pause(ChainName chain, long millis) {}
+
+  /** The bytes of a machine's connections with peers during the whole run, TLS included. */
+  public record Traffic(String node, long sentBytes, long receivedBytes) {}
+
   /** How often a rule acted. */
   public record RuleCount(@JsonProperty("name") String id, String does, long fired) {}
 
@@ -137,6 +163,7 @@ public record Result(
         operations,
         new Transfers(0, 0, 0),
         List.of(),
+        Costs.NONE,
         Optional.empty());
   }
 
@@ -157,6 +184,7 @@ public record Result(
         operations,
         transfers,
         takeovers,
+        costs,
         found.filter(any -> verdict != Verdict.VALID));
   }
 

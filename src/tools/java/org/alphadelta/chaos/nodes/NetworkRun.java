@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,7 @@ import org.alphadelta.harness.Postgres;
 import org.alphadelta.harness.Processes;
 import org.alphadelta.harness.SignerSetup;
 import org.alphadelta.harness.Terminal;
+import org.alphadelta.harness.simulator.Simulation;
 
 /**
  * Runs a scenario on whole nodes, real or simulated, and records its history. Honest nodes are the
@@ -228,6 +230,19 @@ public final class NetworkRun {
       Homes homes =
           new Homes(
               scenario, Files.createDirectories(directory.resolve("homes")), relays, terminal);
+      if (Simulation.isActive()) {
+        // A relay passes each connection on to a node's own port, so its port adds no delay.
+        homes
+            .nodes()
+            .forEach(
+                node ->
+                    Simulation.markPeerPort(
+                        node.member().p2pPort(), scenario.deployment().linkDelay()));
+        relays
+            .addresses()
+            .values()
+            .forEach(door -> Simulation.markPeerPort(door.port(), Duration.ZERO));
+      }
       RunContext run =
           new RunContext(
               scenario,

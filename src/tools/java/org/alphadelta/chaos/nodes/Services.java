@@ -21,6 +21,7 @@ import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.Ports;
+import org.alphadelta.harness.simulator.Simulation;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -120,6 +121,9 @@ final class Services implements AutoCloseable {
     LiveMember archive =
         LiveMember.of(node.name() + "-archive", home, ports.getFirst(), ports.getLast(), "");
     archives.put(node.name(), archive);
+    if (Simulation.isActive()) {
+      Simulation.markPeerPort(archive.p2pPort(), run.scenario().deployment().linkDelay());
+    }
     unpowered.remove(node.name());
     startArchive(node, archive);
   }

@@ -360,6 +360,11 @@ final class SupervisedNode {
     expectedExit = OptionalInt.empty();
     String detail = "exit code " + ended.exitValue() + (ordered ? "" : ": " + logTail());
     run.record(new Event.NodeStopped(home.name(), cause, detail));
+    if (ended instanceof SimulatedProcess counted) {
+      run.record(
+          new Event.TrafficCounted(
+              home.name(), counted.peerBytesSent(), counted.peerBytesReceived()));
+    }
     if (!home.node().byzantine()) {
       journal.readHome();
     }

@@ -73,6 +73,7 @@ final class Page {
     if (failed.isEmpty()) {
       story.mostEventful().ifPresent(place -> diagram(story, place, "as an example"));
     }
+    listCosts();
     properties();
     details();
     String style =
@@ -212,6 +213,24 @@ final class Page {
       main.add("h2").text("Who took over");
       Element list = main.add("ul");
       result.takeovers().forEach(one -> list.add("li").text(one.sentence()));
+    }
+  }
+
+  private void listCosts() {
+    Result.Costs costs = result.costs();
+    if (costs.equals(Result.Costs.NONE)) {
+      return;
+    }
+    main.add("h2").text("What it cost");
+    costs.sentences().forEach(sentence -> main.add("p").text(sentence));
+    if (!costs.traffic().isEmpty()) {
+      Element rows = table("Node", "Sent to peers", "Received from peers");
+      for (Result.Traffic one : costs.traffic()) {
+        Element row = rows.add("tr");
+        row.add("th").text(one.node());
+        row.add("td", "count").text(Quantities.bytes(one.sentBytes()));
+        row.add("td", "count").text(Quantities.bytes(one.receivedBytes()));
+      }
     }
   }
 

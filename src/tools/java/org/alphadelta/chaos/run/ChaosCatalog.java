@@ -220,8 +220,12 @@ public record ChaosCatalog(
               ? List.of("A life, and the settings of a deployment, need whole nodes. Use --on sim.")
               : Simulator.refusals(scenario);
       case REAL ->
-          Stream.concat(
+          Streams.concat(
                   NetworkRun.refusals(scenario).stream(),
+                  scenario.deployment().linkDelay().isZero()
+                      ? Stream.<String>empty()
+                      : Stream.of(
+                          "Only the simulator has 'network.link-delay'. Use --on sim, or the fault 'delay' in its place."),
                   scenario.life().stream()
                       .flatMap(one -> one.fault().stream())
                       .filter(fault -> !fault.runsOn(Mode.REAL))

@@ -63,6 +63,9 @@ public final class ResultText {
             texts(run.path("takeovers").findValues("sentence")),
             details ? Integer.MAX_VALUE : MAX_TAKEOVERS,
             ""));
+    if (details || findings.isEmpty()) {
+      lines.addAll(texts(run.path("costs").path("sentences")));
+    }
     if (run.hasNonNull("diagnosis")) {
       lines.add("");
       lines.addAll(diagnosis(run, details));
@@ -141,6 +144,17 @@ public final class ResultText {
               "Transfers: %s sent, %s final, %s refused"
                   .formatted(
                       transfers.path("sent"), transfers.path("final"), transfers.path("refused")));
+    }
+    JsonNode traffic = run.path("costs").path("traffic");
+    if (!traffic.isEmpty()) {
+      table.row("").row("Traffic with peers");
+      for (JsonNode one : traffic) {
+        table.row(
+            "",
+            one.path("node").asText(),
+            "sent " + Quantities.bytes(one.path("sent_bytes").asLong()),
+            "received " + Quantities.bytes(one.path("received_bytes").asLong()));
+      }
     }
     table.row("").row("Properties");
     Map<String, List<String>> idle = new TreeMap<>();

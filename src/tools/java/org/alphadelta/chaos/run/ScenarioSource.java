@@ -54,7 +54,8 @@ public record ScenarioSource(String name, String text) {
           "to-mainnet",
           "mission",
           "changing-validators",
-          "whole-life");
+          "whole-life",
+          "forty");
 
   private static final int MAX_BYTES_PER_CHARACTER = 4;
 

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.scenario;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -12,6 +13,7 @@ import org.alphadelta.core.chain.NetworkId;
  *
  * @param relays whether relays stand between the nodes. Without them, the history has no messages,
  *     and there are no network faults.
+ * @param linkDelay how long bytes take from a node to a peer, in the simulator
  * @param tokens the validators whose keys are in a PKCS#11 token. Only a signer can use a token, so
  *     a validator without a remote signer runs one on its own first machine.
  * @param pruned the nodes that keep only their newest blocks
@@ -26,6 +28,7 @@ import org.alphadelta.core.chain.NetworkId;
 public record Deployment(
     NetworkId startsAs,
     boolean relays,
+    Duration linkDelay,
     List<String> tokens,
     List<String> pruned,
     int machines,
@@ -42,6 +45,7 @@ public record Deployment(
       new Deployment(
           NetworkId.DEVNET,
           true,
+          Duration.ZERO,
           List.of(),
           List.of(),
           2,
@@ -69,6 +73,7 @@ public record Deployment(
     return new Deployment(
         first,
         relayed,
+        linkDelay,
         held,
         pruning,
         machines,
@@ -94,6 +99,7 @@ public record Deployment(
     return new Deployment(
         startsAs,
         relays,
+        linkDelay,
         tokens,
         pruned,
         machines,
@@ -108,6 +114,7 @@ public record Deployment(
     return new Deployment(
         startsAs,
         relays,
+        linkDelay,
         tokens,
         pruned,
         count,

@@ -27,6 +27,7 @@ final class NetworkReader {
           "delta-starts-at",
           "starts-as",
           "relays",
+          "link-delay",
           "tokens",
           "pruned",
           "sentries",
@@ -103,6 +104,10 @@ final class NetworkReader {
                 .label("network", List.of(NetworkId.values()))
                 .orElse(standard.startsAs()),
             field.get("relays").flag().orElse(standard.relays()),
+            field
+                .get("link-delay")
+                .duration(Duration.ZERO, Duration.ofSeconds(1))
+                .orElse(standard.linkDelay()),
             field.get("tokens").someOf("validator", network.members()),
             texts(field.get("pruned")),
             field.get("machines").count(2, ScenarioLimits.MACHINES).orElse(standard.machines()),

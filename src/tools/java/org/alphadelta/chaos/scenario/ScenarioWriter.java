@@ -149,6 +149,7 @@ public final class ScenarioWriter {
     return network
         .unless(standard.startsAs(), "starts-as", given.startsAs(), Labeled::label)
         .unless(standard.relays(), "relays", given.relays())
+        .unless(standard.linkDelay(), "link-delay", given.linkDelay())
         .unlessEmpty("tokens", given.tokens(), ScenarioWriter::words)
         .unlessEmpty("pruned", given.pruned(), ScenarioWriter::words)
         .unless(standard.machines(), "machines", given.machines())

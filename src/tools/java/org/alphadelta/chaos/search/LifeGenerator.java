@@ -267,6 +267,7 @@ public final class LifeGenerator {
         new Deployment(
             dice.among(List.of(NetworkId.DEVNET, NetworkId.TESTNET, NetworkId.TESTNET)),
             hasFaults && dice.oneIn(hasCluster ? 3 : 2),
+            Deployment.DEFAULT.linkDelay(),
             real ? each(2, special) : List.of(),
             pruned,
             hasCluster && dice.oneIn(4) ? 3 : Deployment.DEFAULT.machines(),
