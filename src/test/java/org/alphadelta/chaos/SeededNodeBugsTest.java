@@ -24,6 +24,7 @@ import org.alphadelta.consensus.SourceEdit;
 import org.alphadelta.consensus.engine.EditedProduct;
 import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.simulator.Sandbox;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -33,6 +34,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Seeds bugs in the ledger, the actors, the swap and the recovery, and expects whole simulated
  * nodes to show each. {@code -Dnode-bugs.only=REGEX} selects bugs by name.
+ *
+ * <p>All bugs are compiled in together, each {@linkplain SourceEdit#behindSwitch behind a switch},
+ * so they share one warm sandbox.
  */
 @Tag("full")
 @NotInMainnetBuild
@@ -43,6 +47,7 @@ class SeededNodeBugsTest {
   private static final String TOTAL_POWER_LOSS =
       "faults = [{ does = total-power-loss, at.height = 8, for = 1s }]";
 
+  @TempDir private static Path classes;
   @TempDir private Path directory;
 
   /** Runs with these classes before the others, and returns what went wrong. */
@@ -53,48 +58,42 @@ class SeededNodeBugsTest {
   @SuppressWarnings("ImmutableEnumChecker") // A trial has no state.
   enum Bug {
     TRANSFERS_LEFT_OUT(
-        "ledger.Execution",
-        "if (bytes + size >",
-        "if (candidate.isTransfer() || bytes + size >",
-        life(ALONE)),
+        "ledger.Execution", "bytes + size >", "BUG && candidate.isTransfer() || @", life(ALONE)),
     TRANSFERS_WITH_MEMOS_LEFT_OUT(
-        "ledger.Execution", "if (bytes + size >", "if (size > 1_000 || bytes + size >", life(BUSY)),
+        "ledger.Execution", "bytes + size >", "BUG && size > 1_000 || @", life(BUSY)),
     TRANSFERS_OF_OBSERVERS_NOT_RELAYED(
         "chain.Mempool",
         "listener = Optional.of(listen.listener());",
-        "",
+        "if (!BUG) @",
         life(ALONE + "joiners = [j1]")),
     VOTES_LEFT_OUT(
         "ledger.Execution",
-        "if (bytes + size >",
-        "if (candidate.transaction().payload() instanceof Payload.CastVote || bytes + size >",
+        "bytes + size >",
+        "BUG && candidate.transaction().payload() instanceof Payload.CastVote || @",
         life(ALONE + "life = [{ does = upgrade }]")),
     SELF_TRANSFER_MINTS(
         "ledger.WorkingState",
         "? paid :",
-        "? new Account(sender.balance(), paid.nextSequence()) :",
+        "? (BUG ? new Account(sender.balance(), paid.nextSequence()) : paid) :",
         life(BUSY)),
     NEW_ACCOUNT_MINTS(
         "ledger.WorkingState",
         "existing.orElse(Account.EMPTY)",
-        "existing.orElse(new Account(1, 0))",
+        "existing.orElse(BUG ? new Account(1, 0) : Account.EMPTY)",
         life(BUSY)),
     WHOLE_BALANCE_REFUSED(
-        "ledger.TransactionRules",
-        "- fee < transfer.amount()",
-        "- fee <= transfer.amount()",
-        life(BUSY)),
-    ZERO_AMOUNT_ACCEPTED("ledger.Payload", "amount >= 1", "amount >= 0", life(BUSY)),
+        "ledger.TransactionRules", "- fee < transfer.amount()", "- (BUG ? 1 : 0) @", life(BUSY)),
+    ZERO_AMOUNT_ACCEPTED("ledger.Payload", "amount >= 1", "amount >= (BUG ? 0 : 1)", life(BUSY)),
     OVERDRAFT_ACCEPTED(
         "ledger.pool.TransactionPool",
         "refused = TransactionRules.checkCovered(account, transfer, fee(transfer));",
-        "",
+        "if (!BUG) @",
         life(BUSY)),
 
     ABSENT_SIGNER_NOT_NAMED(
         "health.MachineRules",
-        "if (!signer.connected()) {",
-        "if (now < 0) {",
+        "!signer.connected()) {",
+        "!BUG && @",
         diagnosis(
             ALONE
                 + "network.remote-signers = [v1]\nlife = [{ does = wait }]\nfaults = [{ does = signer-kill, node = v1, during = 1, for = 40s }]",
@@ -102,89 +101,92 @@ class SeededNodeBugsTest {
     WORKING_VALIDATORS_BLAMED(
         "health.ChainRules",
         "found.naming(blamed(facts, chain))",
-        "found.naming(chain.committee().keys())",
+        "BUG ? found.naming(chain.committee().keys()) : @",
         diagnosis(
             "network { governors = 2, block-interval = 2s }\nlife = [{ does = wait, blocks = 45 }, { does = wait, blocks = 2 }]\nfaults = [{ does = kill, node = v2, during = 2, for = 20s }]",
             "reports = { node = v1, condition = chain-stalled, names = [v2] }")),
     VOTE_NOT_RESENT(
         "voting.GovernorDuties",
-        "vote -> send(chain, new Payload.CastVote(vote.proposal(), vote.ballot()))",
-        "vote -> {}",
+        "send(chain, new Payload.CastVote(vote.proposal(), vote.ballot()))",
+        "{ if (!BUG) @; }",
         crashes("VOTE", "kill at sync journal")),
     DECIDED_TWICE(
         "voting.Ratifier",
         "journal .state() .decide(",
-        "RatifierState.EMPTY.decide(",
+        "(BUG ? RatifierState.EMPTY : journal.state()).decide(",
         crashes("SWAP", "kill at sync chains/current.new")),
     COPY_NOT_RETRIED(
         "node.StateMigrator",
         "pausedTicks = Math.max(0, pausedTicks - 1);",
-        "",
+        "if (!BUG) @",
         crashes("SWAP", "no-permission at create chains/.*/alpha/blocks/unfinished")),
     NEW_GENESIS_NOT_ATTESTED(
         "swap.SigningFiles",
         "!governor || upgrade.isHandover()",
-        "!governor || !upgrade.isHandover()",
+        "@ != BUG",
         life(ALONE + "life = [{ does = upgrade }, { does = upgrade }]")),
     POINTER_MOVED_FIRST(
         "swap.SwapFiles",
         "AtomicFile info =",
-        "pointAt(upgrade.target()); AtomicFile info =",
+        "if (BUG) pointAt(upgrade.target()); @",
         crashes("HANDOVER", "kill at sync upgrade-info")),
     ONE_STATE_TAKEN_FOR_BOTH(
         "swap.SigningFiles",
-        "if (origin.mustHaveStates(upgrade.target())) {",
-        "if (environment.disk().exists(environment.home().signState(upgrade.target().chain(ChainKind.ALPHA), validator))) {",
+        "origin.mustHaveStates(upgrade.target())",
+        "BUG ? environment.disk().exists(environment.home().signState(upgrade.target().chain(ChainKind.ALPHA), validator)) : @",
         crashes("HANDOVER", "kill at sync signing/.*state.new")),
     LEFTOVER_KEPT(
         "store.disk.AtomicFile",
         "disk.delete(beside);",
-        "",
+        "if (!BUG) @",
         crashes("HANDOVER", "kill at sync upgrade-info")),
     MAINNET_WITHOUT_ACCOUNTS(
         "home.MainnetHandover",
         "cached().filter(pair::equals).isEmpty()",
-        "cached().isEmpty()",
+        "(BUG ? cached().isEmpty() : @)",
         life(ALONE + "network.starts-as = testnet\nlife = [{ does = upgrade, target = mainnet }]")),
     SIGNATURE_NOT_STORED(
         "store.signing.FileSignState",
         "open.replace(content);",
-        "",
+        "if (!BUG) @",
         life(ScenarioSource.shipped("kills-under-load").text())),
     RECOVERY_BARS_ALL_CHAINS(
         "store.signing.SigningOrigin",
         "all.putIfAbsent(chain, Position.BARRED)",
-        "all.put(chain, Position.BARRED)",
+        "{ if (BUG) all.put(chain, Position.BARRED); else @; }",
         life("life = [{ does = backup, node = v2 }, { does = restore, node = v2 }]")),
     SIGNING_STATE_NOT_SYNCED(
         "store.disk.SlotFile",
         "file.sync(); failed = false;",
-        "if (!path.toString().endsWith(\".state\")) { file.sync(); } failed = false;",
+        "if (!(BUG && path.toString().endsWith(\".state\"))) @",
         life(TOTAL_POWER_LOSS)),
     JOURNAL_NOT_SYNCED(
         "app.StartSettings",
         "home.journal().toString());",
-        "home.journal().toString()); values.put(\"akka.persistence.journal.leveldb.fsync\", false);",
+        "@ if (BUG) values.put(\"akka.persistence.journal.leveldb.fsync\", false);",
         life(TOTAL_POWER_LOSS)),
     BLOCKS_NOT_SYNCED(
-        "store.leveldb.LevelDatabase", ".sync(true)", ".sync(false)", life(TOTAL_POWER_LOSS)),
+        "store.leveldb.LevelDatabase",
+        "SYNCED)",
+        "BUG ? new WriteOptions().sync(false) : @",
+        life(TOTAL_POWER_LOSS)),
     NEW_CHAINS_NOT_SYNCED(
         "store.disk.AtomicFile",
         "file.sync();",
-        "if (!path.toString().contains(\"-g1-\")) { file.sync(); }",
+        "if (!(BUG && path.toString().contains(\"-g1-\"))) @",
         life(
             "life = [{ does = upgrade }]\nfaults = [{ does = total-power-loss, at.step = alpha-stable, for = 1s }]")),
     JOURNAL_DIRECTORY_NOT_SYNCED(
         "app.NodeProcess",
         "disk.mkdirs(home.journal()); disk.syncDirectory(AtomicFile.directory(home.journal()));",
-        "",
+        "if (!BUG) { @ }",
         life(
             "network.starts-as = testnet\nlife = [{ does = upgrade, target = mainnet }, { does = wait }]\n"
                 + "faults = [{ does = total-power-loss, during = 2, for = 1s }]")),
     RESTORE_NOT_SYNCED(
         "backup.StoredBackup",
         "written.sync();",
-        "",
+        "if (!BUG) @",
         life(
             """
             network.remote-signers = [v4]
@@ -202,8 +204,8 @@ class SeededNodeBugsTest {
             """)),
     JOURNAL_BLAMES_THE_DISK_FOR_A_KILL(
         "node.NodeHistory",
-        "MissCause.DISK : MissCause.DOWN",
-        "MissCause.DOWN : MissCause.DISK",
+        "wasFull ? MissCause.DISK",
+        "BUG != @",
         journal(
             "",
             "does = kill, node = v2, for = 6s",
@@ -211,7 +213,7 @@ class SeededNodeBugsTest {
     JOURNAL_CALLS_A_FROZEN_NODE_DOWN(
         "node.DutyWatch",
         "MissCause.PAUSED",
-        "MissCause.DOWN",
+        "BUG ? MissCause.DOWN : @",
         journal(
             "",
             "does = pause, node = v2, for = 6s",
@@ -219,7 +221,7 @@ class SeededNodeBugsTest {
     JOURNAL_BLAMES_PEERS_FOR_THE_SIGNER(
         "health.Episode",
         "MissCause.SIGNER,",
-        "MissCause.PEERS,",
+        "BUG ? MissCause.PEERS : @",
         journal(
             "network.remote-signers = [v2]",
             "does = signer-kill, node = v2, for = 6s",
@@ -227,12 +229,12 @@ class SeededNodeBugsTest {
     JOURNAL_CALLS_A_KILL_A_STOP(
         "node.NodeHistory",
         "NodeEvent.NodeStarted.NO_END",
-        "\"exit code 0, told to stop\"",
+        "BUG ? \"exit code 0, told to stop\" : @",
         life(oneFault(ALONE, "does = kill, node = v1, for = 1s"), "true-journal"::equals)),
     JOURNAL_BLAMES_THE_DATABASE_FOR_A_TAKEOVER(
         "cluster.Heartbeats",
         "poll.isChecked() ?",
-        "!poll.isChecked() ?",
+        "BUG != @",
         journal(
             ALONE + "network.clustered = [v1]",
             "does = kill, node = v1, machine = holder, for = 6s",
@@ -240,7 +242,7 @@ class SeededNodeBugsTest {
     BACKUP_NOT_SYNCED(
         "backup.Backup",
         "sync(unfinished);",
-        "",
+        "if (!BUG) @",
         life(
             ALONE
                 + "life = [{ does = backup, node = v1 }, { does = wait }]\n"
@@ -250,9 +252,23 @@ class SeededNodeBugsTest {
     private final Trial trial;
 
     Bug(String type, String found, String instead, Trial trial) {
-      this.edit = SourceEdit.edit(type, found, instead);
+      this.edit = SourceEdit.edit(type, found, instead).behindSwitch(name());
       this.trial = trial;
     }
+
+    SourceEdit edit() {
+      return edit;
+    }
+
+    /** The other bugs need the crash loop, which tries a fault at every file operation. */
+    boolean isFoundByALife() {
+      return !(trial instanceof CrashTrial);
+    }
+  }
+
+  @BeforeAll
+  static void compileAllBugs() throws IOException {
+    EditedProduct.of(Stream.of(Bug.values()).map(Bug::edit).toList()).writeTo(classes);
   }
 
   static Stream<Bug> chosen() {
@@ -264,9 +280,9 @@ class SeededNodeBugsTest {
   @ParameterizedTest
   @MethodSource("chosen")
   void itsTrialPassesWithoutTheBugAndFailsWithIt(Bug bug) throws IOException {
-    Path classes = EditedProduct.of(List.of(bug.edit)).writeTo(directory.resolve("classes"));
-
-    assertThat(bug.trial.problems(List.of(), directory.resolve("sound"))).isEmpty();
+    SourceEdit.switchOff();
+    assertThat(bug.trial.problems(List.of(classes), directory.resolve("sound"))).isEmpty();
+    SourceEdit.switchOn(bug.name());
     List<String> problems = bug.trial.problems(List.of(classes), directory.resolve("seeded"));
 
     assertThat(problems).isNotEmpty();
@@ -315,8 +331,15 @@ class SeededNodeBugsTest {
   }
 
   private static Trial crashes(String part, String cases) {
-    return (classes, directory) ->
-        Sandbox.with(classes).run(1, Crashes.class, List.of(part, directory.toString(), cases));
+    return new CrashTrial(part, cases);
+  }
+
+  private record CrashTrial(String part, String cases) implements Trial {
+    @Override
+    public List<String> problems(List<Path> classes, Path directory) {
+      return Sandbox.with(classes)
+          .run(1, Crashes.class, List.of(part, directory.toString(), cases));
+    }
   }
 
   /** Returns the first failed case of a {@link CrashLoop}. The run without a fault must pass. */

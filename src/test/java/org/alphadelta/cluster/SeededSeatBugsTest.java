@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @NotInMainnetBuild
 @ResourceLock(Simulated.SANDBOX)
 class SeededSeatBugsTest {
-  private static final String SWITCH = "seat-bugs.active";
+
   private static final Map<Story, String> WITHOUT_BUGS = new EnumMap<>(Story.class);
 
   @TempDir private static Path classes;
@@ -196,17 +196,13 @@ class SeededSeatBugsTest {
       this.edit = Optional.empty();
     }
 
-    /**
-     * In {@code instead}, an at sign stands for the text that was found, and BUG for the switch.
-     */
+    /** {@link SourceEdit#behindSwitch} explains {@code instead}. */
     Bug(Story story, String promise, String type, String found, String instead) {
-      String isOn = "\"%s\".equals(System.getProperty(\"%s\"))".formatted(name(), SWITCH);
+
       this.story = story;
       this.promise = promise;
       this.schemaChange = "";
-      this.edit =
-          Optional.of(
-              SourceEdit.edit(type, found, instead.replace("BUG", isOn).replace("@", found)));
+      this.edit = Optional.of(SourceEdit.edit(type, found, instead).behindSwitch(name()));
     }
   }
 
@@ -236,7 +232,7 @@ class SeededSeatBugsTest {
   }
 
   private String failure(Story story, String bug, String schemaChange) {
-    System.setProperty(SWITCH, bug);
+    SourceEdit.switchOn(bug);
     return Sandbox.with(List.of(classes))
         .run(
             Long.getLong("adn.seed", 1),

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  */
 public record SourceEdit(Class<?> in, String found, String instead) {
   private static final List<String> FOLDERS = List.of("main", "upgrade", "tools");
+  private static final String SWITCH = "seeded-bugs.active";
 
   /** Returns an edit of a class whose name is relative to {@code org.alphadelta}. */
   public static SourceEdit edit(String in, String found, String instead) {
@@ -26,6 +27,25 @@ public record SourceEdit(Class<?> in, String found, String instead) {
     } catch (ClassNotFoundException e) {
       throw new IllegalStateException("the class " + in + " has moved; update this edit", e);
     }
+  }
+
+  /**
+   * Returns this edit behind a switch, so that many bugs can share one build and one warm sandbox.
+   * In {@code instead}, an at sign stands for the text that was found, and BUG for the switch.
+   */
+  public SourceEdit behindSwitch(String bug) {
+    String isOn = "\"%s\".equals(System.getProperty(\"%s\"))".formatted(bug, SWITCH);
+    return new SourceEdit(in, found, instead.replace("BUG", isOn).replace("@", found));
+  }
+
+  /** Turns this bug on and all others off, in the whole JVM. Hold the sandbox's resource lock. */
+  public static void switchOn(String bug) {
+    System.setProperty(SWITCH, bug);
+  }
+
+  /** Turns all bugs off. */
+  public static void switchOff() {
+    System.clearProperty(SWITCH);
   }
 
   /** Returns the unedited source of a class. */

@@ -1,54 +1,56 @@
 package org.alphadelta.chaos.search;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.alphadelta.consensus.SourceEdit;
 import org.alphadelta.governance.ChangeSchedule;
 import org.alphadelta.governance.Governance;
 import org.alphadelta.ledger.SyncRule;
 
-/** Bugs in the rules for validator changes, each as a source edit that introduces it. */
-enum SeededChangeBugs {
+/**
+ * Bugs in the rules for validator changes, each as source edits {@linkplain SourceEdit#behindSwitch
+ * behind a switch}.
+ */
+public enum SeededChangeBugs {
   COMMITTEE_ONE_HEIGHT_LATE(
       "committee-rules",
       new SourceEdit(
           ChangeSchedule.class,
           "effectiveHeight().orElseThrow() == context.height() + 1",
-          "effectiveHeight().orElseThrow() == context.height()")),
+          "@ - (BUG ? 1 : 0)")),
   REMOVED_KEY_COUNTS(
       "no-crash",
-      new SourceEdit(SyncRule.class, "if (head.departed(key)) {", "if (false) {"),
+      new SourceEdit(SyncRule.class, "head.departed(key)) {", "!BUG && @"),
       new SourceEdit(
           SyncRule.class,
           "head.committee(), verifier);",
-          "head.committee(), verifier).filter(any -> certificate.signatures().stream().noneMatch(one -> head.departed(one.validator())));")),
+          "head.committee(), verifier).filter(any -> !BUG || certificate.signatures().stream().noneMatch(one -> head.departed(one.validator())));")),
   DELTA_SKIPS_CLOSING_BLOCK(
       "committee-rules",
       new SourceEdit(
           named("ledger.AnchorRules"),
           "alpha.nextChangeAfter(parent.height()).orElse(Long.MAX_VALUE)",
-          "Long.MAX_VALUE")),
+          "BUG ? Long.MAX_VALUE : @")),
   VOTES_SURVIVE_A_CHANGE(
       "committee-rules",
-      new SourceEdit(
-          ChangeSchedule.class, "other -> !other.change().isRequest()", "other -> false")),
+      new SourceEdit(ChangeSchedule.class, "other -> !other.change().isRequest()", "@ && !BUG")),
   UPGRADE_SURVIVES_A_CHANGE(
       "governance-rules",
       new SourceEdit(
           Governance.class,
           "for (Proposal proposal : state.open()) { after = after.closed(proposal, ProposalStatus.LAPSED, height);",
-          "for (Proposal proposal : state.open()) { after = state.approved().isEmpty() ? after : after.closed(proposal, ProposalStatus.LAPSED, height);")),
+          "for (Proposal proposal : state.open()) { after = BUG && state.approved().isEmpty() ? after : after.closed(proposal, ProposalStatus.LAPSED, height);")),
   HALF_THE_GOVERNORS_SUFFICE(
       "committee-rules",
       new SourceEdit(
           ChangeSchedule.class,
           ">= votesNeeded(context.committee())",
-          ">= context.committee().keys(Role.GOVERNOR).size() / 2")),
+          ">= (BUG ? context.committee().keys(Role.GOVERNOR).size() / 2 : votesNeeded(context.committee()))")),
   NEWCOMER_NEED_NOT_CONFIRM(
       "committee-rules",
-      new SourceEdit(ChangeSchedule.class, "&& !proposal.awaitsConfirmation()", "")),
+      new SourceEdit(ChangeSchedule.class, "!proposal.awaitsConfirmation()", "(BUG || @)")),
   REQUEST_DOES_NOT_WAIT(
-      "committee-rules",
-      new SourceEdit(ChangeSchedule.class, "(!voting || height", "(true || height"));
+      "committee-rules", new SourceEdit(ChangeSchedule.class, "!voting || height", "BUG || @"));
 
   @SuppressWarnings("ImmutableEnumChecker") // An unmodifiable list of records.
   private final List<SourceEdit> edits;
@@ -57,7 +59,7 @@ enum SeededChangeBugs {
 
   SeededChangeBugs(String property, SourceEdit... edits) {
     this.property = property;
-    this.edits = List.of(edits);
+    this.edits = Stream.of(edits).map(edit -> edit.behindSwitch(name())).toList();
   }
 
   /** Returns the property that the bug must violate. */
@@ -65,7 +67,7 @@ enum SeededChangeBugs {
     return property;
   }
 
-  List<SourceEdit> edits() {
+  public List<SourceEdit> edits() {
     return edits;
   }
 

@@ -6,23 +6,37 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Result;
+import org.alphadelta.consensus.SourceEdit;
 import org.alphadelta.consensus.engine.EditedProduct;
+import org.alphadelta.harness.Simulated;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Expects the life of {@link RivalProposals} to show each of the {@link SeededChangeBugs}. */
+@Tag("full")
+@ResourceLock(Simulated.SANDBOX)
 class SeededChangeBugsTest {
+  @TempDir private static Path classes;
 
-  @Tag("full")
+  @BeforeAll
+  static void compileAllBugs() throws IOException {
+    EditedProduct.of(
+            Stream.of(SeededChangeBugs.values()).flatMap(bug -> bug.edits().stream()).toList())
+        .writeTo(classes);
+  }
+
   @ParameterizedTest
   @EnumSource
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
-  void theLifeShows(SeededChangeBugs bug, @TempDir Path directory) throws IOException {
-    Path classes = EditedProduct.of(bug.edits()).writeTo(directory.resolve("classes"));
+  void theLifeShows(SeededChangeBugs bug, @TempDir Path directory) {
+    SourceEdit.switchOn(bug.name());
 
     Result result = RivalProposals.run(List.of(classes), directory.resolve("run"));
 
