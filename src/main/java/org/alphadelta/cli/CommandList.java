@@ -65,7 +65,7 @@ final class CommandList {
           "adn chaos",
               ImmutableMap.of(
                   "Scenarios",
-                  "run list show replay shrink explore join",
+                  "check run list show replay shrink explore join",
                   "Campaigns",
                   "simulate twins kill cluster flood upgrade"));
 

@@ -285,7 +285,7 @@ public final class ExploreCommand extends SearchCommand {
     List.of("culprits", "properties", "operations", "rules", "takeovers", "journals")
         .forEach(json::putArray);
     json.put("directory", directory.path().toString()).putObject("fired");
-    List.of("diagnosis", "transfers", "report", "smallest", "replay", "smallest_text")
+    List.of("diagnosis", "costs", "transfers", "report", "smallest", "replay", "smallest_text")
         .forEach(json::putNull);
     String next =
         invalid + unknown == 0
