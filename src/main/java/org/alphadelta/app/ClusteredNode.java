@@ -144,7 +144,7 @@ final class ClusteredNode implements ClusterLine {
     }
     journal.start();
     copier.start();
-    try (Watchdog running = definition.watchdog().start();
+    try (Watchdog running = definition.watchdog().start(wiring.clock());
         journal;
         copier;
         others;

@@ -195,7 +195,7 @@ final class NodeProcess {
    *     crash
    */
   int run(List<PublicText> recovered) throws IOException {
-    try (Watchdog running = watchdog.start()) {
+    try (Watchdog running = watchdog.start(clock)) {
       return exit(runToEnd(recovered));
     }
   }

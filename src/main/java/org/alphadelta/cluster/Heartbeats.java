@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.alphadelta.core.MonotonicClock;
-import org.alphadelta.journal.NodeEvent;
 
 /**
  * Tells from successive polls which machines run, and whether the seat (the right to sign) is
@@ -137,7 +136,7 @@ public final class Heartbeats {
     } else if (!poll.connected()) {
       return Optional.of(
           poll.isChecked()
-              ? NodeEvent.SeatTaken.sessionEnded(holder)
+              ? "the session of " + holder + " had ended"
               : "the database had restarted or failed over");
     } else if (!runs(holder)) {
       return Optional.of(holder + " was silent");

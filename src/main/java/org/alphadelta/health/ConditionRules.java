@@ -3,6 +3,7 @@ package org.alphadelta.health;
 import static java.util.stream.Collectors.joining;
 import static org.alphadelta.core.condition.Condition.MAX_NAMED;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -51,6 +52,27 @@ public final class ConditionRules {
         .stream()
         .map(one -> ChainRules.withoutGuesses(facts, one))
         .toList();
+  }
+
+  /** Evaluates the conditions that are not {@link ConditionCode#isInStatus in the status}. */
+  static List<Condition> evaluateForJournal(HealthSnapshot facts) {
+    List<Condition> found = new ArrayList<>();
+    long now = facts.nowMillis();
+    if (facts.seat().filter(seat -> !seat.heldHere()).isPresent()) {
+      found.add(
+          Condition.of(
+              ConditionCode.NO_SEAT, Condition.NODE, now, "this machine does not hold the seat"));
+    }
+    // A node that does not read its messages cannot tell who has sent none.
+    if (facts.machine().hang().isEmpty()) {
+      facts
+          .peers()
+          .isolation()
+          .map(
+              sentence -> Condition.of(ConditionCode.QUORUM_UNHEARD, Condition.NODE, now, sentence))
+          .ifPresent(found::add);
+    }
+    return found;
   }
 
   static String addresses(HealthSnapshot facts, Collection<PublicKey> validators) {

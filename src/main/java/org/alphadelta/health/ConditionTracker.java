@@ -1,7 +1,10 @@
 package org.alphadelta.health;
 
+import com.google.common.collect.EnumMultiset;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Multiset;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -12,6 +15,8 @@ import java.util.Set;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.core.condition.PastCondition;
+import org.alphadelta.runtime.RateLimiter;
 
 /**
  * Decides when conditions start and end, and which of these changes are reported to the log and the
@@ -20,7 +25,8 @@ import org.alphadelta.core.condition.ConditionCode;
  * <p>A condition starts once its cause has lasted for {@link ConditionCode#startsAfter}, and ends
  * once the cause has been gone for {@link ConditionCode#endsAfter}. Others can switch some causes
  * at will, so each code has an allowance of reports. Without allowance, a condition is still
- * active, but its start is reported late, or only counted if it ends first.
+ * active, but its start is reported late, or only counted if it ends first. Long conditions have an
+ * allowance of their own, so that many brief ones cannot hide an outage.
  */
 public final class ConditionTracker {
   /** The number of starts and changes of one code that may be reported at once. */
@@ -29,29 +35,41 @@ public final class ConditionTracker {
   /** The time in which a code's allowance grows by one report. */
   static final long REFILL_MILLIS = 5 * 60_000;
 
+  /** A condition is long once it has lasted for this time. */
+  static final long LONG_MILLIS = 10_000;
+
   /** A change to report. Each reported start is followed by exactly one reported end. */
   public sealed interface Change {
     Condition condition();
+
+    /** Returns when the node observed the change, in milliseconds since 1970. */
+    long atMillis();
   }
 
   /** {@code skipped} counts the earlier conditions of this code that were never reported. */
-  public record Started(Condition condition, int skipped) implements Change {}
+  public record Started(Condition condition, int skipped, long atMillis) implements Change {}
 
   /** The condition names a validator that it had not named before. */
-  public record Changed(Condition condition) implements Change {}
+  public record Changed(Condition condition, long atMillis) implements Change {}
 
   /** {@code condition} is the last state before the end. */
-  public record Ended(Condition condition, long lastedMillis) implements Change {}
+  public record Ended(Condition condition, long lastedMillis, long atMillis) implements Change {}
 
   private record Key(ConditionCode code, String subject) {}
+
+  private record Allowance(ConditionCode code, boolean isLong) {}
 
   private static final class Episode {
     private final long seenMillis;
     private final long beganMillis;
     private final Set<PublicKey> named = new HashSet<>();
     private Condition condition;
-    private Optional<Long> goneMillis = Optional.empty();
+
+    /** Present while the cause is gone. It counts unless the cause returns in time. */
+    private Optional<Ended> end = Optional.empty();
+
     private boolean active;
+    private boolean due;
     private boolean reported;
 
     private Episode(Condition first, long seenMillis, long ageMillis) {
@@ -61,24 +79,10 @@ public final class ConditionTracker {
     }
   }
 
-  private static final class Allowance {
-    /** The time at which the allowance is full again. */
-    private long fullMillis = Long.MIN_VALUE;
-
-    private int skipped;
-
-    private boolean take(long nowMillis) {
-      long next = Math.max(fullMillis, nowMillis) + REFILL_MILLIS;
-      if (next - nowMillis > BURST * REFILL_MILLIS) {
-        return false;
-      }
-      fullMillis = next;
-      return true;
-    }
-  }
-
   private final Map<Key, Episode> episodes = new LinkedHashMap<>();
-  private final Map<ConditionCode, Allowance> allowances = new EnumMap<>(ConditionCode.class);
+  private final RateLimiter<Allowance> limiter =
+      new RateLimiter<>(Duration.ofMillis(REFILL_MILLIS), BURST);
+  private final Multiset<ConditionCode> skipped = EnumMultiset.create(ConditionCode.class);
 
   /**
    * Evaluates the facts, and returns the changes to report.
@@ -87,33 +91,62 @@ public final class ConditionTracker {
    */
   public List<Change> update(HealthSnapshot facts, long nowMillis) {
     Set<Key> found = new HashSet<>();
-    for (Condition now : ConditionRules.evaluate(facts, this::isActive)) {
+    for (Condition now :
+        Iterables.concat(
+            ConditionRules.evaluate(facts, this::isActive),
+            ConditionRules.evaluateForJournal(facts))) {
       Key key = new Key(now.code(), now.subject());
       found.add(key);
       Episode episode =
           episodes.computeIfAbsent(
               key, first -> new Episode(now, nowMillis, facts.nowMillis() - now.sinceMillis()));
       episode.condition = now.since(episode.condition.sinceMillis());
-      episode.goneMillis = Optional.empty();
+      episode.end = Optional.empty();
       episode.active |= nowMillis - episode.seenMillis >= now.code().startsAfter().toMillis();
+      episode.due |= nowMillis - episode.seenMillis >= now.code().journaledAfter().toMillis();
     }
     List<Change> changes = new ArrayList<>();
     for (Iterator<Map.Entry<Key, Episode>> all = episodes.entrySet().iterator(); all.hasNext(); ) {
       Map.Entry<Key, Episode> next = all.next();
+      Episode episode = next.getValue();
       if (found.contains(next.getKey())) {
-        news(next.getValue(), nowMillis).ifPresent(changes::add);
-      } else if (isOver(next.getValue(), nowMillis)) {
-        end(next.getValue()).ifPresent(changes::add);
+        reportNews(episode, nowMillis, facts.nowMillis()).ifPresent(changes::add);
+        continue;
+      }
+      long age = nowMillis - episode.beganMillis;
+      Ended end = episode.end.orElse(new Ended(episode.condition, age, facts.nowMillis()));
+      episode.end = Optional.of(end);
+      if (!episode.active
+          || age - end.lastedMillis() >= end.condition().code().endsAfter().toMillis()) {
         all.remove();
+        if (episode.reported) {
+          changes.add(end);
+        } else if (episode.due) {
+          skipped.add(end.condition().code());
+        }
       }
     }
     return changes;
   }
 
-  /** Returns the conditions that have started and not ended, the most urgent first. */
+  /** Returns both the start and the end of a past condition, or neither if there are too many. */
+  public List<Change> reportPast(PastCondition past, long nowMillis) {
+    Condition condition = past.condition();
+    if (!takeAllowance(condition, past.lastedMillis(), nowMillis)) {
+      skipped.add(condition.code());
+      return List.of();
+    }
+    return List.of(
+        reportStart(condition, condition.sinceMillis()),
+        new Ended(condition, past.lastedMillis(), past.untilMillis()));
+  }
+
+  /**
+   * Returns the conditions for the status, which have started and not ended, the most urgent first.
+   */
   public List<Condition> active() {
     return episodes.values().stream()
-        .filter(episode -> episode.active)
+        .filter(episode -> episode.active && episode.condition.code().isInStatus())
         .map(episode -> episode.condition)
         .sorted(ConditionRules.ORDER)
         .toList();
@@ -124,40 +157,32 @@ public final class ConditionTracker {
     return episode != null && episode.active;
   }
 
-  private Optional<Change> news(Episode episode, long nowMillis) {
+  private Optional<Change> reportNews(Episode episode, long nowMillis, long wallMillis) {
     Condition condition = episode.condition;
     boolean isNews = !episode.reported || !episode.named.containsAll(condition.validators());
-    Allowance allowance = allowance(episode);
-    if (!episode.active || !isNews || !allowance.take(nowMillis)) {
+    if (!episode.due
+        || !isNews
+        || !takeAllowance(condition, nowMillis - episode.beganMillis, nowMillis)) {
       return Optional.empty();
     }
     episode.named.addAll(condition.validators());
     if (episode.reported) {
-      return Optional.of(new Changed(condition));
+      return Optional.of(new Changed(condition, wallMillis));
     }
     episode.reported = true;
-    Started started = new Started(condition, allowance.skipped);
-    allowance.skipped = 0;
-    return Optional.of(started);
+    return Optional.of(reportStart(condition, wallMillis));
   }
 
-  private static boolean isOver(Episode episode, long nowMillis) {
-    long gone = episode.goneMillis.orElse(nowMillis);
-    episode.goneMillis = Optional.of(gone);
-    return !episode.active || nowMillis - gone >= episode.condition.code().endsAfter().toMillis();
+  private Started reportStart(Condition condition, long wallMillis) {
+    return new Started(condition, skipped.setCount(condition.code(), 0), wallMillis);
   }
 
-  private Optional<Change> end(Episode episode) {
-    if (episode.active && !episode.reported) {
-      allowance(episode).skipped++;
+  private boolean takeAllowance(Condition condition, long lastedMillis, long nowMillis) {
+    Allowance allowance = new Allowance(condition.code(), lastedMillis >= LONG_MILLIS);
+    boolean isAllowed = limiter.allows(allowance, nowMillis);
+    if (isAllowed) {
+      limiter.count(allowance, nowMillis);
     }
-    return episode
-        .goneMillis
-        .filter(any -> episode.reported)
-        .map(gone -> new Ended(episode.condition, gone - episode.beganMillis));
-  }
-
-  private Allowance allowance(Episode episode) {
-    return allowances.computeIfAbsent(episode.condition.code(), code -> new Allowance());
+    return isAllowed;
   }
 }

@@ -2,7 +2,6 @@ package org.alphadelta.health;
 
 import com.google.common.collect.Maps;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,11 +17,9 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.chain.Member;
-import org.alphadelta.journal.MissCause;
 
 /**
  * Decides when one term's missed heights, and the absences of other validators, are due for the
@@ -41,42 +38,28 @@ public final class DutyTracker {
   /** An absence ends when this node has not taken part in more heights than this. */
   private static final int MAX_UNSEEN_HEIGHTS = 3;
 
-  /** Votes are judged some seconds late, but they were cast after an obstacle of this age. */
-  private static final long OVERCOME_MILLIS = 12_000;
-
-  /** After a start, so many heights may show votes that the previous run has signed. */
-  private static final int MAX_INHERITED_VOTES = 2;
-
-  public sealed interface Stretch {}
-
   /**
-   * This validator has missed every height of a range.
+   * A validator has no vote at {@code count} heights of a range, which include both ends.
    *
-   * @param isFirst whether the term had not voted on the chain or its predecessors
+   * @param isOwn whether it is this node's validator. Another may have signed votes that did not
+   *     arrive.
    */
-  public record Missed(
-      ChainId chain,
-      ValidatorId validator,
-      long first,
-      long last,
-      Episode episode,
-      boolean isFirst,
-      long noticedMillis)
-      implements Stretch {}
-
-  /** This node has seen no vote of another validator at {@code count} heights of a range. */
-  public record Absent(ChainId chain, ValidatorId validator, long first, long last, long count)
-      implements Stretch {}
+  public record Stretch(
+      ChainId chain, ValidatorId validator, boolean isOwn, long first, long last, long count) {
+    Stretch plus(Stretch later) {
+      return new Stretch(chain, validator, isOwn, first, later.last, count + later.count);
+    }
+  }
 
   /** A stretch that lasts. {@code count} of its heights, from {@code first}, are not reported. */
   private static final class Open {
     private final long sinceMillis;
     private long dueMillis;
-    private long noticedMillis;
+
     private long first;
     private long last;
     private long count;
-    private boolean isFirst;
+
     private boolean isLong;
 
     private Open(long nowMillis) {
@@ -100,91 +83,16 @@ public final class DutyTracker {
   private final Map<Key, Open> absences = new LinkedHashMap<>();
   private final Map<ChainId, Long> reported = new HashMap<>();
 
-  /** The height of each chain when the signer was last seen to be unavailable. */
-  private final Map<ChainId, Long> signerHeights = new HashMap<>();
-
-  private final Map<ChainId, Long> votedHeights = new HashMap<>();
   private final List<Stretch> due = new ArrayList<>();
-
-  /** By kind, because an outage may span an upgrade. */
-  private final Map<ChainKind, Episode> episodes = new EnumMap<>(ChainKind.class);
-
-  private final Map<MissCause, Long> observedMillis = new EnumMap<>(MissCause.class);
 
   public DutyTracker(Predicate<PublicKey> own) {
     this.own = own;
   }
 
-  /** Returns the next term's tracker. Of a machine's troubles, only the database's carry over. */
-  public DutyTracker next(Predicate<PublicKey> keys) {
-    DutyTracker next = new DutyTracker(keys);
-    episodes.forEach(
-        (kind, last) ->
-            next.episodes.put(
-                kind,
-                new Episode(last.find(MissCause.DATABASE).stream().toList(), last.untilMillis())));
-    next.observedMillis.putAll(observedMillis);
-    return next;
-  }
-
-  public void observe(ChainKind kind, Episode.Seen seen, long nowMillis) {
-    expire(kind, nowMillis - seen.millis());
-    observedMillis.put(seen.cause(), nowMillis);
-    episodes.put(kind, episode(kind).with(seen, nowMillis));
-  }
-
-  /** Notes the stored height at which {@link MissCause#SIGNER} was observed. */
-  public void signerUnavailable(ChainId chain, long height) {
-    signerHeights.put(chain, height);
-  }
-
-  /** The node hears a quorum. An isolation whose stretch has ended explains no later miss. */
-  public void connected(ChainKind kind) {
-    if (!isMissing(kind) && episode(kind).isReported(MissCause.PEERS)) {
-      episodes.put(kind, episode(kind).without(MissCause.PEERS));
-    }
-  }
-
-  private Episode episode(ChainKind kind) {
-    return episodes.getOrDefault(kind, Episode.NONE);
-  }
-
-  private void expire(ChainKind kind, long nowMillis) {
-    if (nowMillis > episode(kind).untilMillis() && !isMissing(kind)) {
-      episodes.remove(kind);
-    }
-  }
-
-  private boolean isMissing(ChainKind kind) {
-    return misses.keySet().stream().anyMatch(key -> key.chain().kind() == kind);
-  }
-
-  /** The node votes again, but other observations may keep its episode alive. */
-  private void forgetOvercome(ChainKind kind, long nowMillis) {
-    observedMillis.forEach(
-        (cause, millis) -> {
-          if (nowMillis - millis > OVERCOME_MILLIS && !isMissing(kind)) {
-            episodes.computeIfPresent(kind, (any, episode) -> episode.without(cause));
-          }
-        });
-  }
-
-  /**
-   * Takes heights without a vote, and keeps those at which the validator was a member.
-   *
-   * @param withheld the last height at which a raised watermark forbids signing, or 0
-   */
+  /** Takes heights without a vote, and keeps those at which the validator was a member. */
   public void unvoted(
-      ChainId chain, VoteGaps.Gap gap, CommitteeHistory committees, long withheld, long nowMillis) {
-    expire(chain.kind(), nowMillis);
+      ChainId chain, VoteGaps.Gap gap, CommitteeHistory committees, long nowMillis) {
     long first = Math.max(gap.first(), reported.getOrDefault(chain, 0L) + 1);
-    if (first > withheld) {
-      episodes.put(chain.kind(), episode(chain.kind()).without(MissCause.WATERMARK));
-    }
-    // A vote after the height that was under way shows that the signer has come back.
-    if (!gap.isFirst() && gap.first() - 1 > signerHeights.getOrDefault(chain, 0L) + 1) {
-      episodes.put(chain.kind(), episode(chain.kind()).without(MissCause.SIGNER));
-    }
     for (long at = first; at <= gap.last(); ) {
       long last = Math.min(gap.last(), committees.nextChangeAfter(at - 1).orElse(gap.last()));
       Optional<ValidatorId> self = selfIn(committees.at(at));
@@ -192,11 +100,9 @@ public final class DutyTracker {
       if (self.isPresent()) {
         Key key = new Key(chain, self.get());
         Open open = misses.computeIfAbsent(key, any -> new Open(nowMillis));
-        open.noticedMillis = open.count == 0 ? nowMillis : open.noticedMillis;
         open.first = first;
         open.last = last;
         open.count = last - first + 1;
-        open.isFirst = gap.isFirst() && !hasVotedBefore(chain);
         if (dutyEnds || (gap.isOver() && last == gap.last())) {
           reportMiss(key, open);
           misses.remove(key);
@@ -210,35 +116,13 @@ public final class DutyTracker {
     }
   }
 
-  /**
-   * The start of a term that has voted on the source chains explains no miss on their successors.
-   */
-  private boolean hasVotedBefore(ChainId chain) {
-    return votedHeights.entrySet().stream()
-        .anyMatch(
-            one ->
-                one.getKey().kind() == chain.kind()
-                    && !one.getKey().equals(chain)
-                    && one.getValue() > MAX_INHERITED_VOTES);
-  }
-
   private Optional<ValidatorId> selfIn(Committee committee) {
     return committee.keys().stream().filter(own).findFirst().map(committee::id);
   }
 
   private void reportMiss(Key key, Open open) {
     if (open.count > 0) {
-      Episode episode = episode(key.chain().kind());
-      due.add(
-          new Missed(
-              key.chain(),
-              key.validator(),
-              open.first,
-              open.last,
-              episode,
-              open.isFirst,
-              open.noticedMillis));
-      episodes.put(key.chain().kind(), episode.reported());
+      due.add(new Stretch(key.chain(), key.validator(), true, open.first, open.last, open.count));
       reported.put(key.chain(), open.last);
       open.count = 0;
     }
@@ -267,8 +151,6 @@ public final class DutyTracker {
     if (voters.stream().noneMatch(own) || !Quorum.agreement(voters.size(), committee.size())) {
       return;
     }
-    votedHeights.merge(chain, 1L, Long::sum);
-    forgetOvercome(chain.kind(), nowMillis);
     for (Member member : committee.members()) {
       if (!voted.getOrDefault(member.key(), true)) {
         Open open =
@@ -284,7 +166,7 @@ public final class DutyTracker {
 
   private void reportAbsence(Key key, Open open) {
     if (open.isLong && open.count > 0) {
-      due.add(new Absent(key.chain(), key.validator(), open.first, open.last, open.count));
+      due.add(new Stretch(key.chain(), key.validator(), false, open.first, open.last, open.count));
       open.count = 0;
     }
   }

@@ -135,6 +135,7 @@ public record HealthSnapshot(
    * @param exhausted the validators that have recently exhausted their share of this node
    * @param fullPeers the number of peers that keep refusing this node a connection slot
    * @param full present if this node has recently had no slot for a peer
+   * @param isolation a sentence if this validator receives messages from too few others
    */
   public record Peers(
       int connected,
@@ -146,7 +147,8 @@ public record HealthSnapshot(
       Sentries sentries,
       List<PublicKey> exhausted,
       int fullPeers,
-      Optional<Slots> full) {}
+      Optional<Slots> full,
+      Optional<String> isolation) {}
 
   /**
    * Who has the connection slots of this node.

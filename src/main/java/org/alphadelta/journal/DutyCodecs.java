@@ -14,8 +14,7 @@ final class DutyCodecs {
               DutyEvent.HeightsMissed.class,
               (e, names) ->
                   lenientFormat(
-                      "Validator %s missed %s. Cause: %s.",
-                      name(e, names), heights(e), e.reason())),
+                      "Validator %s missed %s.%s", name(e, names), heights(e), describeGuess(e))),
           new EventCodec<>(
               "node.info.validator-absent.1",
               DutyEvent.ValidatorAbsent.class,
@@ -23,6 +22,14 @@ final class DutyCodecs {
                   lenientFormat("This node saw no vote of %s at %s.", name(e, names), heights(e))));
 
   private DutyCodecs() {}
+
+  private static String describeGuess(DutyEvent.HeightsMissed event) {
+    String detail = event.detail().map(text -> " (" + text + ")").orElse("");
+    return event
+        .cause()
+        .map(cause -> " Release 0.3.0 guessed the cause '" + cause + "'" + detail + ".")
+        .orElse("");
+  }
 
   private static String name(DutyEvent event, Names names) {
     return names.on(event.chain().network()).of(event.validator().firstKey());

@@ -1,6 +1,6 @@
 package org.alphadelta.journal;
 
-import org.alphadelta.core.Labeled;
+import java.util.Optional;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Field;
@@ -27,9 +27,10 @@ public sealed interface DutyEvent extends NodeEvent.Informational, Dated {
   /** Returns the last block's time in milliseconds since 1970, or 0 if the node lacked it. */
   long lastBlockMillis();
 
+  /** Like a condition, a stretch is dated by its beginning, if that is known. */
   @Override
   default long occurredMillis() {
-    return lastBlockMillis();
+    return firstBlockMillis() > 0 ? firstBlockMillis() : lastBlockMillis();
   }
 
   /** Returns whether every height of the range was missed. Otherwise this sums up stretches. */
@@ -40,8 +41,8 @@ public sealed interface DutyEvent extends NodeEvent.Informational, Dated {
   /**
    * This node's validator has signed no vote at these heights.
    *
-   * @param cause the label of a {@link MissCause}, as text so that later causes stay readable
-   * @param detail the observation behind the cause; may be empty
+   * @param cause the guess that release 0.3.0 has stored. Later releases record conditions instead.
+   * @param detail the reason for that guess, if it gave one
    */
   record HeightsMissed(
       @Field(1) ChainId chain,
@@ -51,20 +52,9 @@ public sealed interface DutyEvent extends NodeEvent.Informational, Dated {
       @Field(5) long missed,
       @Field(6) long firstBlockMillis,
       @Field(7) long lastBlockMillis,
-      @Field(8) String cause,
-      @Field(9) String detail)
-      implements DutyEvent {
-    public HeightsMissed {
-      detail = NodeEvent.cut(detail);
-    }
-
-    /** Returns the cause and the detail in words. */
-    public String reason() {
-      return cause
-          + Labeled.of(MissCause.class, cause).map(known -> ", " + known.clause()).orElse("")
-          + (detail.isEmpty() ? "" : " (" + detail + ")");
-    }
-  }
+      @Field(8) Optional<String> cause,
+      @Field(9) Optional<String> detail)
+      implements DutyEvent {}
 
   /**
    * This node took part in these heights, and saw no vote of another member. That member may still

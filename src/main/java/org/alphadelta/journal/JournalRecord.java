@@ -20,7 +20,8 @@ import org.alphadelta.core.codec.Field;
  * {@link #expectedLink} computes the correct hash.
  *
  * @param previous the hash of the previous record
- * @param timeMillis when the record was written, in Unix milliseconds; for information only
+ * @param timeMillis when the node made the record, in Unix milliseconds, which may be long before
+ *     it reached the disk. Readers show {@link EventCodecs#occurredMillis}.
  * @param link this record's hash, over all other fields
  * @param correlation the proposal, upgrade or joining of a network that the record is about, if any
  * @param cause the preceding record about the same subject, if any

@@ -140,19 +140,8 @@ public sealed interface NodeEvent extends Canonical {
   record SeatTaken(@Field(1) String machine, @Field(2) long epoch, @Field(3) String reason)
       implements NodeEvent {
 
-    private static final String SESSION = "the session of ";
-
     public SeatTaken {
       reason = cut(reason);
-    }
-
-    /** Returns the reason for taking the seat from a holder whose database session has ended. */
-    public static String sessionEnded(String holder) {
-      return SESSION + holder + " had ended";
-    }
-
-    public boolean followsEndedSession() {
-      return reason.startsWith(SESSION);
     }
   }
 
@@ -276,13 +265,18 @@ public sealed interface NodeEvent extends Canonical {
       @Field(value = 5, max = Committee.MAX_MEMBERS) List<PublicKey> validators,
       @Field(6) Optional<Long> height,
       @Field(7) int skipped)
-      implements OfCondition {
+      implements OfCondition, Dated {
 
     public ConditionStarted {
       height = height.filter(some -> some > 0); // the encoding omits a zero
       subject = cut(subject);
       sentence = cut(sentence);
       validators = validators.stream().limit(Committee.MAX_MEMBERS).toList();
+    }
+
+    @Override
+    public long occurredMillis() {
+      return sinceMillis;
     }
   }
 

@@ -46,7 +46,7 @@ public enum LogCode {
   NODE_UNRESPONSIVE(WARN, FEW, "A disk or an actor of this node does not respond."),
   NODE_ACTOR_FAILED(DEBUG, MANY, "An actor has failed, so the node stops."),
   NODE_THREAD_FAILED(ERROR, FEW, "A thread has ended with an exception. Report it as a bug."),
-  NODE_HEIGHTS_MISSED(INFO, ALL, "This validator has missed heights. Gives the cause."),
+  NODE_HEIGHTS_MISSED(INFO, ALL, "This validator has missed heights."),
   NODE_SIGN_STATE_CREATED(INFO, ALL, "The validator's key may now sign on a chain."),
   NODE_SIGN_STATE_RAISED(
       INFO, ALL, "The operator has raised the watermark on a chain, or barred the chain."),

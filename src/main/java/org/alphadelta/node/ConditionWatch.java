@@ -2,7 +2,9 @@ package org.alphadelta.node;
 
 import akka.actor.typed.ActorRef;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +13,7 @@ import org.alphadelta.core.Durations;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.condition.Condition;
+import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.core.condition.Severity;
 import org.alphadelta.health.ConditionTracker;
 import org.alphadelta.health.ConditionTracker.Change;
@@ -22,6 +25,8 @@ import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.log.LogLine;
 import org.alphadelta.runtime.AuditWriter;
+import org.alphadelta.runtime.Observed;
+import org.alphadelta.runtime.Watchdog;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.slf4j.event.Level;
 
@@ -39,7 +44,9 @@ final class ConditionWatch {
   private final NodeFeed feed;
   private final DutyWatch duties;
   private final MonotonicClock clock;
-  private final Map<String, NodeEvent> lasting = new LinkedHashMap<>();
+  private final InstantSource wall;
+  private final Watchdog watchdog;
+  private final Map<String, Observed<NodeEvent>> lasting = new LinkedHashMap<>();
   private Optional<Backlog> validator = Optional.empty();
   private boolean hasDisk = true;
 
@@ -48,8 +55,9 @@ final class ConditionWatch {
    * write. The node or its term ends soon if that time does not come, and the tracker limits their
    * rate.
    */
-  private record Backlog(ActorRef<NodeJournal.Command> journal, List<NodeEvent> unwritten) {
-    void add(List<NodeEvent> events, boolean canWrite) {
+  private record Backlog(
+      ActorRef<NodeJournal.Command> journal, List<Observed<NodeEvent>> unwritten) {
+    void add(List<Observed<NodeEvent>> events, boolean canWrite) {
       unwritten.addAll(events);
       if (canWrite && !unwritten.isEmpty()) {
         journal.tell(new NodeJournal.Happened(List.copyOf(unwritten)));
@@ -68,30 +76,52 @@ final class ConditionWatch {
     this.duties = new DutyWatch(setup);
     this.machine = new Backlog(journal, new ArrayList<>());
     this.clock = setup.peers().ticks();
+    this.wall = setup.firstTerm().journaling().clock();
+    this.watchdog = setup.watchdog();
   }
 
-  /** Returns the watch for missed heights, which gets the same facts. */
+  /** Returns the watch for missed heights. */
   DutyWatch duties() {
     return duties;
   }
 
   /** While this machine holds the seat, its conditions are the validator's too. */
   void shareWith(Optional<ActorRef<NodeJournal.Command>> journal) {
-    validator = journal.map(to -> new Backlog(to, new ArrayList<>(lasting.values())));
+    validator = journal.map(to -> new Backlog(to, new ArrayList<>(ofValidator(lasting.values()))));
+  }
+
+  /** A new holder may not have evaluated the end of its {@code no-seat} yet. */
+  private static List<Observed<NodeEvent>> ofValidator(Collection<Observed<NodeEvent>> events) {
+    return events.stream()
+        .filter(
+            one ->
+                !(one.event() instanceof NodeEvent.OfCondition of
+                    && of.code().equals(ConditionCode.NO_SEAT.label())))
+        .toList();
+  }
+
+  Observed<NodeEvent> observedNow(NodeEvent event) {
+    return new Observed<>(event, wall.millis());
+  }
+
+  /** Writes an event to this machine's own journal, after the conditions that still wait. */
+  void recordOnMachine(Observed<NodeEvent> event) {
+    machine.add(List.of(event), /* canWrite= */ true);
+  }
+
+  /**
+   * Writes all that still waits, because the trouble that has held it back may be why the node
+   * stops.
+   */
+  void flushBeforeStop(ValidatorNames names) {
+    machine.add(report(takePastChanges(), names), /* canWrite= */ true);
   }
 
   /** Evaluates the facts, and returns the active conditions. */
   List<Condition> update(HealthSnapshot facts, ValidatorNames names) {
-    List<NodeEvent> events = new ArrayList<>();
-    for (Change change : tracker.update(facts, clock.millis())) {
-      log(change, names);
-      events.add(event(change));
-      switch (events.getLast()) {
-        case NodeEvent.ConditionStarted started -> lasting.put(started.key(), started);
-        case NodeEvent.ConditionEnded ended -> lasting.remove(ended.key());
-        default -> {}
-      }
-    }
+    List<Change> changes = takePastChanges();
+    changes.addAll(tracker.update(facts, clock.millis()));
+    List<Observed<NodeEvent>> events = report(changes, names);
     boolean hasRoom =
         facts.machine().volumes().stream()
             .allMatch(volume -> volume.freeMib() >= FreeSpaceCheck.FLOOR_MIB);
@@ -102,14 +132,38 @@ final class ConditionWatch {
     }
     boolean hasDatabase = hasRoom && facts.seat().flatMap(HealthSnapshot.Seat::trouble).isEmpty();
     machine.add(events, hasDisk);
-    validator.ifPresent(shared -> shared.add(events, hasDatabase));
-    duties.observe(facts, validator.isPresent() ? hasDatabase : hasDisk);
+    validator.ifPresent(shared -> shared.add(ofValidator(events), hasDatabase));
+    duties.setWritable(validator.isPresent() ? hasDatabase : hasDisk);
     List<Condition> active = tracker.active();
     feed.evaluated(active, facts.nowMillis());
     return active;
   }
 
-  private static NodeEvent event(Change change) {
+  private List<Change> takePastChanges() {
+    List<Change> changes = new ArrayList<>();
+    watchdog
+        .takePastConditions()
+        .forEach(past -> changes.addAll(tracker.reportPast(past, clock.millis())));
+    return changes;
+  }
+
+  /** Logs the changes, and returns their events. */
+  private List<Observed<NodeEvent>> report(List<Change> changes, ValidatorNames names) {
+    List<Observed<NodeEvent>> events = new ArrayList<>();
+    for (Change change : changes) {
+      log(change, names);
+      NodeEvent.OfCondition event = event(change);
+      events.add(new Observed<>(event, Math.max(0, change.atMillis())));
+      switch (change) {
+        case Started started -> lasting.put(event.key(), events.getLast());
+        case Changed changed -> {}
+        case Ended ended -> lasting.remove(event.key());
+      }
+    }
+    return events;
+  }
+
+  private static NodeEvent.OfCondition event(Change change) {
     Condition now = change.condition();
     String code = now.code().label();
     return switch (change) {

@@ -124,6 +124,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   private final NodeQueries queries;
   private final PairLauncher launcher;
   private final TermSwitch terms;
+  private final ConditionWatch conditions;
   private final DutyWatch duties;
   private final Runnable unsubscribe;
   private String loggedProgress = "";
@@ -158,8 +159,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
     children
         .peers()
         .tell(new Peers.Report(context.messageAdapter(PeerChange.class, FromPeers::new)));
-    ConditionWatch conditions =
-        new ConditionWatch(setup, children.journal(), children.audit(), feed);
+    this.conditions = new ConditionWatch(setup, children.journal(), children.audit(), feed);
     this.duties = conditions.duties();
     this.launcher = new PairLauncher(context, setup, children, pairs);
     this.terms =
@@ -248,7 +248,9 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
                       setup.names()::get));
       case Ending(Stop why, ActorRef<Done> replyTo) -> {
         duties.end(false);
-        children.journal().tell(new NodeJournal.Ending(why.exitCode(), why.why(), replyTo));
+        conditions.flushBeforeStop(board.names());
+        var stop = new NodeEvent.NodeStopped(why.exitCode(), why.why().toString());
+        children.journal().tell(new NodeJournal.Ending(conditions.observedNow(stop), replyTo));
       }
       case JournalStopped stopped -> failed(new Stop(ExitCode.SAFETY_STOP, JOURNAL_STOPPED));
       case FromPeers(PeerChange change) -> {

@@ -130,7 +130,8 @@ final class NodeFacts {
             .map(
                 usage ->
                     new HealthSnapshot.Slots(
-                        usage.reserved(), usage.untrusted(), usage.largestSubnet())));
+                        usage.reserved(), usage.untrusted(), usage.largestSubnet())),
+        keys.flatMap(setup.chains().heights()::isolation));
   }
 
   private HealthSnapshot.Sentries sentries(List<PeerConnection> connections) {

@@ -8,14 +8,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.alphadelta.consensus.signing.SignRecord;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.health.DutyLog;
 import org.alphadelta.journal.DutyEvent;
 import org.alphadelta.journal.HomeEvent;
-import org.alphadelta.journal.MissCause;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.store.signing.SigningFolder;
 
@@ -114,37 +111,6 @@ record NodeHistory(
         open,
         roots,
         heights);
-  }
-
-  /** Returns what this history and the first events of a term say about the time before it. */
-  DutyLog.Before before(List<NodeEvent> opening) {
-    boolean isComplete =
-        opening.stream()
-            .noneMatch(event -> event instanceof HomeEvent done && done.mayHaveLostEvents());
-    boolean wasFull =
-        isComplete
-            && last.orElse(null) instanceof NodeEvent.NodeStopped stop
-            && stop.exitCode() == ExitCode.NO_ROOM;
-    MissCause cause = wasFull ? MissCause.DISK : MissCause.DOWN;
-    String detail = "";
-    boolean wasDeposed = false;
-    for (NodeEvent event : opening) {
-      if (event instanceof NodeEvent.JournalBegan began && !began.before().isEmpty()) {
-        // Until a handover to mainnet, the node may have run the old chains.
-        cause = MissCause.UNKNOWN;
-        detail = "the journal that this one replaces has that time";
-      } else if (event instanceof NodeEvent.NodeStarted start && detail.isEmpty()) {
-        detail = "previous run: " + start.lastEnd();
-      } else if (event instanceof NodeEvent.SeatTaken taken) {
-        cause = MissCause.NO_SEAT;
-        wasDeposed =
-            !(last.orElse(null) instanceof NodeEvent.SeatLost) && !taken.followsEndedSession();
-        detail = "machine " + taken.machine() + " took it: " + taken.reason();
-      }
-    }
-    List<String> codes =
-        conditions.values().stream().map(NodeEvent.ConditionStarted::code).distinct().toList();
-    return new DutyLog.Before(cause, detail, wasDeposed, isComplete ? codes : List.of(), missed);
   }
 
   boolean records(NodeEvent.AccountsInherited event) {

@@ -13,7 +13,6 @@ import java.util.Optional;
 import org.alphadelta.chain.ChainPair;
 import org.alphadelta.core.PublicText;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.health.DutyLog;
 import org.alphadelta.health.DutyTracker;
 import org.alphadelta.journal.HomeEvent;
@@ -23,6 +22,7 @@ import org.alphadelta.journal.Streams;
 import org.alphadelta.runtime.Journaled;
 import org.alphadelta.runtime.JournaledBehavior;
 import org.alphadelta.runtime.LocalMessage;
+import org.alphadelta.runtime.Observed;
 import org.alphadelta.runtime.PendingEvents;
 import org.alphadelta.runtime.Term;
 import org.alphadelta.runtime.WithTimers;
@@ -49,20 +49,20 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
   private record Poll() implements Command {}
 
   /** Conditions have started, changed or ended, or the seat is lost. */
-  record Happened(List<NodeEvent> events) implements Command {}
+  record Happened(List<Observed<NodeEvent>> events) implements Command {}
 
   /** Journals a chain's inherited accounts, unless that is done, and then lets the chain run. */
   record Inherited(NodeEvent.AccountsInherited event, ActorRef<ChainPair.Command> replyTo)
       implements Command {}
 
   /** The process is about to exit. The reply is sent once the stop is journaled. */
-  record Ending(int exitCode, PublicText reason, ActorRef<Done> replyTo) implements Command {}
+  record Ending(Observed<NodeEvent> stop, ActorRef<Done> replyTo) implements Command {}
 
   /** The holder gives up the seat. The actor stops once that is journaled. */
-  record Leaving(NodeEvent.SeatLost event) implements Command {}
+  record Leaving(Observed<NodeEvent> loss) implements Command {}
 
   /** Heights that this validator or another has missed. */
-  record Stretches(List<DutyTracker.Stretch> due, DutyLog.Start start) implements Command {}
+  record Stretches(List<DutyTracker.Stretch> due) implements Command {}
 
   private record Left() implements Command {}
 
@@ -74,7 +74,6 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
   private boolean started;
   private boolean ended;
   private Optional<DutyLog> duties = Optional.empty();
-  private DutyLog.Run lastRun = DutyLog.Run.NONE;
 
   /** Returns this actor's initial state, to which the events of its journal stream are applied. */
   static Journaled<NodeEvent, NodeHistory> start() {
@@ -97,15 +96,6 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
   }
 
   @Override
-  protected void replayed(Linked<NodeEvent> linked) {
-    long millis = linked.record().timeMillis();
-    Canonical event = linked.event(); // a skipped event is no NodeEvent
-    lastRun =
-        new DutyLog.Run(
-            event instanceof NodeEvent.NodeStarted ? millis : lastRun.fromMillis(), millis);
-  }
-
-  @Override
   protected void recovered(NodeHistory state) {
     context.getSelf().tell(new Poll());
   }
@@ -115,46 +105,52 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
       Journaled<NodeEvent, NodeHistory> journal, Command command) {
     // Other actors may still change files during shutdown. The next process journals those
     // changes.
-    List<NodeEvent> events = ended ? new ArrayList<>() : newEvents(journal.state());
+    List<Observed<NodeEvent>> events =
+        new ArrayList<>(observedNow(ended ? List.of() : newEvents(journal.state())));
     return switch (command) {
-      case Poll poll -> persist(journal, events, after -> clearPending());
+      case Poll poll -> persistObserved(journal, events, after -> clearPending());
       case Happened happened -> {
         if (!ended) {
           events.addAll(happened.events());
         }
-        yield persist(journal, events, after -> {});
+        yield persistObserved(journal, events, after -> {});
       }
       case Inherited(NodeEvent.AccountsInherited event, var replyTo) -> {
         if (ended) {
           yield Effect().none();
         }
         if (!journal.state().records(event)) {
-          events.add(event);
+          events.addAll(observedNow(List.of(event)));
         }
-        yield persist(journal, events, after -> replyTo.tell(new ChainPair.Run(event.kind())));
+        yield persistObserved(
+            journal, events, after -> replyTo.tell(new ChainPair.Run(event.kind())));
       }
-      case Stretches(var due, var start) -> {
+      case Stretches(var due) -> {
         if (!ended) {
-          events.addAll(duties.orElseThrow().add(due, start, setup.peers().ticks().millis()));
+          events.addAll(observedNow(duties.orElseThrow().add(due, setup.peers().ticks().millis())));
         }
-        yield persist(journal, events, after -> {});
+        yield persistObserved(journal, events, after -> {});
       }
       case Leaving leaving -> {
-        events.addAll(duties.orElseThrow().close());
+        events.addAll(observedNow(duties.orElseThrow().close()));
         ended = true;
-        events.add(leaving.event());
-        yield persist(journal, events, after -> context.getSelf().tell(new Left()));
+        events.add(leaving.loss());
+        yield persistObserved(journal, events, after -> context.getSelf().tell(new Left()));
       }
       case Left left -> Effect().stop();
       case Ending ending -> {
         if (!ended) {
           ended = true;
-          events.addAll(duties.orElseThrow().close());
-          events.add(new NodeEvent.NodeStopped(ending.exitCode(), ending.reason().toString()));
+          events.addAll(observedNow(duties.orElseThrow().close()));
+          events.add(ending.stop());
         }
-        yield persist(journal, events, after -> ending.replyTo().tell(Done.getInstance()));
+        yield persistObserved(journal, events, after -> ending.replyTo().tell(Done.getInstance()));
       }
     };
+  }
+
+  private List<Observed<NodeEvent>> observedNow(List<? extends NodeEvent> events) {
+    return Observed.allAt(events, term.journaling().clock().millis());
   }
 
   private long blockMillis(ChainId chain, long height) {
@@ -183,7 +179,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
       }
       term.tenure().ifPresent(tenure -> events.add(tenure.taken()));
       events.addAll(history.interruptions());
-      duties = Optional.of(new DutyLog(history.before(events), lastRun, this::blockMillis));
+      duties = Optional.of(new DutyLog(history.missed(), this::blockMillis));
     }
     events.addAll(history.home().newsOfSigner(term));
     events.addAll(history.changes(signing.entries()));

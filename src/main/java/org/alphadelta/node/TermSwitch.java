@@ -89,10 +89,12 @@ final class TermSwitch {
         .map(Term.Tenure::taken)
         .map(
             taken ->
-                new NodeEvent.SeatLost(taken.machine(), taken.epoch(), end.reason().toString()))
+                conditions.observedNow(
+                    new NodeEvent.SeatLost(
+                        taken.machine(), taken.epoch(), end.reason().toString())))
         .ifPresent(
             lost -> {
-              machine.children().journal().tell(new NodeJournal.Happened(List.of(lost)));
+              conditions.recordOnMachine(lost);
               shared.ifPresent(to -> to.tell(new NodeJournal.Leaving(lost)));
             });
     Optional<ActorRef<AuditWriter.Command>> audit =

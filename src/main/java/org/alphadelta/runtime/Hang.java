@@ -1,5 +1,9 @@
 package org.alphadelta.runtime;
 
+import org.alphadelta.core.condition.Condition;
+import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.core.condition.PastCondition;
+
 /**
  * A disk or an actor of this node that does not respond.
  *
@@ -23,11 +27,20 @@ public record Hang(String part, int seconds, Level level) {
     return level == Level.DEAD;
   }
 
-  public boolean isOfDisk() {
+  private boolean isOfDisk() {
     return part.startsWith("the disk");
   }
 
   public String sentence() {
     return part + " does not respond";
+  }
+
+  PastCondition asConditionUntil(long nowMillis) {
+    long millis = 1_000L * seconds;
+    ConditionCode code = isOfDisk() ? ConditionCode.DISK_SLOW : ConditionCode.ACTOR_SLOW;
+    return new PastCondition(
+        Condition.of(code, Condition.NODE, nowMillis - millis, part + " did not respond"),
+        millis,
+        nowMillis);
   }
 }

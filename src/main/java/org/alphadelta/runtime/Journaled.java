@@ -38,20 +38,17 @@ public record Journaled<E extends Canonical, B>(
    * @param blocks has the times of the blocks that the events come from
    */
   public List<Linked<E>> link(
-      List<? extends E> events,
-      EventCodecs codecs,
-      long timeMillis,
-      Causes causes,
-      OpenStores blocks) {
+      List<Observed<E>> events, EventCodecs codecs, Causes causes, OpenStores blocks) {
     List<Linked<E>> linked = new ArrayList<>();
     LinkChain at = chain;
     Map<Hash, EventId> before = new TreeMap<>();
-    for (E event : events) {
+    for (Observed<E> observed : events) {
+      E event = observed.event();
       Linked<E> plain =
           at.next(
               event,
               codecs,
-              timeMillis,
+              observed.atMillis(),
               subject -> Optional.ofNullable(before.get(subject)).or(() -> causes.of(subject)));
       long blockMillis =
           event instanceof FromBlock from ? blocks.blockMillis(from.place()).orElse(0L) : 0;

@@ -48,19 +48,17 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
   /** Called after the journal has been replayed, before the first command. */
   protected abstract void recovered(S state);
 
-  /** Called for each event of the replay, for an actor that needs the time of its record. */
-  protected void replayed(Linked<E> linked) {}
-
   /** Persists the events, if there are any, and then passes the resulting state to {@code then}. */
   protected final Effect<Linked<E>, Journaled<E, S>> persist(
       Journaled<E, S> journal, List<? extends E> events, Consumer<S> then) {
+    return persistObserved(journal, Observed.allAt(events, journaling.clock().millis()), then);
+  }
+
+  /** Like {@link #persist}, for events that bring their own times. */
+  protected final Effect<Linked<E>, Journaled<E, S>> persistObserved(
+      Journaled<E, S> journal, List<Observed<E>> events, Consumer<S> then) {
     List<Linked<E>> linked =
-        journal.link(
-            events,
-            journaling.codecs(),
-            journaling.clock().millis(),
-            journaling.causes(),
-            journaling.blocks());
+        journal.link(events, journaling.codecs(), journaling.causes(), journaling.blocks());
     return linked.isEmpty()
         ? Effect().none().thenRun(after -> then.accept(after.state()))
         : Effect()
@@ -109,7 +107,6 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
     // A new record becomes a cause only once it is durable.
     if (!isRecovered) {
       journaling.causes().add(linked.record());
-      replayed(linked);
     }
     if (linked.sequence() == anchored.sequence()) {
       requireAnchored(linked.sequence(), Optional.of(linked.record().link()));

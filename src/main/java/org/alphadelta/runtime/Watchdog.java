@@ -4,13 +4,18 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.BehaviorInterceptor;
 import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import com.google.common.collect.EvictingQueue;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.function.Supplier;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.condition.PastCondition;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.Underway;
@@ -20,6 +25,9 @@ import org.alphadelta.store.disk.Underway.Kind;
  * Notices when this process's own disks or actors hang. It samples the operations that are {@link
  * Underway} once a second, and counts samples instead of time, so a frozen process that thaws has
  * not hung. A chain without blocks has no operation underway, and so is no hang either.
+ *
+ * <p>The actor that evaluates conditions may itself be held up by a hang or a pause. So the
+ * watchdog keeps each such period, with its own times, until that actor takes it.
  */
 public final class Watchdog implements Vitals, AutoCloseable {
   static final int SLOW_SECONDS = 2;
@@ -41,6 +49,16 @@ public final class Watchdog implements Vitals, AutoCloseable {
   static final int RECOVERY_SECONDS = 3;
 
   private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(1);
+
+  /** The root actor takes them every second, unless it hangs. */
+  private static final int MAX_UNTAKEN = 64;
+
+  private final Queue<PastCondition> untaken = EvictingQueue.create(MAX_UNTAKEN);
+  private InstantSource wall = InstantSource.system();
+  private Optional<PauseDetector> pauses = Optional.empty();
+
+  /** The slowness that the last sample has shown, as long as it had lasted then. */
+  private Optional<PastCondition> slowness = Optional.empty();
 
   private final Path home;
   private final Supplier<List<Underway>> operations;
@@ -76,7 +94,11 @@ public final class Watchdog implements Vitals, AutoCloseable {
         actor);
   }
 
-  public Watchdog start() {
+  /** Starts to sample. {@code clock} dates what the watchdog observes. */
+  public synchronized Watchdog start(InstantSource clock) {
+    wall = clock;
+    pauses =
+        Optional.of(new PauseDetector(MonotonicClock.system(), Uptime::readUptimeMillis, clock));
     thread = Optional.of(Thread.ofPlatform().daemon().name("watchdog").start(this::run));
     return this;
   }
@@ -84,6 +106,32 @@ public final class Watchdog implements Vitals, AutoCloseable {
   @Override
   public void close() {
     thread.ifPresent(Thread::interrupt);
+  }
+
+  /** Removes and returns the pauses, clock jumps and hangs that have ended, the oldest first. */
+  public synchronized List<PastCondition> takePastConditions() {
+    detectPauses(); // after a thaw, the caller may run before the watchdog's thread
+    List<PastCondition> taken = List.copyOf(untaken);
+    untaken.clear();
+    return taken;
+  }
+
+  private synchronized void detectPauses() {
+    pauses.ifPresent(detector -> untaken.addAll(detector.check()));
+  }
+
+  private synchronized void trackSlowness(Optional<Hang> slow) {
+    long now = wall.millis();
+    Optional<PastCondition> seen = slow.map(one -> one.asConditionUntil(now));
+    if (seen.isPresent()
+        && slowness.isPresent()
+        && seen.get().condition().code() == slowness.get().condition().code()) {
+      long lasted = slowness.get().lastedMillis() + SAMPLE_INTERVAL.toMillis();
+      slowness = Optional.of(new PastCondition(slowness.get().condition(), lasted, now));
+    } else {
+      slowness.ifPresent(untaken::add);
+      slowness = seen;
+    }
   }
 
   /** Returns the worst hang at the last sample. */
@@ -105,6 +153,7 @@ public final class Watchdog implements Vitals, AutoCloseable {
     try {
       while (true) {
         Thread.sleep(SAMPLE_INTERVAL);
+        detectPauses();
         Optional<String> before = stuck();
         sample();
         // The actor that logs conditions may be the one that hangs.
@@ -129,6 +178,7 @@ public final class Watchdog implements Vitals, AutoCloseable {
     Optional<Hang> disk = oldest(Kind.DISK, isBusy ? PATIENT_SECONDS : DISK_SECONDS);
     // An actor that waits for a disk is only the effect.
     Optional<Hang> actor = oldest(Kind.ACTOR, PATIENT_SECONDS);
+    trackSlowness(disk.or(() -> actor));
     Optional<Hang> worst =
         disk.filter(Hang::isStuck)
             .or(() -> actor.filter(Hang::isStuck))

@@ -1,5 +1,7 @@
 package org.alphadelta.cli;
 
+import java.util.List;
+import java.util.stream.Stream;
 import org.alphadelta.core.condition.ConditionCode;
 
 /** Generates docs/reference/conditions.md. */
@@ -31,20 +33,43 @@ final class ConditionsPage {
       for the time in the column "starts", and ends when the cause has been gone for the time in the column "ends". A restart ends all
       conditions; those whose cause is still there start again. For a stopped node, `adn status --home` still checks the disks.
 
-      The log and the journal take 20 starts of one code at once, and then one every five minutes. A start beyond that limit is
-      recorded late, or only counted if the condition ends first. The status and the metrics are never limited. The journal gets no
-      event while its disk is full or its database is unusable. These events are never pruned; the limit keeps them below about
-      600 a day for each code.
+      The log and the journal record `signer-away`, `signer-refuses` and `database-trouble` as soon as the node sees them, because even a
+      second without a signer can cost a height. While the journal's disk or database is unusable, events wait in memory, and keep their times.
 
-      | code | severity | when | starts | ends | next step |
-      |---|---|---|---|---|---|
+      The journal is never pruned, so the rate of these events is limited. Each code may start 20 times at once, and then once in five minutes.
+      Conditions that have lasted for 10 s have a second allowance of that size, so that many brief ones cannot hide an outage. A start beyond the
+      limit is recorded late, or only counted if the condition ends first. The status and the metrics are never limited.
+
+      ## Conditions in the status
+
+      """;
+
+  private static final String JOURNAL_ONLY =
+      """
+
+      ## Conditions in the journal only
+
+      These conditions help to [explain missed heights and stalls](../monitoring/reading-the-journal.md). They are in the journal and the log, but have no
+      place in the status and no alert. The node can report the first five only when they are over, and the last two need no action by themselves.
+      It checks its clocks and disks once a second, so a time may be off by that much.
+
       """;
 
   private ConditionsPage() {}
 
   static String text() {
-    StringBuilder page = new StringBuilder(INTRODUCTION);
-    for (ConditionCode code : ConditionCode.values()) {
+    return INTRODUCTION
+        + formatTable(ConditionCode.inStatus())
+        + JOURNAL_ONLY
+        + formatTable(
+            Stream.of(ConditionCode.values()).filter(code -> !code.isInStatus()).toList());
+  }
+
+  private static String formatTable(List<ConditionCode> codes) {
+    StringBuilder page =
+        new StringBuilder(
+            "| code | severity | when | starts | ends | next step |\n|---|---|---|---|---|---|\n");
+    for (ConditionCode code : codes) {
       page.append(
           "| `%s` | %s | %s | %s s | %s s | %s [Runbook](../%s) |\n"
               .formatted(

@@ -85,6 +85,7 @@ class ConditionRulesTest {
                         HealthSnapshot.Sentries.FINE,
                         List.of(),
                         0,
+                        Optional.empty(),
                         Optional.empty()))))
         .isEmpty();
     assertThat(codes(sole)).as("tolerates no fault, and needs no peer").isEmpty();

@@ -1,5 +1,6 @@
 package org.alphadelta.health;
 
+import static org.alphadelta.Records.with;
 import static org.alphadelta.governance.Actors.v;
 import static org.alphadelta.health.ConditionTracker.BURST;
 import static org.alphadelta.health.ConditionTracker.REFILL_MILLIS;
@@ -11,13 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.core.condition.PastCondition;
 import org.alphadelta.health.ConditionTracker.Change;
 import org.alphadelta.health.ConditionTracker.Changed;
 import org.alphadelta.health.ConditionTracker.Ended;
 import org.alphadelta.health.ConditionTracker.Started;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class ConditionTrackerTest {
   private final ConditionTracker tracker = new ConditionTracker();
@@ -37,7 +40,7 @@ class ConditionTrackerTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("org.alphadelta.core.condition.ConditionCode#inStatus")
   void eachConditionSwitchesOnAndOff(ConditionCode code) {
     assertThat(holds(HEALTHY, 60_000)).isEmpty();
     List<ConditionCode> active =
@@ -102,5 +105,39 @@ class ConditionTrackerTest {
     assertThat(reported(Started.class)).as("another code").hasSize(BURST + 1);
     holds(open, REFILL_MILLIS);
     assertThat(reported(Started.class).getLast().skipped()).isEqualTo(100 - BURST);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "NO_SEAT, 60000",
+    "QUORUM_UNHEARD, 60000",
+    "SIGNER_AWAY, 1000",
+    "DATABASE_TROUBLE, 1000"
+  })
+  void theJournalGetsWhatIsNotWorthAnAlarm(ConditionCode code, long forMillis) {
+    assertThat(holds(causing(code), forMillis)).isEmpty();
+    holds(HEALTHY, 60_000);
+    assertThat(reported)
+        .filteredOn(change -> change.condition().code() == code)
+        .hasExactlyElementsOfTypes(Started.class, Ended.class);
+  }
+
+  @Test
+  void anEndIsDatedWhenItsCauseWentAway() {
+    holds(causing(ConditionCode.NODE_BEHIND), 5_000);
+    holds(with(HEALTHY, "nowMillis", 7_000_000L), 2_000);
+    holds(with(HEALTHY, "nowMillis", 7_002_000L), 2_000);
+    assertThat(reported(Ended.class)).extracting(Ended::atMillis).containsExactly(7_000_000L);
+  }
+
+  @Test
+  void manyBriefPausesDoNotHideALongOne() {
+    Condition pause = Condition.of(ConditionCode.NODE_PAUSED, Condition.NODE, 1, "frozen");
+    for (int i = 0; i < 100; i++) {
+      reported.addAll(tracker.reportPast(new PastCondition(pause, 2_000, 2_001), i));
+    }
+    assertThat(reported).hasSize(2 * BURST);
+    assertThat(tracker.reportPast(new PastCondition(pause, 57_000, 57_001), 100))
+        .containsExactly(new Started(pause, 100 - BURST, 1), new Ended(pause, 57_000, 57_001));
   }
 }

@@ -75,6 +75,7 @@ public final class SampleFacts {
               HealthSnapshot.Sentries.FINE,
               List.of(),
               0,
+              Optional.empty(),
               Optional.empty()),
           new HealthSnapshot.Upgrades(
               100,
@@ -125,6 +126,7 @@ public final class SampleFacts {
           HealthSnapshot.Sentries.FINE,
           List.of(),
           0,
+          Optional.empty(),
           Optional.empty());
 
   static final AwaitedAccounts AWAITED =
@@ -298,6 +300,12 @@ public final class SampleFacts {
       case VOTE_NEEDED -> upgrades("open", List.of(UNVOTED));
       case UPGRADE_SCHEDULED -> upgrades("activation", Optional.of(101L));
       case PROPOSAL_OPEN -> proposal("awaitsVote", false);
+      case NO_SEAT -> seat(true, Optional.empty());
+      case QUORUM_UNHEARD ->
+          with(
+              HEALTHY, "peers", with(HEALTHY.peers(), "isolation", Optional.of("it hears nobody")));
+      case NODE_PAUSED, NODE_SUSPENDED, CLOCK_JUMPED, DISK_SLOW, ACTOR_SLOW ->
+          throw new IllegalArgumentException("only the watchdog observes " + code);
     };
   }
 

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.journal.HomeEvent;
-import org.alphadelta.journal.LinkChain;
-import org.alphadelta.journal.MissCause;
 import org.alphadelta.journal.NodeEvent;
 import org.junit.jupiter.api.Test;
 
@@ -25,16 +23,6 @@ class NodeHistoryTest {
     assertThat(history.announce(start("1"))).containsExactly(start("1"));
     assertThat(history.announce(start("2")))
         .containsExactly(new HomeEvent.ReleaseChanged("1 (b)", "2 (b)"), start("2"));
-  }
-
-  @Test
-  void aJournalThatReplacesAnotherDoesNotKnowThatTheNodeWasDown() {
-    NodeEvent first = new NodeEvent.JournalBegan(List.of());
-    NodeEvent later = new NodeEvent.JournalBegan(List.of(LinkChain.start("node")));
-    assertThat(NodeHistory.EMPTY.before(List.of(first, start("1"))).cause())
-        .isEqualTo(MissCause.DOWN);
-    assertThat(NodeHistory.EMPTY.before(List.of(later, start("1"))).cause())
-        .isEqualTo(MissCause.UNKNOWN);
   }
 
   private static NodeEvent.NodeStarted start(String version) {

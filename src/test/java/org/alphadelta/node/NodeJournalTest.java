@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.core.PublicText;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.governance.Actors;
@@ -24,6 +23,7 @@ import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.SkippedEvent;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.runtime.ActorSystemRun;
+import org.alphadelta.runtime.Observed;
 import org.alphadelta.runtime.Pairs;
 import org.alphadelta.runtime.PendingEvents;
 import org.alphadelta.store.disk.FileDisk;
@@ -32,6 +32,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The order of a process's own events in its journal. */
 class NodeJournalTest {
+  private static final Observed<NodeEvent> STOP =
+      new Observed<>(new NodeEvent.NodeStopped(0, "told to stop"), 9);
+
   @TempDir private Path home;
 
   private NodeSetup setup() {
@@ -114,8 +117,8 @@ class NodeJournalTest {
       NodeSetup setup = setup();
       ActorRef<NodeJournal.Command> journal =
           life.kit.spawn(NodeJournal.create(setup, setup.firstTerm()));
-      journal.tell(new NodeJournal.Happened(conditions));
-      journal.tell(new NodeJournal.Ending(0, PublicText.of("told to stop"), ended.getRef()));
+      journal.tell(new NodeJournal.Happened(Observed.allAt(conditions, 5)));
+      journal.tell(new NodeJournal.Ending(STOP, ended.getRef()));
       ended.receiveMessage();
       return life.journal(Streams.NODE);
     }
@@ -128,7 +131,7 @@ class NodeJournalTest {
       ActorRef<NodeJournal.Command> journal =
           life.kit.spawn(NodeJournal.create(setup, setup.firstTerm()));
       for (int i = 0; i < endings; i++) {
-        journal.tell(new NodeJournal.Ending(0, PublicText.of("told to stop"), ended.getRef()));
+        journal.tell(new NodeJournal.Ending(STOP, ended.getRef()));
         ended.receiveMessage();
       }
 

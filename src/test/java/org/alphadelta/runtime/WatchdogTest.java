@@ -142,4 +142,17 @@ class WatchdogTest {
     assertThat(open).extracting(Underway::subject).contains("sample");
     assertThat(Underway.all()).extracting(Underway::subject).doesNotContain("sample");
   }
+
+  @Test
+  void keepsAHangUntilTheRootActorCanTakeIt() {
+    begin(Underway.actor("node"));
+    begin(Underway.disk(HOME.current()));
+    after(76);
+    open.clear();
+    assertThat(after(10)).isEmpty();
+    assertThat(watchdog.takePastConditions())
+        .extracting(past -> past.condition().code() + " " + past.lastedMillis())
+        .containsExactly("disk-slow 75000");
+    assertThat(watchdog.takePastConditions()).isEmpty();
+  }
 }

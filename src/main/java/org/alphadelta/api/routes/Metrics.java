@@ -308,7 +308,7 @@ final class Metrics {
     return gauge(
         "adn_condition",
         "1 for each active condition, 0 for the others",
-        List.of(ConditionCode.values()),
+        ConditionCode.inStatus(),
         code -> Labels.of("code", code.label(), "severity", code.severity().label()),
         code -> isActive.test(code) ? 1 : 0);
   }

@@ -18,16 +18,14 @@ public final class VoteGaps {
   /**
    * Heights without a vote, whether or not the validator is in their committee. Each report
    * replaces the previous one, unless that was over.
-   *
-   * @param isFirst whether this engine has signed no vote before the gap
    */
-  public record Gap(long first, long last, boolean isOver, boolean isFirst) {
-    static final Gap WITHDRAWN = new Gap(1, 0, true, false);
+  public record Gap(long first, long last, boolean isOver) {
+    static final Gap WITHDRAWN = new Gap(1, 0, true);
   }
 
   private final Queue<Gap> untaken = EvictingQueue.create(MAX_UNTAKEN);
   private boolean isKnown;
-  private boolean hasVoted;
+
   private long voted;
 
   /** A raised watermark hides which heights below it were signed. */
@@ -85,12 +83,11 @@ public final class VoteGaps {
         close(first, height - 1);
       }
       mayHaveVoted(height);
-      hasVoted = true;
     }
   }
 
   private void close(long first, long last) {
-    untaken.add(new Gap(first, last, true, !hasVoted));
+    untaken.add(new Gap(first, last, true));
     open = Gap.WITHDRAWN;
   }
 
@@ -137,7 +134,7 @@ public final class VoteGaps {
     long first = Math.max(voted, Math.max(hidden, requested)) + 1;
     long last = Math.min(lastHeight, queued > 0 ? Math.min(settled, queued - 1) : settled);
     if (isKnown && first <= last && last > open.last()) {
-      open = new Gap(first, last, last == lastHeight, !hasVoted);
+      open = new Gap(first, last, last == lastHeight);
       untaken.add(open);
     }
     return Optional.ofNullable(untaken.poll());

@@ -5,6 +5,10 @@ import static org.alphadelta.core.condition.Severity.INFO;
 import static org.alphadelta.core.condition.Severity.WARNING;
 
 import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.alphadelta.core.Labeled;
 
 /**
@@ -400,7 +404,61 @@ public enum ConditionCode implements Labeled {
       0,
       "open-proposal",
       "A proposal is open, and needs no vote from this node.",
-      "Follow it with 'adn proposal tally ID'.");
+      "Follow it with 'adn proposal tally ID'."),
+  NODE_PAUSED(
+      WARNING,
+      0,
+      0,
+      "resources",
+      "The process did not run between two checks that were at least 2 s apart. It was frozen, collected garbage, or got no processor time.",
+      "Check the machine's load and swap, and whether something stops or freezes the process."),
+  NODE_SUSPENDED(
+      WARNING,
+      0,
+      0,
+      "resources",
+      "The kernel reports that the machine was suspended for at least 2 s. Only Linux reports this.",
+      "Switch off the machine's sleep modes."),
+  CLOCK_JUMPED(
+      WARNING,
+      0,
+      0,
+      "time",
+      "The wall clock moved by at least 2 s at once. It was set, or the machine was halted without its kernel's knowledge.",
+      "Check the log of the time service, and whether a hypervisor has paused or moved the machine."),
+  DISK_SLOW(
+      WARNING,
+      0,
+      0,
+      "resources",
+      "A call of a disk took at least 2 s.",
+      "Check the disk that it names, and what else uses that disk."),
+  ACTOR_SLOW(
+      INFO,
+      0,
+      0,
+      "resources",
+      "An actor took at least 2 s for one message, while the disks responded.",
+      "Check the machine's load."),
+  QUORUM_UNHEARD(
+      INFO,
+      2,
+      3,
+      "peers",
+      "For 3 s, this validator has received messages from too few others to form a quorum with them.",
+      "Check this machine's network, and that the other validators are running."),
+  NO_SEAT(
+      INFO,
+      0,
+      0,
+      "not-signing",
+      "This machine of a clustered validator does not hold the seat. That is normal for a standby.",
+      "'adn cluster status' shows which machine signs.");
+
+  private static final Set<ConditionCode> JOURNAL_ONLY = EnumSet.range(NODE_PAUSED, NO_SEAT);
+
+  private static final Set<ConditionCode> JOURNALED_AT_ONCE =
+      EnumSet.of(DATABASE_TROUBLE, SIGNER_AWAY, SIGNER_REFUSES);
 
   private final Severity severity;
   private final int startSeconds;
@@ -426,6 +484,27 @@ public enum ConditionCode implements Labeled {
 
   public Severity severity() {
     return severity;
+  }
+
+  /** Returns the codes that the status, the metrics and the alerts show. */
+  public static List<ConditionCode> inStatus() {
+    return Stream.of(values()).filter(ConditionCode::isInStatus).toList();
+  }
+
+  /**
+   * Returns false for a condition that only the journal and the log record. Such a condition is
+   * over when the node notices it, or needs no action by itself, but may explain a missed height.
+   */
+  public boolean isInStatus() {
+    return !JOURNAL_ONLY.contains(this);
+  }
+
+  /**
+   * Returns how long the cause must last before the journal and the log record it. That is {@link
+   * #startsAfter}, unless the cause makes signing impossible from its first moment.
+   */
+  public Duration journaledAfter() {
+    return JOURNALED_AT_ONCE.contains(this) ? Duration.ZERO : startsAfter();
   }
 
   /** Returns how long the cause must last without a break before the condition starts. */

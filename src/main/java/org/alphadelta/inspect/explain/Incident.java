@@ -9,7 +9,6 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventId;
-import org.alphadelta.journal.MissCause;
 
 /**
  * A period in the story of the missed heights. Times are milliseconds since 1970.
@@ -93,7 +92,7 @@ public record Incident(
    * Returns the cause with the most heights. Catching up follows most outages, so it comes last.
    */
   public Optional<String> cause() {
-    Optional<String> behind = Optional.of(MissCause.BEHIND.label());
+    Optional<String> behind = Optional.of("behind");
     return heights.stream()
         .max(Comparator.comparingLong(part -> part.cause().equals(behind) ? 0 : part.missed()))
         .flatMap(Heights::cause);

@@ -388,8 +388,8 @@ final class IncidentReader {
       DutyEvent duty = (DutyEvent) note.event;
       Optional<String> cause = Optional.empty();
       if (duty instanceof DutyEvent.HeightsMissed own) {
-        cause = Optional.of(own.cause());
-        reasons.putIfAbsent(cause, " Cause: " + own.reason() + ".");
+        cause = own.cause();
+        reasons.putIfAbsent(cause, "");
       }
       byCause
           .computeIfAbsent(cause, any -> new TreeMap<>())

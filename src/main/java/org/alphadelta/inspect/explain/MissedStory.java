@@ -70,7 +70,7 @@ public record MissedStory(
                 count(heights(missed).mapToLong(Incident.Heights::missed).sum(), "height"),
                 sums(missed, part -> part.chain().kind().label()),
                 count(missed.size(), "incident"),
-                sums(missed, part -> part.cause().orElseThrow())))
+                sums(missed, part -> part.cause().orElse("not recorded"))))
         + ifAny(" No block arrived in %s.", only(Kind.STALLED).size(), "period")
         + ifAny(" The journal cannot know about %s.", only(Kind.UNRECORDED).size(), "period")
         + ifAny(" This node saw absences of %s.", absent, "other validator");

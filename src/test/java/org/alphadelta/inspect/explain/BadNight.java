@@ -85,8 +85,8 @@ public final class BadNight {
             last - first + 1,
             millis(first),
             millis(last),
-            cause,
-            detail));
+            Optional.of(cause).filter(text -> !text.isEmpty()),
+            Optional.of(detail).filter(text -> !text.isEmpty())));
   }
 
   public BadNight absent(long first, long last) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -88,8 +89,8 @@ class MissedStoryTest {
             90,
             millis(1),
             millis(600),
-            "late",
-            "");
+            Optional.empty(),
+            Optional.empty());
     BadNight night =
         new BadNight()
             .missed(ChainKind.ALPHA, 100, 110, "disk", "")

@@ -31,6 +31,7 @@ import org.alphadelta.journal.Streams;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.runtime.Causes;
+import org.alphadelta.runtime.Observed;
 import org.alphadelta.runtime.OpenStores;
 import org.alphadelta.runtime.Pairs;
 import org.alphadelta.voting.ChangeVoter;
@@ -106,7 +107,9 @@ class ChangeCheckTest {
   }
 
   private List<JournalRecord> recorded(OpenStores stores) {
-    return ChangeVoter.start().link(events, Histories.CODECS, 7, new Causes(), stores).stream()
+    return ChangeVoter.start()
+        .link(Observed.allAt(events, 7), Histories.CODECS, new Causes(), stores)
+        .stream()
         .map(Linked::record)
         .toList();
   }

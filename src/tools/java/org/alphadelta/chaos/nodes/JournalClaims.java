@@ -118,7 +118,7 @@ final class JournalClaims {
             duty.lastHeight(),
             duty.missed(),
             duty instanceof DutyEvent.HeightsMissed own
-                ? Optional.of(own.cause())
+                ? Optional.of(own.cause().orElse(""))
                 : Optional.empty()),
         new Claim.BlockTime(
             kind,

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import org.alphadelta.core.condition.ConditionCode;
-import org.alphadelta.journal.MissCause;
 
 /** Reads the keys under {@code expect} that state an {@link Observation}. */
 record ObservationReader(Cast cast, Set<Mode> modes) {
@@ -55,8 +54,8 @@ record ObservationReader(Cast cast, Set<Mode> modes) {
         element.block(List.of("node", "cause"));
         yield combine(
             readNode(element),
-            require(element, "cause").label("cause", List.of(MissCause.values())),
-            (node, cause) -> new Observation.MissesHeights(node, cause.label()));
+            require(element, "cause").text(),
+            (node, cause) -> new Observation.MissesHeights(node, cause));
       }
       default -> readFailOver(element.block(List.of("node", "within", "reason")));
     };

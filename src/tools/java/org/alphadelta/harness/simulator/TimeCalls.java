@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +22,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.AbstractQueuedSynchronizer;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
+import org.alphadelta.runtime.Uptime;
 import org.jspecify.annotations.Nullable;
 
 /** The clocks, and every way to wait with a timeout, in virtual time. */
@@ -38,6 +40,11 @@ public final class TimeCalls {
   @Replaces(System.class)
   public static long currentTimeMillis() {
     return now().toEpochMilli();
+  }
+
+  @Replaces(Uptime.class)
+  public static OptionalLong readUptimeMillis() {
+    return OptionalLong.of(TimeUnit.NANOSECONDS.toMillis(Simulation.current().nanos()));
   }
 
   @Replaces(Instant.class)
