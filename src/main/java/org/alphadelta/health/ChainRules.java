@@ -357,8 +357,10 @@ final class ChainRules {
     return following && unsigned >= UNSIGNED_BLOCKS
         ? Optional.of(
             lenientFormat(
-                "this validator has voted on none of the last %s blocks of %s; %s",
-                unsigned, chain.name(), whyNoVote(facts, chain)))
+                Condition.NO_RECENT_VOTE + "%s blocks of %s; %s",
+                unsigned,
+                chain.name(),
+                whyNoVote(facts, chain)))
         : Optional.empty();
   }
 

@@ -34,8 +34,9 @@
  *
  * <p>The owner of the signing state finds the heights without a vote ({@code
  * consensus/signing/VoteGaps}). {@code node/DutyWatch} passes them to {@code DutyTracker}, which
- * keeps those with a duty and attaches the recent obstacles, an {@code Episode}. In the journal's
- * actor, {@code DutyLog} adds the end of the previous term, and limits the rate.
+ * keeps those at which the validator was a member. In the journal's actor, {@code DutyLog} limits
+ * the rate of their events. They have no cause. Instead, the journal also gets the conditions that
+ * are over before the status could show them, such as a pause ({@code runtime/PauseDetector}).
  */
 @NullMarked
 package org.alphadelta.health;

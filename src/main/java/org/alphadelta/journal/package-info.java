@@ -26,10 +26,10 @@
  * <h2>A missed height</h2>
  *
  * <p>{@code consensus/signing/VoteGaps} finds it in the signing state, which outlives restarts and
- * takeovers. {@code node/DutyWatch} collects what the node observes meanwhile, and {@code
- * health/Episode} picks the cause. {@code health/DutyTracker} decides when the stretch is due, and
- * {@code health/DutyLog} limits the rate of its events. {@code inspect/explain/MissedStory} reads
- * them, and {@code chaos/check/TrueJournal} compares them with the truth.
+ * takeovers. {@code health/DutyTracker} decides when the stretch is due, and {@code health/DutyLog}
+ * limits the rate of its events. What the node observes meanwhile is journaled separately, as
+ * conditions. {@code inspect/explain/IncidentJoiner} puts the two side by side, and {@code
+ * chaos/check/TrueJournal} compares them with the truth.
  */
 @NullMarked
 package org.alphadelta.journal;

@@ -147,13 +147,15 @@ final class JournalChecks implements PageChecks {
               new Page.RouteOptions().setTimes(1));
       link(tab, "Missed").click();
       Locator marks = tab.main().locator("button[data-kind=missed]");
-      assertThat(marks).hasText(new String[] {"down", "signer"});
+      Locator obstacles = tab.main().locator("button[data-kind=observed]");
+      assertThat(marks).hasCount(2);
+      assertThat(obstacles).hasText(new String[] {"stopped", "signer-away", "unclean-restart"});
       assertThat(tab.main().locator(".missed-track")).hasCount(3);
       tab.inspect("journal-missed");
 
       marks.last().press("Enter");
       tab.main().locator("li:focus").getByText("Zoom").click();
-      assertThat(marks).hasText(new String[] {"signer"});
+      assertThat(obstacles).hasText(new String[] {"signer-away"});
       link(tab, "node 10").press("Enter");
       assertThat(tab.main().locator("h2").first()).hasText("Heights missed");
       tab.leave();

@@ -41,7 +41,7 @@ final class Analyses {
       EnumSet.complementOf(EnumSet.of(Topic.CHANGE, Topic.VALIDATOR));
 
   private static final int MAX_SENTENCES = 500;
-  private static final int MAX_INCIDENTS_OF_A_KIND = 200;
+  static final int MAX_INCIDENTS_OF_A_KIND = 200;
   private static final int MAX_EXPLANATIONS = 32;
 
   /** A verdict expires by age, because damage can appear without a new event. */

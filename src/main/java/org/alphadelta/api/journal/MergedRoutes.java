@@ -1,25 +1,32 @@
 package org.alphadelta.api.journal;
 
+import com.google.common.base.Suppliers;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.json.JournalViewApi.JournalEntryJson;
+import org.alphadelta.api.json.JournalViewApi.MissedJson;
+import org.alphadelta.api.json.JournalViewApi.MissedReportJson;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.ValidatorApi.NameJson;
 import org.alphadelta.api.json.ValidatorApi.NamesJson;
 import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.inspect.explain.MissedStory;
+import org.alphadelta.inspect.explain.ObservedJournal;
 import org.alphadelta.inspect.read.EventFilter;
 import org.alphadelta.inspect.read.MergedTimeline.Line;
 import org.alphadelta.inspect.read.RecordSource;
 
 /**
  * The routes of {@code adn journal serve}. Each journal has its own {@link BrowsingRoutes}, which
- * the query parameter {@code origin} selects. Two more routes are only for the console.
+ * the query parameter {@code origin} selects. Three more routes are only for the console.
  *
  * @param journals the journals by name, beginning with the default
  * @param lines their merged events, oldest first; empty for a single journal
@@ -71,7 +78,35 @@ public record MergedRoutes(
     all.add(
         HttpOperation.get("/console/merged", "Their events", call -> Answer.ok(search(call)))
             .withAnyQuery());
+    Supplier<MissedStory> story = Suppliers.memoize(this::joinIncidents);
+    all.add(
+        HttpOperation.get(
+                "/console/missed",
+                "Their incidents",
+                call -> Answer.ok(selectIncidents(story.get(), call)))
+            .withAnyQuery());
     return all;
+  }
+
+  private MissedStory joinIncidents() {
+    return MissedStory.of(
+        Json.list(
+            journals.entrySet(),
+            one ->
+                ObservedJournal.read(
+                    one.getKey(),
+                    one.getValue().records(),
+                    one.getValue().codecs(),
+                    MissedStory.RECENT_EVENTS)));
+  }
+
+  private static MissedJson selectIncidents(MissedStory story, Call call) {
+    MissedStory period =
+        story.between(
+            call.number("since_millis", 0, 0, Long.MAX_VALUE),
+            call.number("until_millis", Long.MAX_VALUE, 0, Long.MAX_VALUE));
+    return new MissedJson(
+        "done", Optional.of(MissedReportJson.of(period, Analyses.MAX_INCIDENTS_OF_A_KIND)));
   }
 
   /** The console looks up names without an address's prefix, so one network serves for all. */

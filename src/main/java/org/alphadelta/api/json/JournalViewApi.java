@@ -12,7 +12,10 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.condition.Severity;
 import org.alphadelta.inspect.explain.Incident;
 import org.alphadelta.inspect.explain.MissedStory;
+import org.alphadelta.inspect.explain.Observation;
+import org.alphadelta.inspect.explain.ObservedJournal;
 import org.alphadelta.inspect.explain.Story;
+import org.alphadelta.inspect.explain.TimeSpan;
 import org.alphadelta.journal.EventId;
 
 /** The JSON records that show a journal to people. An event's id reads {@code governor 7}. */
@@ -96,47 +99,100 @@ public interface JournalViewApi {
           long endsMillis,
       @JsonPropertyDescription("Oldest first.") List<IncidentJson> incidents,
       @JsonPropertyDescription("The number of older incidents that only the summary counts.")
-          int omitted) {
+          int omitted,
+      @JsonPropertyDescription("The journals that were read.") List<ReadJournalJson> journals) {
     /** The limit is for each kind, so that other validators' absences cannot hide own misses. */
     public static MissedReportJson of(MissedStory story, int limit) {
       List<IncidentJson> kept =
           Stream.of(Incident.Kind.values())
               .map(story::only)
               .flatMap(all -> all.stream().skip(Math.max(0, all.size() - limit)))
-              .sorted(Comparator.comparingLong(Incident::fromMillis))
+              .sorted(Comparator.comparingLong(one -> one.span().fromMillis()))
               .map(IncidentJson::of)
               .toList();
       return new MissedReportJson(
           story.summary(),
-          story.validator(),
+          story.journals().stream().findFirst().flatMap(ObservedJournal::validator),
           story.beginsMillis(),
           story.endsMillis(),
           kept,
-          story.incidents().size() - kept.size());
+          story.incidents().size() - kept.size(),
+          Json.list(
+              story.journals(),
+              one -> new ReadJournalJson(one.origin(), one.validator(), one.knowsMisses())));
+    }
+  }
+
+  record ReadJournalJson(
+      @JsonPropertyDescription("The journal's name among several, or else empty.") String origin,
+      Optional<Address> validator,
+      @JsonPropertyDescription(
+              "False if its missed heights are unknown, because their stream could not be read.")
+          boolean knowsMisses) {}
+
+  record TimeSpanJson(
+      @Numeric long fromMillis,
+      @JsonPropertyDescription("Null if the journal records no end.") @Numeric
+          Optional<Long> untilMillis) {
+    static TimeSpanJson of(TimeSpan span) {
+      return new TimeSpanJson(
+          span.fromMillis(), span.isOpen() ? Optional.empty() : Optional.of(span.untilMillis()));
+    }
+  }
+
+  record ObservationJson(
+      @JsonPropertyDescription(
+              "A condition's code, or a word such as `stopped`, `unclean-restart` or `takeover`.")
+          String label,
+      @JsonPropertyDescription("The journal's name among several, or else empty.") String origin,
+      Optional<String> machine,
+      TimeSpanJson span,
+      @JsonPropertyDescription("Whether it can keep the journal's validator from voting.")
+          boolean obstacle,
+      String sentence,
+      List<String> events) {
+    static ObservationJson of(Observation one) {
+      return new ObservationJson(
+          one.label(),
+          one.origin(),
+          one.machine(),
+          TimeSpanJson.of(one.span()),
+          one.role().explainsGaps(),
+          one.sentence().text(),
+          Json.list(one.events(), EventId::toString));
     }
   }
 
   record IncidentJson(
       @JsonPropertyDescription(
-              "`missed`, `stalled`, `interrupted` (a restart or takeover without recorded misses), `unrecorded` (the journal cannot know) or `absent` (another validator).")
+              "`missed`, `stalled`, `interrupted` (a fault or takeover beside no recorded gap), `unrecorded` (the journal cannot know) or `absent` (another validator).")
           String kind,
       Optional<Address> validator,
       @Numeric long fromMillis,
       @JsonPropertyDescription("Null if the journal records no end.") @Numeric
           Optional<Long> untilMillis,
-      @JsonPropertyDescription("The main cause of missed heights.") Optional<String> cause,
+      @JsonPropertyDescription(
+              "The guess that release 0.3.0 has stored. Null for later events; see `observations`.")
+          Optional<String> cause,
       List<MissedHeightsJson> heights,
       String sentence,
       @JsonPropertyDescription("The first 20 events that it is based on.") List<String> events,
-      @JsonPropertyDescription("Events of the same time, which need not be causes.")
-          List<CitedSentenceJson> related) {
+      @JsonPropertyDescription("The sentences of `observations`.") List<CitedSentenceJson> related,
+      @JsonPropertyDescription("The journal that `events` belong to; empty if only one is read.")
+          String origin,
+      @JsonPropertyDescription("What the nodes observed at that time, which need not be causes.")
+          List<ObservationJson> observations,
+      @JsonPropertyDescription("The parts of a gap at which no obstacle is recorded.")
+          List<TimeSpanJson> unexplained,
+      @JsonPropertyDescription("Sentences about what is left out or unexplained.")
+          List<String> remarks) {
     static IncidentJson of(Incident one) {
       return new IncidentJson(
           one.kind().label(),
           one.validator(),
-          one.fromMillis(),
-          Optional.of(one.untilMillis()).filter(until -> until != Incident.OPEN),
-          one.cause(),
+          one.span().fromMillis(),
+          TimeSpanJson.of(one.span()).untilMillis(),
+          one.heights().stream().flatMap(part -> part.guess().stream()).findFirst(),
           Json.list(
               one.heights(),
               part ->
@@ -146,10 +202,14 @@ public interface JournalViewApi {
                       part.first(),
                       part.last(),
                       part.missed(),
-                      part.cause())),
+                      part.guess())),
           one.sentence().text(),
           Json.list(one.sentence().events(), EventId::toString),
-          Json.list(one.related(), CitedSentenceJson::of));
+          Json.list(one.meanwhile().observations(), seen -> CitedSentenceJson.of(seen.sentence())),
+          one.origin(),
+          Json.list(one.meanwhile().observations(), ObservationJson::of),
+          Json.list(one.meanwhile().unexplained(), TimeSpanJson::of),
+          one.remarks());
     }
   }
 

@@ -1,9 +1,12 @@
 package org.alphadelta.inspect.explain;
 
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.alphadelta.core.Durations;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
@@ -11,48 +14,47 @@ import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventId;
 
 /**
- * A period in the story of the missed heights. Times are milliseconds since 1970.
+ * A gap or an interruption, with what the nodes have observed at that time.
  *
- * @param untilMillis {@link #OPEN} if the journal records no end
+ * @param origin the name of the journal that {@code sentence} cites; empty if only one is read
  * @param validator by its first key; present if there are {@code heights}
- * @param related the events of the same time, which need not be causes
+ * @param links the hashes of the records that report the gap, in any journal
  */
 public record Incident(
     Kind kind,
-    long fromMillis,
-    long untilMillis,
+    String origin,
+    TimeSpan span,
     Optional<Address> validator,
     List<Heights> heights,
     Story.Sentence sentence,
-    List<Story.Sentence> related) {
-  public static final long OPEN = Long.MAX_VALUE;
-
+    Set<Hash> links,
+    Meanwhile meanwhile) {
   public enum Kind implements Labeled {
-    /** This validator did not vote. */
+    /** The journal's own validator did not vote. */
     MISSED,
     /** No block arrived. */
     STALLED,
-    /** A restart or takeover for which no missed height is recorded. */
+    /** A fault or a takeover that overlaps no recorded gap. */
     INTERRUPTED,
     /** The journal cannot know what was missed. */
     UNRECORDED,
-    /** This node saw no vote of another validator. */
+    /** A node saw no vote of another validator. */
     ABSENT
   }
 
-  /** The {@code missed} heights of a range that have one cause. An absence has none. */
-  public record Heights(ChainId chain, long first, long last, long missed, Optional<String> cause) {
+  /**
+   * The {@code missed} heights of a range.
+   *
+   * @param guess the cause that release 0.3.0 has stored for the first of them
+   */
+  public record Heights(ChainId chain, long first, long last, long missed, Optional<String> guess) {
     Heights plus(Heights other) {
       return new Heights(
           chain,
           Math.min(first, other.first),
           Math.max(last, other.last),
           missed + other.missed,
-          cause);
-    }
-
-    boolean isUnbroken() {
-      return missed == last - first + 1;
+          guess);
     }
 
     String text() {
@@ -62,47 +64,90 @@ public record Incident(
           + " "
           + first
           + (last == first ? "" : " to " + last)
-          + (isUnbroken() ? "" : " (" + missed + " of them)");
+          + (missed == last - first + 1 ? "" : " (" + missed + " of them)");
     }
-  }
-
-  static Incident of(Kind kind, long from, long until, String text, List<EventId> events) {
-    return new Incident(
-        kind,
-        Math.min(from, until),
-        until,
-        Optional.empty(),
-        List.of(),
-        new Story.Sentence(period(Math.min(from, until), until) + ": " + text, events),
-        List.of());
-  }
-
-  static String period(long from, long until) {
-    if (from == 0) {
-      return until == OPEN ? "At an unknown time" : "Before " + Timeline.time(until);
-    }
-    if (until == OPEN) {
-      return "Since " + Timeline.time(from);
-    }
-    return Timeline.time(from)
-        + (until - from < 1_000 ? "" : ", for " + Durations.text(until - from));
   }
 
   /**
-   * Returns the cause with the most heights. Catching up follows most outages, so it comes last.
+   * The observations that overlap an incident. They need not be its causes.
+   *
+   * @param observations in the order of their beginnings
+   * @param omitted the number of further observations
+   * @param unexplained the parts of a gap at which no obstacle to voting is recorded
    */
-  public Optional<String> cause() {
-    Optional<String> behind = Optional.of("behind");
-    return heights.stream()
-        .max(Comparator.comparingLong(part -> part.cause().equals(behind) ? 0 : part.missed()))
-        .flatMap(Heights::cause);
+  public record Meanwhile(List<Observation> observations, int omitted, List<TimeSpan> unexplained) {
+    static final Meanwhile NOTHING = new Meanwhile(List.of(), 0, List.of());
   }
 
-  boolean overlaps(long from, long until) {
-    return fromMillis <= until && untilMillis >= from;
+  static Incident of(
+      Kind kind, String origin, TimeSpan span, String text, List<EventId> events, Set<Hash> links) {
+    return new Incident(
+        kind,
+        origin,
+        span,
+        Optional.empty(),
+        List.of(),
+        new Story.Sentence(span + ": " + text, events),
+        links,
+        Meanwhile.NOTHING);
   }
 
-  Incident with(List<Story.Sentence> events) {
-    return new Incident(kind, fromMillis, untilMillis, validator, heights, sentence, events);
+  static Incident unrecorded(String origin, TimeSpan span, String why, List<EventId> events) {
+    return of(
+        Kind.UNRECORDED,
+        origin,
+        span,
+        (origin.isEmpty() ? "" : "on " + origin + ", ") + why,
+        events,
+        Set.of());
+  }
+
+  Incident with(Meanwhile found) {
+    return new Incident(kind, origin, span, validator, heights, sentence, links, found);
+  }
+
+  /**
+   * Returns the sentences that follow the observations: what is left out, and what is unexplained.
+   */
+  public List<String> remarks() {
+    List<String> remarks = new ArrayList<>();
+    if (meanwhile.omitted() > 0) {
+      remarks.add("'adn journal show' has " + meanwhile.omitted() + " more from this time.");
+    }
+    describeUnexplained().ifPresent(remarks::add);
+    return remarks;
+  }
+
+  /** Returns the observations in one line, for a list that has their events too. */
+  public String describeMeanwhile() {
+    String observed =
+        meanwhile.observations().stream()
+            .filter(one -> one.role() != Observation.Role.CONTEXT)
+            .map(Observation::brief)
+            .distinct()
+            .collect(Collectors.joining(", "));
+    return ((observed.isEmpty() ? "" : "Meanwhile: " + observed + ". ")
+            + describeUnexplained().orElse(""))
+        .strip();
+  }
+
+  private Optional<String> describeUnexplained() {
+    List<TimeSpan> parts = meanwhile.unexplained();
+    if (parts.isEmpty()) {
+      return Optional.empty();
+    }
+    if (parts.contains(span)) {
+      return Optional.of("No recorded observation explains this.");
+    }
+    String amount =
+        parts.getLast().isOpen()
+            ? "the rest"
+            : Durations.text(parts.stream().mapToLong(TimeSpan::lengthMillis).sum());
+    return Optional.of(
+        "No recorded observation explains "
+            + amount
+            + " of this, from "
+            + Timeline.time(parts.getFirst().fromMillis())
+            + ".");
   }
 }

@@ -4,55 +4,68 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.Iterables;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.Durations;
 import org.alphadelta.inspect.explain.Incident.Kind;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventCodecs;
-import org.alphadelta.journal.EventId;
-import org.alphadelta.journal.Streams;
 
 /**
- * Explains when and why a validator missed heights.
+ * Tells when validators missed heights and chains stalled, and what the nodes observed meanwhile.
  *
- * @param validator the journal's own validator, if an event names it
- * @param beginsMillis the time of the oldest event that was read, or 0
- * @param endsMillis the time of the newest event that was read, or 0
  * @param incidents in the order of their beginnings
  */
-public record MissedStory(
-    Optional<Address> validator, long beginsMillis, long endsMillis, List<Incident> incidents) {
+public record MissedStory(List<ObservedJournal> journals, List<Incident> incidents) {
   /** The newest events of each stream that a server reads, which bounds its memory. */
   public static final int RECENT_EVENTS = 10_000;
 
-  /** Reads the last {@code maxEvents} of the stream {@code node}, and of each machine's own. */
+  /** Tells the story of one journal, from the last {@code maxEvents} of each stream. */
   public static MissedStory of(RecordSource source, EventCodecs codecs, long maxEvents) {
-    return new IncidentReader(codecs).read(source, maxEvents);
+    return of(List.of(ObservedJournal.read("", source, codecs, maxEvents)));
+  }
+
+  /** Joins journals that have distinct names. Each is believed only under its own name. */
+  public static MissedStory of(List<ObservedJournal> journals) {
+    return new MissedStory(journals, IncidentJoiner.join(journals));
+  }
+
+  /** Returns the time of the oldest event that was read, or 0. */
+  public long beginsMillis() {
+    return journals.stream()
+        .mapToLong(ObservedJournal::beginsMillis)
+        .filter(millis -> millis > 0)
+        .min()
+        .orElse(0);
+  }
+
+  /** Returns the latest time that the journals speak of, or 0. */
+  public long endsMillis() {
+    return journals.stream().mapToLong(ObservedJournal::endsMillis).max().orElse(0);
   }
 
   /** Keeps the incidents that touch a period, each as a whole. A {@code since} of 0 is no limit. */
   public MissedStory between(long since, long until) {
-    List<Incident> kept =
-        new ArrayList<>(incidents.stream().filter(one -> one.overlaps(since, until)).toList());
-    boolean isEarlier = (since > 0 ? since : until) < beginsMillis;
-    if (isEarlier && kept.stream().noneMatch(one -> one.fromMillis() == 0)) {
-      kept.addFirst(
-          Incident.of(
-              Kind.UNRECORDED,
-              0,
-              beginsMillis,
-              "the journal had not begun.",
-              List.of(new EventId(Streams.NODE, 1))));
+    List<Incident> kept = new ArrayList<>(incidents);
+    kept.removeIf(one -> one.span().fromMillis() > until || one.span().untilMillis() < since);
+    for (ObservedJournal journal : journals) {
+      boolean isEarlier = (since > 0 ? since : until) < journal.beginsMillis();
+      if (isEarlier && journal.unrecorded.stream().noneMatch(one -> one.span().fromMillis() == 0)) {
+        kept.addFirst(
+            Incident.unrecorded(
+                journal.origin(),
+                new TimeSpan(0, journal.beginsMillis()),
+                "the journal had not begun.",
+                List.of()));
+      }
     }
-    return new MissedStory(validator, beginsMillis, endsMillis, kept);
+    return new MissedStory(journals, kept);
   }
 
   public List<Incident> only(Kind... kinds) {
@@ -60,23 +73,83 @@ public record MissedStory(
     return incidents.stream().filter(one -> wanted.contains(one.kind())).toList();
   }
 
+  /** Returns the verdict, in a few sentences. */
   public String summary() {
-    List<Incident> missed = only(Kind.MISSED);
+    List<String> sentences = new ArrayList<>();
+    journals.forEach(journal -> summarizeMisses(journal).ifPresent(sentences::add));
+    boolean hasNoMiss = sentences.isEmpty();
+    summarizePeriods("Blocks stopped arriving", only(Kind.STALLED)).ifPresent(sentences::add);
+    summarizePeriods(
+            (journals.size() > 1 ? "A" : "The")
+                + " node was "
+                + (sentences.isEmpty() ? "" : "also ")
+                + "interrupted",
+            only(Kind.INTERRUPTED))
+        .ifPresent(sentences::add);
+    if (hasNoMiss) {
+      sentences.add(
+          !only(Kind.UNRECORDED).isEmpty()
+              ? "Whether heights were missed is not fully known."
+              : sentences.isEmpty()
+                  ? "No missed height is recorded."
+                  : "No missed height is recorded, but a chain that halts has no heights to miss.");
+    }
+    long unexplained =
+        incidents.stream().filter(one -> !one.meanwhile().unexplained().isEmpty()).count();
     long absent = only(Kind.ABSENT).stream().map(Incident::validator).distinct().count();
-    return (missed.isEmpty()
-            ? "The journal records no missed height."
-            : lenientFormat(
-                "This validator missed %s (%s) in %s. By cause: %s.",
-                count(heights(missed).mapToLong(Incident.Heights::missed).sum(), "height"),
-                sums(missed, part -> part.chain().kind().label()),
-                count(missed.size(), "incident"),
-                sums(missed, part -> part.cause().orElse("not recorded"))))
-        + ifAny(" No block arrived in %s.", only(Kind.STALLED).size(), "period")
-        + ifAny(" The journal cannot know about %s.", only(Kind.UNRECORDED).size(), "period")
-        + ifAny(" This node saw absences of %s.", absent, "other validator");
+    return String.join(" ", sentences)
+        + ifAny(" The recorded observations do not fully explain %s.", unexplained, "incident")
+        + ifAny(" The record is incomplete for %s.", only(Kind.UNRECORDED).size(), "period")
+        + ifAny(" Absences of %s were seen.", absent, "other validator");
   }
 
-  /** Returns the summary, this node's incidents, the limits of its knowledge, and then absences. */
+  private Optional<String> summarizeMisses(ObservedJournal journal) {
+    boolean isAlone = journal.origin().isEmpty();
+    if (!journal.knowsMisses()) {
+      return Optional.of(
+          "Whether "
+              + (isAlone ? "this validator" : journal.origin())
+              + " missed heights is unknown.");
+    }
+    List<Incident> missed =
+        only(Kind.MISSED).stream().filter(one -> one.origin().equals(journal.origin())).toList();
+    if (missed.isEmpty()) {
+      return Optional.empty();
+    }
+    Map<String, Long> byChain = new TreeMap<>();
+    missed.stream()
+        .flatMap(one -> one.heights().stream())
+        .forEach(part -> byChain.merge(part.chain().kind().label(), part.missed(), Long::sum));
+    return Optional.of(
+        lenientFormat(
+            "%s missed %s (%s) in %s.",
+            isAlone ? "This validator" : journal.origin(),
+            count(byChain.values().stream().mapToLong(Long::longValue).sum(), "height"),
+            byChain.entrySet().stream()
+                .map(sum -> sum.getKey() + " " + sum.getValue())
+                .collect(Collectors.joining(", ")),
+            count(missed.size(), "incident")));
+  }
+
+  private static Optional<String> summarizePeriods(String what, List<Incident> some) {
+    if (some.isEmpty()) {
+      return Optional.empty();
+    }
+    TimeSpan longest =
+        some.stream()
+            .map(Incident::span)
+            .max(Comparator.comparingLong(TimeSpan::lengthMillis))
+            .orElseThrow();
+    String times = what + (some.size() == 1 ? " once" : " " + some.size() + " times");
+    if (longest.isOpen()) {
+      return Optional.of(times + ", and no end is recorded.");
+    }
+    String length =
+        (some.size() == 1 ? ", for " : ", for up to ") + Durations.text(longest.lengthMillis());
+    return Optional.of(times + (longest.lengthMillis() < 1_000 ? "" : length) + ".");
+  }
+
+  /** Returns the summary, the incidents, the limits of the journals, and then the absences. */
   public Story story() {
     List<Story.Sentence> all = new ArrayList<>();
     all.add(new Story.Sentence(summary(), List.of()));
@@ -86,31 +159,28 @@ public record MissedStory(
             only(Kind.UNRECORDED),
             only(Kind.ABSENT))) {
       all.add(one.sentence());
-      one.related()
-          .forEach(event -> all.add(new Story.Sentence("  " + event.text(), event.events())));
+      one.meanwhile().observations().stream()
+          .map(Observation::sentence)
+          .forEach(seen -> all.add(new Story.Sentence("  " + seen.text(), seen.events())));
+      one.remarks().forEach(remark -> all.add(new Story.Sentence("  " + remark, List.of())));
     }
-    if (endsMillis > 0) {
+    if (endsMillis() > 0) {
+      String ends =
+          journals.stream()
+              .filter(one -> one.endsMillis() > 0)
+              .map(
+                  one ->
+                      Timeline.time(one.endsMillis())
+                          + (one.origin().isEmpty() ? "" : " on " + one.origin()))
+              .collect(Collectors.joining(", "));
       all.add(
           new Story.Sentence(
-              "The node's last event is from "
-                  + Timeline.time(endsMillis)
-                  + ". A recent or unfinished stretch may not be recorded yet.",
+              "The record ends at "
+                  + ends
+                  + ". Heights that were missed since then, or shortly before, may not be in it yet.",
               List.of()));
     }
     return new Story(all);
-  }
-
-  private static Stream<Incident.Heights> heights(List<Incident> incidents) {
-    return incidents.stream().flatMap(one -> one.heights().stream());
-  }
-
-  private static String sums(List<Incident> incidents, Function<Incident.Heights, String> key) {
-    Map<String, Long> sums = new TreeMap<>();
-    heights(incidents).forEach(part -> sums.merge(key.apply(part), part.missed(), Long::sum));
-    return sums.entrySet().stream()
-        .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-        .map(sum -> sum.getKey() + " " + sum.getValue())
-        .collect(Collectors.joining(", "));
   }
 
   private static String ifAny(String sentence, long number, String noun) {

@@ -114,7 +114,7 @@ class BrowsingRoutesTest {
 
   @Test
   void missedHeightsAreReadOnceForAllPeriodsAndAbsencesCannotHideThem() {
-    BadNight night = new BadNight().missed(ChainKind.ALPHA, 1, 5, "disk", "");
+    BadNight night = new BadNight().missed(ChainKind.ALPHA, 1, 5, Optional.of("disk"));
     for (long first = 100; first <= 25_000; first += 100) {
       night = night.absent(first, first + 50);
     }

@@ -22,6 +22,21 @@ public final class BadNight {
   private final List<JournalRecord> records = new ArrayList<>();
   private LinkChain end = LinkChain.start(Streams.NODE);
 
+  private int own = 1;
+
+  /** Returns the journal of a validator that has just started. */
+  public static BadNight ofValidator(int number) {
+    BadNight night = new BadNight();
+    night.own = number;
+    return night
+        .at(-number, new NodeEvent.JournalBegan(List.of()))
+        .starts(0, "1")
+        .at(
+            0,
+            new NodeEvent.SignStateCreated(
+                Histories.PAIR.chain(ChainKind.ALPHA), validator(number)));
+  }
+
   /** Returns two incidents, a stall, a restore, and another validator's absence. */
   public static List<JournalRecord> sample(String detail) {
     return new BadNight()
@@ -29,11 +44,11 @@ public final class BadNight {
         .starts(0, "1")
         .at(3_600, new NodeEvent.NodeStopped(0, "told to stop"))
         .starts(7_200, "1")
-        .missed(ChainKind.ALPHA, 3_601, 7_200, "down", "")
-        .missed(ChainKind.DELTA, 3_601, 7_200, "down", "")
-        .missed(ChainKind.ALPHA, 7_201, 7_230, "behind", "")
-        .condition("signer-away", 12_000, 12_600)
-        .missed(ChainKind.ALPHA, 12_001, 12_600, "signer", detail)
+        .missed(ChainKind.ALPHA, 3_601, 7_200)
+        .missed(ChainKind.DELTA, 3_601, 7_200)
+        .missed(ChainKind.ALPHA, 7_201, 7_230)
+        .condition("signer-away", 12_000, 12_600, detail)
+        .missed(ChainKind.ALPHA, 12_001, 12_600)
         .absent(15_000, 18_000)
         .condition("chain-stalled", 20_000, 20_900)
         .at(
@@ -64,29 +79,38 @@ public final class BadNight {
         new NodeEvent.NodeStarted("b", version, Histories.CHAIN, "unknown", List.of(), List.of()));
   }
 
-  BadNight condition(String code, long from, long until) {
+  public BadNight condition(String code, long from, long until) {
+    return condition(code, from, until, "why");
+  }
+
+  BadNight condition(String code, long from, long until, String sentence) {
     return at(
             from,
             new NodeEvent.ConditionStarted(
-                code, "alpha g0", millis(from), "why", List.of(), Optional.empty(), 0))
+                code, "alpha g0", millis(from), sentence, List.of(), Optional.empty(), 0))
         .at(
             until,
             new NodeEvent.ConditionEnded(code, "alpha g0", Optional.of(1_000 * (until - from))));
   }
 
-  public BadNight missed(ChainKind chain, long first, long last, String cause, String detail) {
+  public BadNight missed(ChainKind chain, long first, long last) {
+    return missed(chain, first, last, Optional.empty());
+  }
+
+  /** Only release 0.3.0 has stored a {@code guess}. */
+  public BadNight missed(ChainKind chain, long first, long last, Optional<String> guess) {
     return at(
         last + 30,
         new DutyEvent.HeightsMissed(
             Histories.PAIR.chain(chain),
-            validator(1),
+            validator(own),
             first,
             last,
             last - first + 1,
             millis(first),
             millis(last),
-            Optional.of(cause).filter(text -> !text.isEmpty()),
-            Optional.of(detail).filter(text -> !text.isEmpty())));
+            guess,
+            Optional.empty()));
   }
 
   public BadNight absent(long first, long last) {

@@ -14,15 +14,13 @@ const STEPS = [10_000, 30_000, ...[1, 2, 5, 15, 30, 60, 120, 180, 360, 720].map(
 const MAX_TICKS = 5;
 const MAX_HOURS = 24 * 366;
 
-/** By cause or kind. Related causes share a colour; a mark's text tells them apart. */
-const TONES = new Map(Object.entries({
-  down: 'bad', paused: 'bad', disk: 'warning', database: 'warning', signer: 'governance',
-  watermark: 'governance', 'no-seat': 'governance', peers: 'info', behind: 'delta', late: 'delta',
-  stalled: 'warning',
-}));
+const TONES = { missed: 'bad', stalled: 'warning', observed: 'info' };
+const LEGEND = {
+  missed: 'missed heights', stalled: 'no blocks', observed: 'obstacle that the node observed',
+  interrupted: 'interruption', unrecorded: 'not recorded', absent: 'absence that another node saw',
+};
 
-const label = (incident) => incident.cause ?? incident.kind;
-const tone = (incident) => TONES.get(label(incident)) ?? 'neutral';
+const tone = ({ kind }) => TONES[kind] ?? 'neutral';
 const anchor = ({ origin, kind, events, from_millis: from }) =>
   encodeURIComponent([origin, kind, events[0], from].join('-'));
 const address = (hours, until) => href(['journal', 'missed'], { hours, until });
@@ -34,18 +32,15 @@ export function openMissed(view) {
   const askAgain = view.live(['journal'], async () => {
     const bounds = await read({ until_millis: 0 });
     const period = choosePeriod(view.query, bounds);
-    const answers = await read({ since_millis: period.since, until_millis: period.until });
-    const all = [...bounds, ...answers];
-    if (all.some(({ state }) => state === 'running')) askAgain();
-    if (all.some(({ report }) => !report)) return waiting;
-    const reports = answers.map(({ origin, report }) => ({ origin, ...report }));
-    return frame('Missed', page(period, reports, await committee()));
+    const answer = await read({ since_millis: period.since, until_millis: period.until });
+    if ([bounds, answer].some(({ state }) => state === 'running')) askAgain();
+    if (!bounds.report || !answer.report) return waiting;
+    return frame('Missed', page(period, answer.report, await committee()));
   });
 }
 
 function read(query) {
-  return Promise.all((node.origins.length ? node.origins : [undefined]).map(async (origin) =>
-    ({ origin, ...(await get('/v1/journal/missed', { ...query, origin })) })));
+  return get(node.origins.length ? '/console/missed' : '/v1/journal/missed', query);
 }
 
 async function committee() {
@@ -54,8 +49,8 @@ async function committee() {
 }
 
 /** By default, the journals' last three days, or all of them if they are younger. */
-function choosePeriod(query, answers) {
-  const times = answers.flatMap(({ report }) => [report?.begins_millis, report?.ends_millis])
+function choosePeriod(query, { report }) {
+  const times = [report?.begins_millis, report?.ends_millis]
     .concat(node.mode === 'node' ? Date.now() : []).filter(Boolean);
   const end = Math.max(MINUTE, ...times);
   const until = /^[1-9]\d{0,13}$/.test(query.until) ? Number(query.until) : end;
@@ -65,10 +60,8 @@ function choosePeriod(query, answers) {
   return { since, until, end, length: until - since };
 }
 
-function page(period, reports, members) {
-  const incidents = reports.flatMap(({ origin, validator, incidents: own }) =>
-    own.map((one) => ({ ...one, origin, validator: one.validator ?? validator })));
-  const omitted = reports.reduce((sum, report) => sum + report.omitted, 0);
+function page(period, { summary, journals, incidents, omitted }, members) {
+  const rows = lanes(journals, incidents, members);
   const section = (title, ...kinds) => {
     const listed = incidents.filter(({ kind }) => kinds.includes(kind))
       .sort((one, other) => other.from_millis - one.from_millis);
@@ -76,20 +69,16 @@ function page(period, reports, members) {
       ${repeat(listed, anchor, (one) => entry(one, period))}</ol>`) : nothing;
   };
   return html`${card('Missed heights', html`
-      ${reports.map((report) => html`<p>${source(report)} ${named(report.summary)}</p>`)}
+      <p>${named(summary)}</p>
       ${omitted ? notice('warning', `${format.count(omitted, 'older incident')} did not fit, so the
         lanes are incomplete. Choose a shorter period.`) : nothing}
-      ${chart(period, lanes(reports, incidents, members))} ${legend(incidents)} ${pager(period)}
+      ${chart(period, rows)} ${legend(rows)} ${pager(period)}
       <p class="muted small">An empty lane means that nothing is recorded. A node records a stretch
         with a delay. It sees only long absences of others, and only while it takes part.</p>`,
     periods(period))}
     ${section('Incidents', 'missed', 'stalled', 'interrupted')}
     ${section('What the journal cannot know', 'unrecorded')}
     ${section('Absences of other validators', 'absent')}`;
-}
-
-function source({ origin }) {
-  return origin ? html`<strong>${foreign(origin)}:</strong>` : nothing;
 }
 
 function periods({ length, until, end }) {
@@ -106,23 +95,33 @@ function pager({ since, until, length, end }) {
     <span class="muted">${format.time(since)} to ${format.time(until)}</span></p>`;
 }
 
-/** Returns {title, incidents} for the journals' own nodes, the other validators, and stalls. */
-function lanes(reports, incidents, members) {
+/**
+ * Returns {title, marks} for the journals' own nodes, the other validators, and stalls. A mark is
+ * an incident, or an obstacle beside one. Its `target` is the id of that incident's entry.
+ */
+function lanes(journals, incidents, members) {
   const all = new Map();
-  const lane = ({ validator, origin = 'This node' }) => {
-    const key = validator ?? origin;
-    const title = validator ? id(validator) : foreign(origin);
-    if (!all.has(key)) all.set(key, { title, incidents: [] });
+  // Events name a validator by its first key, which may have been rotated since. The prefix and
+  // the checksum of an address change with the network.
+  const name = (key) => validatorName(key)?.name ?? key.replace(/^[a-z]+1|.{6}$/g, '');
+  const lane = ({ origin, validator }) => {
+    const owner = validator ?? journals.find((one) => one.origin === origin)?.validator;
+    const key = owner ? name(owner) : origin;
+    const title = owner ? id(owner) : foreign(origin || 'This node');
+    if (!all.has(key)) all.set(key, { title, marks: new Map() });
     return all.get(key);
   };
-  const stalls = { title: 'No blocks', incidents: [] };
-  reports.forEach(lane);
-  incidents.forEach((one) => (one.kind === 'stalled' ? stalls : lane(one)).incidents.push(one));
-  // Events name a validator by its first key, which may have been rotated since.
-  const name = (key) => validatorName(key)?.name ?? key;
-  const shown = new Set([...all.keys()].map(name));
-  members.filter((one) => !shown.has(name(one))).forEach((validator) => lane({ validator }));
-  return [...all.values(), stalls];
+  const stalls = { title: 'No blocks', marks: new Map() };
+  const add = ({ marks }, mark) => marks.has(anchor(mark)) || marks.set(anchor(mark), mark);
+  journals.forEach(lane);
+  for (const one of incidents) {
+    const target = anchor(one);
+    add(one.kind === 'stalled' ? stalls : lane(one), { ...one, label: one.kind, target });
+    one.observations.filter(({ obstacle }) => obstacle)
+      .forEach((seen) => add(lane(seen), { ...seen, ...seen.span, kind: 'observed', target }));
+  }
+  members.forEach((validator) => lane({ validator }));
+  return [...all.values(), stalls].map(({ title, marks }) => ({ title, marks: [...marks.values()] }));
 }
 
 function chart({ since, until, length }, all) {
@@ -136,19 +135,19 @@ function chart({ since, until, length }, all) {
     ? format.time(time).slice(5, 10) : format.time(time).slice(11, step < MINUTE ? 19 : 16));
   const mark = (one) => {
     const [left, right] = [one.from_millis, one.until_millis ?? until].map(percent);
-    const text = format.visible(`${label(one)}: ${one.sentence}`);
+    const text = format.visible(`${one.label}: ${one.sentence}`);
     return html`<button class="missed-mark ${tone(one)}" data-kind=${one.kind} title=${text}
       aria-label=${text} .style=${`left: min(${left}%, 100% - 6px); width: ${right - left}%`}
-      @click=${() => document.getElementById(anchor(one))?.focus()}
-      ><span>${format.visible(label(one))}</span></button>`;
+      @click=${() => document.getElementById(one.target)?.focus()}
+      ><span>${format.visible(one.label)}</span></button>`;
   };
   // Short marks come last, so that long ones do not cover them.
   const millis = (one) => (one.until_millis ?? until) - one.from_millis;
-  const row = ({ title, incidents }, index) => html`<div class="missed-lane" role="group"
+  const row = ({ title, marks }, index) => html`<div class="missed-lane" role="group"
       aria-labelledby="lane-${index}">
     <div id="lane-${index}">${title}</div>
     <div class="missed-track">${ticks.map((time) => tick(time))}
-      ${repeat(incidents.toSorted((a, b) => millis(b) - millis(a)), anchor, mark)}</div>
+      ${repeat(marks.toSorted((a, b) => millis(b) - millis(a)), anchor, mark)}</div>
   </div>`;
   return html`<div class="small">
     <div class="missed-lane muted" aria-hidden="true"><div>UTC</div>
@@ -157,23 +156,24 @@ function chart({ since, until, length }, all) {
   </div>`;
 }
 
-function legend(incidents) {
-  const kinds = new Map(incidents.map((one) => [label(one), one]));
-  return html`<p class="row small missed-legend">${[...kinds].map(([text, one]) => html`<span>
-    <span class="missed-mark ${tone(one)}" data-kind=${one.kind}></span> ${foreign(text)}</span>`)}
+function legend(rows) {
+  const kinds = new Set(rows.flatMap(({ marks }) => marks.map(({ kind }) => kind)));
+  return html`<p class="row small missed-legend">${[...kinds].map((kind) => html`<span>
+    <span class="missed-mark ${tone({ kind })}" data-kind=${kind}></span> ${LEGEND[kind]}</span>`)}
   </p>`;
 }
 
 function entry(one, period) {
-  const cited = (text, events) =>
-    html`${named(text)} ${events.map((event) => html`${eventLink(event, one.origin)} `)}`;
+  const cited = ({ sentence, events, origin }) => html`${named(sentence)}
+    ${events.map((event) => html`${eventLink(event, origin || undefined)} `)}`;
   const hours = Math.ceil((2 * (one.until_millis - one.from_millis) + MINUTE) / HOUR * 100) / 100;
   const until = Math.round((one.from_millis + one.until_millis + hours * HOUR) / 2);
   return html`<li id=${anchor(one)} tabindex="-1">
-    ${badge(foreign(label(one)), tone(one))} ${source(one)} ${cited(one.sentence, one.events)}
+    ${badge(foreign(one.kind), tone(one))} ${cited(one)}
     ${one.until_millis && hours * HOUR < period.length / 2
       ? html`<a class="small" href=${address(hours, until)} @click=${() => scrollTo(0, 0)}>Zoom</a>`
       : nothing}
-    ${one.related.map(({ text, events }) => html`<p class="small">${cited(text, events)}</p>`)}
+    ${one.observations.map((seen) => html`<p class="small">${cited(seen)}</p>`)}
+    ${one.remarks.map((remark) => html`<p class="small"><strong>${remark}</strong></p>`)}
   </li>`;
 }

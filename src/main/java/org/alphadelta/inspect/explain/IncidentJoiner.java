@@ -1,0 +1,367 @@
+package org.alphadelta.inspect.explain;
+
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.TreeRangeSet;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.inspect.explain.Incident.Heights;
+import org.alphadelta.inspect.explain.Incident.Kind;
+import org.alphadelta.inspect.explain.ObservedJournal.Stretch;
+import org.alphadelta.journal.DutyEvent;
+import org.alphadelta.journal.EventId;
+
+/**
+ * Builds the {@link Incident}s of one or several journals, for every view. It ranks no causes.
+ *
+ * <ol>
+ *   <li>Missed heights, absences and stalls are the <em>gaps</em>. One that lies within a
+ *       validator's own record of missed heights is not told again.
+ *   <li>Beside each gap go all observations of its validator at that time, and the obstacles of all
+ *       other nodes.
+ *   <li>Only a validator's own obstacles explain its missed heights. Anybody's explain a stall.
+ *   <li>A fault that stands beside no gap of its validator, and beside no stall, is an incident by
+ *       itself.
+ * </ol>
+ */
+final class IncidentJoiner {
+  private static final int MAX_OBSERVATIONS = 16;
+  private static final int MAX_CITED = 20;
+
+  /** Whom an event is about: a validator, or else the node of a journal that names none. */
+  private record Subject(Optional<PublicKey> validator, String origin) {
+    static Subject of(Address validator) {
+      return new Subject(Optional.of(validator.key()), "");
+    }
+  }
+
+  /**
+   * An incident that has no observations yet.
+   *
+   * @param isContinuous false if the validator may have voted for most of its time
+   */
+  private record Draft(Incident incident, Subject subject, boolean isContinuous) {}
+
+  private final Map<String, Subject> subjects = new HashMap<>();
+  private final List<Observation> observations;
+  private final List<Draft> gaps = new ArrayList<>();
+  private final Map<Subject, RangeSet<Long>> toldTimes = new HashMap<>();
+  private final Set<Hash> toldRecords = new HashSet<>();
+
+  private IncidentJoiner(List<ObservedJournal> journals) {
+    // The machines of a cluster have copies of each other's streams, which may lack the newest
+    // ends.
+    Map<Hash, Observation> distinct = new LinkedHashMap<>();
+    for (ObservedJournal journal : journals) {
+      subjects.put(
+          journal.origin(),
+          journal
+              .validator()
+              .map(Subject::of)
+              .orElse(new Subject(Optional.empty(), journal.origin())));
+      journal.observations.forEach(
+          one ->
+              distinct.merge(
+                  one.link(),
+                  one,
+                  (first, copy) -> first.span().isOpen() && !copy.span().isOpen() ? copy : first));
+    }
+    observations =
+        distinct.values().stream()
+            .sorted(Comparator.comparingLong(Observation::earliestMillis))
+            .toList();
+  }
+
+  /** Returns the incidents in the order of their beginnings. */
+  static List<Incident> join(List<ObservedJournal> journals) {
+    IncidentJoiner joiner = new IncidentJoiner(journals);
+    journals.forEach(journal -> joiner.addStretches(journal, Kind.MISSED));
+    joiner.addStalls();
+    journals.forEach(journal -> joiner.addStretches(journal, Kind.ABSENT));
+    List<Incident> all = new ArrayList<>(joiner.attachObservations(joiner.gaps));
+    all.addAll(joiner.attachObservations(joiner.findInterruptions(journals)));
+    journals.forEach(journal -> all.addAll(journal.unrecorded));
+    all.sort(Comparator.comparingLong(one -> one.span().fromMillis()));
+    return all;
+  }
+
+  private Subject subjectOf(Observation observation) {
+    return Objects.requireNonNull(subjects.get(observation.origin()));
+  }
+
+  private RangeSet<Long> toldTimesOf(Subject subject) {
+    return toldTimes.computeIfAbsent(subject, first -> TreeRangeSet.create());
+  }
+
+  /**
+   * An event that sums up stretches must not swallow the outages within it, so it has its own lane.
+   */
+  private void addStretches(ObservedJournal journal, Kind kind) {
+    record Lane(Subject subject, boolean isUnbroken) {}
+    Map<Lane, List<Stretch>> lanes = new LinkedHashMap<>();
+    for (Stretch one : journal.stretches) {
+      boolean isOwn = one.event() instanceof DutyEvent.HeightsMissed;
+      if (isOwn == (kind == Kind.MISSED) && toldRecords.add(one.link())) {
+        lanes
+            .computeIfAbsent(
+                new Lane(Subject.of(one.validator()), one.event().isUnbroken()),
+                first -> new ArrayList<>())
+            .add(one);
+      }
+    }
+    lanes.forEach(
+        (lane, stretches) -> {
+          RangeSet<Long> told = toldTimesOf(lane.subject());
+          for (List<Stretch> group : groupAdjacent(stretches)) {
+            Incident incident = describeStretches(kind, journal.origin(), group);
+            if (kind == Kind.MISSED || !told.encloses(incident.span().range())) {
+              gaps.add(new Draft(incident, lane.subject(), lane.isUnbroken()));
+            }
+            if (lane.isUnbroken()) {
+              told.add(incident.span().widened());
+            }
+          }
+        });
+  }
+
+  /** Groups the stretches that are near in time, or whose heights follow each other. */
+  private static List<List<Stretch>> groupAdjacent(List<Stretch> stretches) {
+    List<List<Stretch>> groups = new ArrayList<>();
+    Map<ChainId, Long> nextHeights = new HashMap<>();
+    TimeSpan span = TimeSpan.at(0);
+    stretches.sort(Comparator.comparingLong(one -> one.span().fromMillis()));
+    for (Stretch one : stretches) {
+      DutyEvent duty = one.event();
+      boolean continues = nextHeights.getOrDefault(duty.chain(), -1L) == duty.firstHeight();
+      if (groups.isEmpty() || !(continues || span.isNear(one.span()))) {
+        groups.add(new ArrayList<>());
+        nextHeights.clear();
+      }
+      groups.getLast().add(one);
+      span = span.including(one.span());
+      nextHeights.put(duty.chain(), duty.lastHeight() + 1);
+    }
+    return groups;
+  }
+
+  private static Incident describeStretches(Kind kind, String origin, List<Stretch> group) {
+    Map<String, Heights> byChain = new TreeMap<>();
+    Set<String> guesses = new LinkedHashSet<>();
+    for (Stretch one : group) {
+      DutyEvent duty = one.event();
+      Optional<String> guess =
+          duty instanceof DutyEvent.HeightsMissed own ? own.cause() : Optional.empty();
+      guess.ifPresent(guesses::add);
+      byChain.merge(
+          duty.chain().toString(),
+          new Heights(duty.chain(), duty.firstHeight(), duty.lastHeight(), duty.missed(), guess),
+          Heights::plus);
+    }
+    TimeSpan span = group.stream().map(Stretch::span).reduce(TimeSpan::including).orElseThrow();
+    Address validator = group.getLast().validator();
+    String text =
+        span
+            + ": "
+            + (origin.isEmpty() ? "" : origin + " ")
+            + (kind == Kind.MISSED ? "missed " : "saw no vote of " + validator + " at ")
+            + byChain.values().stream().map(Heights::text).collect(Collectors.joining(" and "))
+            + "."
+            + (group.stream().anyMatch(one -> one.event().firstBlockMillis() == 0)
+                ? " The node lacked the first block, so this may have begun earlier."
+                : "")
+            + (guesses.isEmpty()
+                ? ""
+                : " Release 0.3.0 guessed the cause: " + String.join(", ", guesses) + ".");
+    return new Incident(
+        kind,
+        origin,
+        span,
+        Optional.of(validator),
+        List.copyOf(byChain.values()),
+        new Story.Sentence(text, group.stream().limit(MAX_CITED).map(Stretch::id).toList()),
+        group.stream().map(Stretch::link).collect(Collectors.toSet()),
+        Incident.Meanwhile.NOTHING);
+  }
+
+  /**
+   * A stall begins with the last block, so all nodes that see the same one give it the same time.
+   */
+  private void addStalls() {
+    Stream<Observation> stalls =
+        observations.stream()
+            .filter(one -> one.label().equals(ConditionCode.CHAIN_STALLED.label()))
+            .filter(one -> !toldTimesOf(subjectOf(one)).encloses(one.span().range()));
+    for (List<Observation> group : groupByBeginning(stalls)) {
+      String places =
+          group.stream()
+              .map(Observation::place)
+              .distinct()
+              .sorted()
+              .collect(Collectors.joining(", "));
+      gaps.add(
+          describeGroup(
+              Kind.STALLED,
+              group,
+              "blocks stopped arriving" + (places.isEmpty() ? "." : " at " + places + ".")));
+    }
+  }
+
+  private List<Draft> findInterruptions(List<ObservedJournal> journals) {
+    List<Draft> found = new ArrayList<>();
+    for (ObservedJournal journal : journals) {
+      Stream<Observation> untold =
+          observations.stream()
+              .filter(
+                  one ->
+                      one.origin().equals(journal.origin())
+                          && one.role().isIncident()
+                          && !toldRecords.contains(one.link()));
+      for (List<Observation> group : groupByBeginning(untold)) {
+        String labels =
+            group.stream().map(Observation::label).distinct().collect(Collectors.joining(", "));
+        String node = journal.origin().isEmpty() ? "the node" : journal.origin();
+        found.add(
+            describeGroup(Kind.INTERRUPTED, group, node + " was interrupted (" + labels + ")."));
+      }
+    }
+    return found;
+  }
+
+  private static List<List<Observation>> groupByBeginning(Stream<Observation> some) {
+    List<List<Observation>> groups = new ArrayList<>();
+    for (Observation one : sortByBeginning(some)) {
+      if (groups.isEmpty()
+          || one.span().fromMillis() - groups.getLast().getFirst().span().fromMillis()
+              > TimeSpan.NEAR_MILLIS) {
+        groups.add(new ArrayList<>());
+      }
+      groups.getLast().add(one);
+    }
+    return groups;
+  }
+
+  private static List<Observation> sortByBeginning(Stream<Observation> some) {
+    return some.sorted(Comparator.comparingLong(one -> one.span().fromMillis())).toList();
+  }
+
+  private Draft describeGroup(Kind kind, List<Observation> group, String text) {
+    Observation first = group.getFirst();
+    TimeSpan span = group.stream().map(Observation::span).reduce(TimeSpan::including).orElseThrow();
+    List<EventId> events =
+        group.stream()
+            .filter(one -> one.origin().equals(first.origin()))
+            .limit(MAX_CITED)
+            .map(one -> one.events().getFirst())
+            .toList();
+    Set<Hash> links = group.stream().map(Observation::link).collect(Collectors.toSet());
+    return new Draft(
+        Incident.of(kind, first.origin(), span, text, events, links), subjectOf(first), true);
+  }
+
+  /** Goes through the incidents and the observations in one pass. */
+  private List<Incident> attachObservations(List<Draft> drafts) {
+    Deque<Observation> later = new ArrayDeque<>(observations);
+    Deque<Observation> begun = new ArrayDeque<>();
+    List<Incident> all = new ArrayList<>();
+    drafts.sort(Comparator.comparingLong(draft -> draft.incident().span().fromMillis()));
+    for (Draft draft : drafts) {
+      Range<Long> time = draft.incident().span().widened();
+      while (!later.isEmpty() && later.element().earliestMillis() <= time.lowerEndpoint()) {
+        begun.add(later.remove());
+      }
+      begun.removeIf(one -> one.span().untilMillis() < time.lowerEndpoint());
+      List<Observation> beside =
+          Stream.concat(
+                  begun.stream(),
+                  later.stream().takeWhile(one -> time.contains(one.earliestMillis())))
+              .filter(one -> standsBeside(draft, one))
+              .toList();
+      all.add(draft.incident().with(selectObservations(draft, beside)));
+    }
+    return all;
+  }
+
+  private boolean standsBeside(Draft draft, Observation one) {
+    Incident incident = draft.incident();
+    boolean isNear = one.span().isNear(incident.span());
+    boolean isOwn = subjectOf(one).equals(draft.subject());
+    return switch (incident.kind()) {
+      // Had the node still run after its last record, it would have recorded this gap.
+      case MISSED, ABSENT ->
+          isOwn
+              ? isNear || one.earliestMillis() < incident.span().untilMillis()
+              : isNear && one.role().explainsGaps();
+      case STALLED -> isNear && (isOwn || one.role() != Observation.Role.CONTEXT);
+      case INTERRUPTED, UNRECORDED -> isNear && isOwn;
+    };
+  }
+
+  private boolean concerns(Draft draft, Observation one) {
+    return draft.incident().kind() == Kind.STALLED || subjectOf(one).equals(draft.subject());
+  }
+
+  /** Shows each kind of context once. If there are too many, other nodes and context give way. */
+  private Incident.Meanwhile selectObservations(Draft draft, List<Observation> beside) {
+    Set<List<String>> kinds = new HashSet<>();
+    List<Observation> kept = new ArrayList<>();
+    Comparator<Observation> order =
+        Comparator.comparing((Observation one) -> !concerns(draft, one))
+            .thenComparing(Observation::role);
+    for (Observation one : beside.stream().sorted(order).toList()) {
+      if (kinds.add(List.of(one.place(), one.label())) || one.role() != Observation.Role.CONTEXT) {
+        kept.add(one);
+      }
+    }
+    List<Observation> shown = sortByBeginning(kept.stream().limit(MAX_OBSERVATIONS));
+    shown.stream().filter(one -> concerns(draft, one)).forEach(one -> toldRecords.add(one.link()));
+    return new Incident.Meanwhile(
+        shown, kept.size() - shown.size(), findUnexplained(draft, beside));
+  }
+
+  private List<TimeSpan> findUnexplained(Draft draft, List<Observation> beside) {
+    TimeSpan span = draft.incident().span();
+    // Only its own journal could explain another validator's absence.
+    if (draft.incident().kind() == Kind.INTERRUPTED || !subjects.containsValue(draft.subject())) {
+      return List.of();
+    }
+    RangeSet<Long> explained = TreeRangeSet.create();
+    for (Observation one : beside) {
+      // Catching up is an effect, so it counts only as the aftermath of an obstacle.
+      boolean isAftermath =
+          one.label().equals(ConditionCode.NODE_BEHIND.label())
+              && explained.contains(one.span().fromMillis());
+      if (concerns(draft, one) && (one.role().explainsGaps() || isAftermath)) {
+        explained.add(new TimeSpan(one.earliestMillis(), one.span().untilMillis()).widened());
+      }
+    }
+    if (explained.isEmpty()) {
+      return List.of(span);
+    }
+    if (!draft.isContinuous()) {
+      return List.of();
+    }
+    return explained.complement().subRangeSet(span.range()).asRanges().stream()
+        .map(part -> new TimeSpan(part.lowerEndpoint(), part.upperEndpoint()))
+        .filter(part -> part.lengthMillis() >= 1_000)
+        .toList();
+  }
+}

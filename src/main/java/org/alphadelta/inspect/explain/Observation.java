@@ -1,0 +1,106 @@
+package org.alphadelta.inspect.explain;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.Durations;
+import org.alphadelta.core.Hash;
+import org.alphadelta.journal.EventId;
+
+/**
+ * Something that a node has recorded about itself, such as a condition, a stop or a takeover.
+ *
+ * @param origin the name of the journal; empty if only one is read
+ * @param machine the machine of a cluster that has observed it
+ * @param label a condition's code, or a word such as {@code stopped}
+ * @param earliestMillis the beginning of {@code span}, except after a run or a term that left no
+ *     end. Only the next start shows such an end, which lies anywhere after this time.
+ * @param text what was observed, in whole sentences
+ * @param link the hash of its first record, which is the same in every copy of the journal
+ */
+public record Observation(
+    String origin,
+    Optional<String> machine,
+    String label,
+    Role role,
+    TimeSpan span,
+    long earliestMillis,
+    String text,
+    List<EventId> events,
+    Hash link) {
+  /** What an observation means for a reader who looks for the reason of a gap. */
+  public enum Role {
+    /** It can keep a validator from voting, and is an incident even if it has cost nothing. */
+    FAULT,
+    /** It can keep a validator from voting, but also occurs in normal operation, like a stop. */
+    OBSTACLE,
+    /** It is an incident, but explains no gap, like a fault of a standby. */
+    NOTABLE,
+    /** It may be a mere effect of the gap. */
+    CONTEXT;
+
+    public boolean explainsGaps() {
+      return this == FAULT || this == OBSTACLE;
+    }
+
+    boolean isIncident() {
+      return this == FAULT || this == NOTABLE;
+    }
+  }
+
+  /** Returns the journal's name and the machine, as far as they are needed. */
+  String place() {
+    return machine
+        .map(
+            name ->
+                origin.isEmpty() || origin.equals(name)
+                    ? "machine " + name
+                    : "machine " + name + " of " + origin)
+        .orElse(origin);
+  }
+
+  /** Returns a few words, such as "node-paused on v2 for 57 s". */
+  String brief() {
+    return label
+        + (place().isEmpty() ? "" : " on " + place())
+        + (span.isOpen() || span.lengthMillis() < 1_000
+            ? ""
+            : " for " + Durations.text(span.lengthMillis()));
+  }
+
+  public Story.Sentence sentence() {
+    return new Story.Sentence(
+        span + (place().isEmpty() ? "" : ", on " + place()) + ": " + text, events);
+  }
+
+  Observation endingAt(long millis, String remark, EventId end) {
+    return new Observation(
+        origin,
+        machine,
+        label,
+        role,
+        new TimeSpan(span.fromMillis(), millis),
+        earliestMillis,
+        text + remark,
+        List.of(events.getFirst(), end),
+        link);
+  }
+
+  Observation reachingBackTo(long millis) {
+    return new Observation(
+        origin, machine, label, role, span, Math.min(millis, earliestMillis), text, events, link);
+  }
+
+  /** Returns this observation as one of a machine that was not expected to sign. */
+  Observation onStandby() {
+    return new Observation(
+        origin,
+        machine,
+        label,
+        role.isIncident() ? Role.NOTABLE : Role.CONTEXT,
+        span,
+        earliestMillis,
+        text,
+        events,
+        link);
+  }
+}

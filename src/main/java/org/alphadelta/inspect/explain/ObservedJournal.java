@@ -1,0 +1,569 @@
+package org.alphadelta.inspect.explain;
+
+import com.google.common.math.LongMath;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.condition.Condition;
+import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.core.condition.Severity;
+import org.alphadelta.inspect.explain.Observation.Role;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.journal.AdminEvent;
+import org.alphadelta.journal.DutyEvent;
+import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.EventReading;
+import org.alphadelta.journal.HomeEvent;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.journal.Streams;
+
+/**
+ * What one journal says about its node over time: observations, missed heights, and the periods
+ * that it cannot know about. {@link IncidentJoiner} puts these side by side.
+ */
+public final class ObservedJournal {
+  /**
+   * The conditions that can keep a validator from voting. Others are effects, or do no harm yet.
+   */
+  private static final Set<ConditionCode> OBSTACLES =
+      EnumSet.of(
+          ConditionCode.NODE_PAUSED,
+          ConditionCode.NODE_SUSPENDED,
+          ConditionCode.NODE_STUCK,
+          ConditionCode.DISK_SLOW,
+          ConditionCode.ACTOR_SLOW,
+          ConditionCode.CLOCK_WRONG,
+          ConditionCode.DATABASE_TROUBLE,
+          ConditionCode.DATABASE_FORGED,
+          ConditionCode.SIGNER_AWAY,
+          ConditionCode.SIGNER_REFUSES,
+          ConditionCode.NOT_SIGNING,
+          ConditionCode.CHAIN_BARRED,
+          ConditionCode.KEY_STOLEN,
+          ConditionCode.QUORUM_UNHEARD,
+          ConditionCode.NO_COMMITTEE_PEERS,
+          ConditionCode.TOO_FEW_PEERS,
+          ConditionCode.OTHER_NETWORK,
+          ConditionCode.SENTRY_DOWN,
+          ConditionCode.LINK_SLOW,
+          ConditionCode.BLOCKS_PRUNED,
+          ConditionCode.HISTORIES_DIFFER,
+          ConditionCode.OTHER_GOVERNORS,
+          ConditionCode.GENESIS_MISSING,
+          ConditionCode.JOIN_INCOMPLETE,
+          ConditionCode.INHERITANCE_AWAITED,
+          ConditionCode.SWAP_BLOCKED,
+          ConditionCode.LEFT_BEHIND);
+
+  /** These last for days in a healthy network, and would stand beside every gap. */
+  private static final Set<ConditionCode> GOVERNANCE =
+      EnumSet.of(
+          ConditionCode.VOTE_NEEDED,
+          ConditionCode.PROPOSAL_OPEN,
+          ConditionCode.UPGRADE_SCHEDULED,
+          ConditionCode.CHANGE_VOTE_NEEDED,
+          ConditionCode.CHANGE_PENDING);
+
+  private static final String RELEASE_WITHOUT_MISSES = "0.2.0";
+
+  /** Missed heights of the journal's own validator, or an absence of another. */
+  record Stretch(DutyEvent event, TimeSpan span, EventId id, Hash link) {
+    Address validator() {
+      return new Address(event.chain().network(), event.validator().firstKey());
+    }
+  }
+
+  /** A readable event, with the time that every view gives it. */
+  private record Entry(EventId id, JournalRecord record, String sentence, long millis) {}
+
+  final List<Observation> observations = new ArrayList<>();
+  final List<Stretch> stretches = new ArrayList<>();
+  final List<Incident> unrecorded = new ArrayList<>();
+
+  private final String origin;
+  private final EventCodecs codecs;
+  private final boolean knowsMisses;
+
+  /**
+   * The conditions in the machines' streams, of which the validator's stream has shorter copies.
+   */
+  private final Set<NodeEvent> ofMachines = new HashSet<>();
+
+  private final NavigableMap<Long, NodeEvent.SeatTaken> takeoversByTime = new TreeMap<>();
+  private final Map<Long, Entry> seatLossesByEpoch = new HashMap<>();
+  private Optional<Address> validator = Optional.empty();
+  private long beginsMillis;
+  private long endsMillis;
+
+  private ObservedJournal(String origin, EventCodecs codecs, boolean knowsMisses) {
+    this.origin = origin;
+    this.codecs = codecs;
+    this.knowsMisses = knowsMisses;
+  }
+
+  /**
+   * Reads the stream {@code node}, that of each machine of a cluster, and the steps of upgrades.
+   *
+   * @param origin the journal's name among several, or else empty
+   * @param maxEvents how many of the newest events of each stream are read
+   */
+  public static ObservedJournal read(
+      String origin, RecordSource source, EventCodecs codecs, long maxEvents) {
+    List<String> streams = source.allStreams();
+    ObservedJournal journal = new ObservedJournal(origin, codecs, streams.contains(Streams.NODE));
+    for (String stream : streams) {
+      if (Streams.isOfMachine(stream) && Streams.stored(stream).equals(Streams.NODE)) {
+        journal.new NodeStream(stream).read(source, maxEvents);
+      }
+    }
+    if (journal.knowsMisses) {
+      journal.new NodeStream(Streams.NODE).read(source, maxEvents);
+    } else {
+      journal.unrecorded.add(
+          Incident.unrecorded(
+              origin,
+              new TimeSpan(journal.beginsMillis, TimeSpan.OPEN),
+              "the validator's stream 'node' is lacking. A cluster keeps it in its database.",
+              List.of()));
+    }
+    if (streams.contains(Streams.SUCCESSION)) {
+      journal.readUpgrades(source, maxEvents);
+    }
+    journal.observations.replaceAll(one -> journal.wasOnStandby(one) ? one.onStandby() : one);
+    journal.addVacantSeat();
+    return journal;
+  }
+
+  public String origin() {
+    return origin;
+  }
+
+  /** Returns the journal's own validator by its first key, if an event names it. */
+  public Optional<Address> validator() {
+    return validator;
+  }
+
+  /** Returns false if the stream that records missed heights could not be read. */
+  public boolean knowsMisses() {
+    return knowsMisses;
+  }
+
+  /** Returns the time of the oldest event that was read, or 0. */
+  long beginsMillis() {
+    return beginsMillis;
+  }
+
+  /** Returns when the node made the last record that was read, or 0. */
+  long endsMillis() {
+    return endsMillis;
+  }
+
+  private static long countOlder(RecordSource source, String stream, long maxEvents) {
+    return maxEvents == Long.MAX_VALUE ? 0 : Math.max(0, source.last(stream) - maxEvents);
+  }
+
+  /** Goes by the events' names, because the mainnet build lacks their classes. */
+  private void readUpgrades(RecordSource source, long maxEvents) {
+    Optional<Observation> open = Optional.empty();
+    Map<String, Long> start =
+        Map.of(Streams.SUCCESSION, countOlder(source, Streams.SUCCESSION, maxEvents));
+    for (var records = Timeline.after(source, start, Map.of()).records().iterator();
+        records.hasNext(); ) {
+      JournalRecord record = records.next();
+      String kind = EventCodecs.kind(record.manifest());
+      long millis = codecs.occurredMillis(record);
+      if (kind.equals("activated")) {
+        open =
+            Optional.of(
+                new Observation(
+                    origin,
+                    Optional.empty(),
+                    "upgrade",
+                    Role.OBSTACLE,
+                    new TimeSpan(millis, TimeSpan.OPEN),
+                    millis,
+                    "The validator was switching to new chains.",
+                    List.of(record.id()),
+                    record.link()));
+      } else if (open.isPresent() && (kind.equals("completed") || kind.equals("handed-over"))) {
+        // A late validator completes the upgrade long after the block that dates this event.
+        observations.add(open.get().endingAt(record.timeMillis(), "", record.id()));
+        open = Optional.empty();
+      }
+    }
+    open.ifPresent(observations::add);
+  }
+
+  /** A machine counts as the holder from its takeover until the next one. */
+  private boolean wasOnStandby(Observation one) {
+    Long before = takeoversByTime.floorKey(one.earliestMillis());
+    return one.machine().isPresent()
+        && before != null
+        && takeoversByTime.subMap(before, true, one.span().untilMillis(), true).values().stream()
+            .noneMatch(taken -> taken.machine().equals(one.machine().get()));
+  }
+
+  /** Only a holder records missed heights, so machines that run without one know of none yet. */
+  private void addVacantSeat() {
+    Entry loss =
+        takeoversByTime.isEmpty()
+            ? null
+            : seatLossesByEpoch.get(takeoversByTime.lastEntry().getValue().epoch());
+    if (loss != null
+        && observations.stream()
+            .anyMatch(
+                one -> one.span().isOpen() && one.label().equals(ConditionCode.NO_SEAT.label()))) {
+      unrecorded.add(
+          Incident.unrecorded(
+              origin,
+              new TimeSpan(loss.millis(), TimeSpan.OPEN),
+              "no machine has taken the seat. Only the next holder can tell which heights were missed.",
+              List.of(loss.id())));
+    }
+  }
+
+  private static Role classify(ConditionCode code, String sentence) {
+    if (OBSTACLES.contains(code) && !sentence.startsWith(Condition.NO_RECENT_VOTE)) {
+      return code.severity() == Severity.INFO ? Role.OBSTACLE : Role.FAULT;
+    }
+    return code == ConditionCode.CLOCK_JUMPED ? Role.NOTABLE : Role.CONTEXT;
+  }
+
+  /** Reads the validator's stream, or that of a machine. A run of the former is a holder's term. */
+  private final class NodeStream {
+    private final String name;
+    private final Map<String, Observation> conditions = new LinkedHashMap<>();
+    private Optional<String> machine = Optional.empty();
+    private Optional<Observation> stop = Optional.empty();
+    private Optional<Entry> start = Optional.empty();
+    private Optional<Entry> oldRelease = Optional.empty();
+    private Optional<Story.Sentence> unread = Optional.empty();
+
+    /** The last record, apart from those that a new run writes before its start. */
+    private Optional<Entry> last = Optional.empty();
+
+    /** Whether a start has come, and no takeover since. Release 0.2.0 started anew for each. */
+    private boolean awaitsFirstSeat;
+
+    /** Release 0.2.0 cannot replay an informational event, so no later run is of that release. */
+    private boolean hasInformational;
+
+    private NodeStream(String name) {
+      this.name = name;
+      if (Streams.isOfMachine(name)) {
+        machine = Optional.of(name.substring(name.indexOf('@') + 1));
+      }
+    }
+
+    private void read(RecordSource source, long maxEvents) {
+      long older = countOlder(source, name, maxEvents);
+      if (older > 0) {
+        unread =
+            Optional.of(
+                new Story.Sentence(
+                    "only 'adn journal explain missed' reads these older events.",
+                    List.of(new EventId(name, older))));
+      }
+      Timeline.after(source, Map.of(name, older), Map.of()).forEachRemaining(this::readItem);
+      endsMillis = Math.max(endsMillis, lastAliveMillis());
+      endUnread(TimeSpan.OPEN);
+      endOldRelease(TimeSpan.OPEN);
+      observations.addAll(conditions.values());
+      stop.ifPresent(observations::add);
+    }
+
+    private void readItem(Timeline.Item item) {
+      Optional<EventReading> reading = item.readable().map(codecs::read);
+      if (reading.isEmpty() || reading.get() instanceof EventReading.Malformed) {
+        unread =
+            Optional.of(
+                new Story.Sentence(
+                    "events cannot be read. Run 'adn journal verify'.", List.of(item.at())));
+      } else if (reading.get() instanceof EventReading.Known known
+          && known.event() instanceof NodeEvent event) {
+        JournalRecord record = item.readable().orElseThrow();
+        Entry entry = new Entry(item.at(), record, known.sentence(), codecs.occurredMillis(record));
+        endUnread(entry.millis());
+        trackOldRelease(event, entry);
+        interpretEvent(event, entry);
+        if (last.isEmpty()) {
+          beginsMillis =
+              beginsMillis == 0 ? entry.millis() : Math.min(beginsMillis, entry.millis());
+        }
+        if (!(event instanceof HomeEvent)) {
+          last = Optional.of(entry);
+        }
+      }
+    }
+
+    private void interpretEvent(NodeEvent event, Entry entry) {
+      switch (event) {
+        case DutyEvent duty -> addStretch(duty, entry);
+        case HomeEvent home -> addHomeEvent(home, entry);
+        case NodeEvent.SignStateCreated created ->
+            validator =
+                Optional.of(new Address(created.chain().network(), created.key().firstKey()));
+        case NodeEvent.SignStateRaised raised -> addWatermark(raised, entry);
+        case NodeEvent.JournalBegan began -> {
+          if (!began.before().isEmpty()) {
+            addUnrecorded(
+                0,
+                entry.millis(),
+                "the node had another journal, which this one replaced.",
+                entry.id());
+          }
+        }
+        case NodeEvent.NodeStarted started -> startRun(started, entry);
+        case NodeEvent.SeatTaken taken -> startTerm(taken, entry);
+        case NodeEvent.NodeStopped stopped ->
+            endRun(
+                "stopped",
+                codecs.severity(entry.record()) == Severity.INFO ? Role.OBSTACLE : Role.FAULT,
+                entry);
+        case NodeEvent.SeatLost lost -> loseSeat(lost, entry);
+        case NodeEvent.ConditionStarted started -> startCondition(started, entry);
+        case NodeEvent.ConditionEnded ended -> endCondition(ended, entry);
+        case NodeEvent.ConditionChanged changed -> {}
+        case NodeEvent.SignStateEnded ended -> {}
+        case NodeEvent.AccountsInherited inherited -> {}
+        case AdminEvent request -> {}
+      }
+    }
+
+    private void addStretch(DutyEvent duty, Entry entry) {
+      Stretch stretch =
+          new Stretch(
+              duty,
+              new TimeSpan(entry.millis(), duty.lastBlockMillis()),
+              entry.id(),
+              entry.record().link());
+      stretches.add(stretch);
+      if (duty instanceof DutyEvent.HeightsMissed) {
+        validator = Optional.of(stretch.validator());
+      }
+    }
+
+    private void addHomeEvent(HomeEvent home, Entry entry) {
+      Role role =
+          home.mayHaveLostEvents() || home instanceof HomeEvent.Recovered
+              ? Role.NOTABLE
+              : Role.CONTEXT;
+      observations.add(
+          observe(
+              EventCodecs.kind(entry.record().manifest()),
+              role,
+              entry,
+              entry.millis(),
+              entry.sentence()));
+      if (home instanceof HomeEvent.Restored restored) {
+        addUnrecorded(
+            restored.backupMillis(),
+            entry.millis(),
+            "any events between the backup and its restore are lost.",
+            entry.id());
+      } else if (home.mayHaveLostEvents()) {
+        addUnrecorded(
+            lastAliveMillis(),
+            entry.millis(),
+            "events may be lost. " + entry.sentence(),
+            entry.id());
+      }
+    }
+
+    private void addWatermark(NodeEvent.SignStateRaised raised, Entry entry) {
+      if (!raised.isForEver()) {
+        observations.add(
+            observe("watermark-raised", Role.OBSTACLE, entry, entry.millis(), entry.sentence()));
+        addUnrecorded(
+            entry.millis(),
+            entry.millis(),
+            "the watermark of "
+                + raised.chain()
+                + " was raised, so misses up to height "
+                + raised.height()
+                + " may have no record.",
+            entry.id());
+      }
+    }
+
+    private void startRun(NodeEvent.NodeStarted started, Entry entry) {
+      if (!Streams.isOfMachine(name)) {
+        machine = Optional.empty();
+      }
+      String repairs =
+          started.recovered().isEmpty()
+              ? ""
+              : " At its start: " + String.join("; ", started.recovered()) + ".";
+      if (last.filter(before -> before.id().sequence() == 1).isPresent()) {
+        observations.add(
+            observe(
+                "first-start",
+                Role.OBSTACLE,
+                entry,
+                entry.millis(),
+                "The node started, and this journal has no earlier run."));
+      } else if (last.isPresent() && stop.isEmpty()) {
+        addUnrecordedEnd(
+            "unclean-restart",
+            entry,
+            "The node started again."
+                + repairs
+                + " Its previous run has no recorded stop, as after a kill, a power cut, a failed disk or a restore.");
+      }
+      resumeAt(entry, repairs);
+      awaitsFirstSeat = true;
+    }
+
+    private void startTerm(NodeEvent.SeatTaken taken, Entry entry) {
+      machine = Optional.empty();
+      if (stop.isPresent()) {
+        observations.add(
+            observe("takeover", Role.NOTABLE, entry, entry.millis(), entry.sentence()));
+      } else if (!awaitsFirstSeat) {
+        addUnrecordedEnd("takeover", entry, entry.sentence());
+      }
+      resumeAt(entry, "");
+      awaitsFirstSeat = false;
+      machine = Optional.of(taken.machine());
+      takeoversByTime.put(entry.millis(), taken);
+    }
+
+    private void addUnrecordedEnd(String label, Entry next, String text) {
+      observations.add(
+          observe(label, Role.FAULT, next, next.millis(), text).reachingBackTo(lastAliveMillis()));
+    }
+
+    private void resumeAt(Entry entry, String remark) {
+      last.ifPresent(this::cutConditionsAt);
+      stop.ifPresent(since -> observations.add(since.endingAt(entry.millis(), remark, entry.id())));
+      stop = Optional.empty();
+      start = Optional.of(entry);
+    }
+
+    /** A machine runs on without the seat. It records the loss even if the database cannot. */
+    private void loseSeat(NodeEvent.SeatLost lost, Entry entry) {
+      seatLossesByEpoch.put(lost.epoch(), entry);
+      if (Streams.isOfMachine(name)) {
+        observations.add(
+            observe("seat-lost", Role.CONTEXT, entry, entry.millis(), entry.sentence()));
+      } else {
+        endRun("seat-lost", Role.OBSTACLE, entry);
+      }
+    }
+
+    private void endRun(String label, Role role, Entry entry) {
+      cutConditionsAt(entry);
+      stop = Optional.of(observe(label, role, entry, TimeSpan.OPEN, entry.sentence()));
+    }
+
+    private void startCondition(NodeEvent.ConditionStarted started, Entry entry) {
+      if (Streams.isOfMachine(name)) {
+        ofMachines.add(started);
+      } else if (ofMachines.contains(started)) {
+        return;
+      }
+      Optional<ConditionCode> code = Labeled.of(ConditionCode.class, started.code());
+      if (code.filter(GOVERNANCE::contains).isEmpty()) {
+        Role role = code.map(known -> classify(known, started.sentence())).orElse(Role.CONTEXT);
+        conditions.put(
+            started.key(), observe(started.code(), role, entry, TimeSpan.OPEN, entry.sentence()));
+      }
+    }
+
+    /** The length is the measured one, because the wall clock may have jumped since the start. */
+    private void endCondition(NodeEvent.ConditionEnded ended, Entry entry) {
+      Observation open = conditions.remove(ended.key());
+      if (open != null) {
+        long until =
+            LongMath.saturatedAdd(open.span().fromMillis(), ended.lastedMillis().orElse(0L));
+        observations.add(open.endingAt(until, "", entry.id()));
+      }
+    }
+
+    /** A condition is known to have lasted only until the last record of its run. */
+    private void cutConditionsAt(Entry end) {
+      for (Observation open : conditions.values()) {
+        observations.add(
+            open.endingAt(end.record().timeMillis(), " It may have lasted longer.", end.id()));
+      }
+      conditions.clear();
+    }
+
+    private long lastAliveMillis() {
+      return last.map(entry -> entry.record().timeMillis()).orElse(0L);
+    }
+
+    private Observation observe(
+        String label, Role role, Entry entry, long untilMillis, String text) {
+      return new Observation(
+          origin,
+          machine,
+          label,
+          role,
+          new TimeSpan(entry.millis(), untilMillis),
+          entry.millis(),
+          text,
+          List.of(entry.id()),
+          entry.record().link());
+    }
+
+    private void trackOldRelease(NodeEvent event, Entry entry) {
+      if (event instanceof NodeEvent.Informational) {
+        hasInformational = true;
+        // The events about a home precede the start of the run that writes them.
+        endOldRelease((event instanceof HomeEvent ? entry : start.orElse(entry)).millis());
+      } else if (event instanceof NodeEvent.NodeStarted started) {
+        if (hasInformational || !started.version().equals(RELEASE_WITHOUT_MISSES)) {
+          endOldRelease(entry.millis());
+        } else if (oldRelease.isEmpty()) {
+          oldRelease = Optional.of(entry);
+        }
+      } else if (event instanceof NodeEvent.SeatTaken && !awaitsFirstSeat) {
+        endOldRelease(entry.millis());
+      }
+    }
+
+    private void endOldRelease(long millis) {
+      oldRelease
+          .filter(at -> at.millis() < millis)
+          .ifPresent(
+              at ->
+                  addUnrecorded(
+                      at.millis(),
+                      millis,
+                      "the node reported version 0.2.0. If that was the published release, it recorded no missed heights.",
+                      at.id()));
+      oldRelease = Optional.empty();
+    }
+
+    private void endUnread(long millis) {
+      unread.ifPresent(
+          why ->
+              unrecorded.add(
+                  Incident.unrecorded(
+                      origin, new TimeSpan(lastAliveMillis(), millis), why.text(), why.events())));
+      unread = Optional.empty();
+    }
+
+    /** A machine's stream has no missed heights that it could lose. */
+    private void addUnrecorded(long from, long until, String why, EventId event) {
+      if (!Streams.isOfMachine(name)) {
+        unrecorded.add(Incident.unrecorded(origin, new TimeSpan(from, until), why, List.of(event)));
+      }
+    }
+  }
+}

@@ -1,0 +1,69 @@
+package org.alphadelta.inspect.explain;
+
+import com.google.common.collect.Range;
+import com.google.common.math.LongMath;
+import org.alphadelta.core.Durations;
+import org.alphadelta.inspect.read.Timeline;
+
+/**
+ * A span of time in milliseconds since 1970. If a clock was set back within it, it has no length.
+ *
+ * @param fromMillis 0 if the beginning is unknown
+ * @param untilMillis {@link #OPEN} if the journal records no end
+ */
+public record TimeSpan(long fromMillis, long untilMillis) {
+  public static final long OPEN = Long.MAX_VALUE;
+
+  /**
+   * Spans this close count as overlapping. A block has its proposer's time, a node needs up to 4.5
+   * s to notice that its peers are silent, and it needs a moment to vote again.
+   */
+  static final long NEAR_MILLIS = 5_000;
+
+  public TimeSpan {
+    untilMillis = Math.max(fromMillis, untilMillis);
+  }
+
+  static TimeSpan at(long millis) {
+    return new TimeSpan(millis, millis);
+  }
+
+  public boolean isOpen() {
+    return untilMillis == OPEN;
+  }
+
+  long lengthMillis() {
+    return untilMillis - fromMillis;
+  }
+
+  Range<Long> range() {
+    return Range.closed(fromMillis, untilMillis);
+  }
+
+  /** Returns the range with {@link #NEAR_MILLIS} added at both ends. */
+  Range<Long> widened() {
+    return Range.closed(fromMillis - NEAR_MILLIS, LongMath.saturatedAdd(untilMillis, NEAR_MILLIS));
+  }
+
+  boolean isNear(TimeSpan other) {
+    return widened().isConnected(other.range());
+  }
+
+  TimeSpan including(TimeSpan other) {
+    return new TimeSpan(
+        Math.min(fromMillis, other.fromMillis), Math.max(untilMillis, other.untilMillis));
+  }
+
+  /** Returns the beginning of a sentence, such as "2026-01-31T03:00:00.000Z, for 57 s". */
+  @Override
+  public String toString() {
+    if (fromMillis == 0) {
+      return isOpen() ? "At an unknown time" : "Before " + Timeline.time(untilMillis);
+    }
+    if (isOpen()) {
+      return "Since " + Timeline.time(fromMillis);
+    }
+    return Timeline.time(fromMillis)
+        + (lengthMillis() < 1_000 ? "" : ", for " + Durations.text(lengthMillis()));
+  }
+}
