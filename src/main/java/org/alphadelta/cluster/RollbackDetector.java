@@ -117,6 +117,10 @@ public record RollbackDetector(
     return new RollbackDetector(system, timeline, epoch, log, lines, machines);
   }
 
+  RollbackDetector withEpoch(long other) {
+    return new RollbackDetector(system, timeline, other, log, signed, machines);
+  }
+
   private static Optional<String> changed(String what, Object before, Object now) {
     return Optional.of(CAUSE + "the database's " + what + " from " + before + " to " + now);
   }

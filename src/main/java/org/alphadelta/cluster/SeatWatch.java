@@ -1,5 +1,6 @@
 package org.alphadelta.cluster;
 
+import com.google.common.math.LongMath;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,6 +47,12 @@ public final class SeatWatch {
    * it.
    */
   private static final Duration WITNESS_FIRST = Duration.ofSeconds(2);
+
+  /**
+   * No rollback loses more epochs than this, which is one takeover a second for 136 years. The
+   * epoch has no MAC, and a recovery that continued from a forged one could overflow the counter.
+   */
+  private static final long MAX_LOST_EPOCHS = 1L << 32;
 
   /** Why signing is paused on an unchecked server for which no machine can vouch. */
   static final String UNWITNESSED =
@@ -191,8 +198,12 @@ public final class SeatWatch {
    * @throws SQLException also if the seat has changed since {@code look}
    */
   SeatPoll pause(MachineSession database, SeatPoll look, String reason) throws SQLException {
-    database.doubt(
-        look.seat(), remembered.map(RollbackDetector::epoch).orElse(0L), reason, machines());
+    long epoch =
+        remembered
+            .filter(last -> !hasForgedEpoch(last, look))
+            .map(RollbackDetector::epoch)
+            .orElse(0L);
+    database.doubt(look.seat(), epoch, reason, machines());
     SeatPoll paused = database.look();
     if (paused.seat().doubt().since() <= look.seat().epoch()) {
       throw new SQLException("another machine has taken the seat in the meantime");
@@ -280,10 +291,18 @@ public final class SeatWatch {
   }
 
   private Call doubted(MachineSession database, SeatPoll look) throws SQLException {
+    // A forged epoch would outlast the recovery, and pause signing again. The positions stay.
+    remembered
+        .filter(last -> hasForgedEpoch(last, look))
+        .ifPresent(last -> remember(last.withEpoch(look.seat().doubt().since()), false));
     report(database, look);
     return database.recollection().needs(name)
         ? new Remind(look, look.seat().doubt().reason(), doubtedAt)
         : new Doubted(look, doubtedAt);
+  }
+
+  private static boolean hasForgedEpoch(RollbackDetector last, SeatPoll look) {
+    return LongMath.saturatedSubtract(last.epoch(), look.seat().epoch()) > MAX_LOST_EPOCHS;
   }
 
   private List<String> machines() {

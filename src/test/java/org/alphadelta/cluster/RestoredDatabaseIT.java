@@ -39,6 +39,8 @@ import org.alphadelta.store.signing.Recovery;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recovery after a real PostgreSQL has lost committed writes. */
 class RestoredDatabaseIT extends OnPostgres {
@@ -213,6 +215,30 @@ class RestoredDatabaseIT extends OnPostgres {
     two.beside(two.take()).remind();
 
     assertThat(two.watermark()).isEqualTo(position(2));
+  }
+
+  /** An intruder raises the epoch until it can hardly rise, and the operator restores a backup. */
+  @ParameterizedTest
+  @ValueSource(longs = {Long.MAX_VALUE, Long.MAX_VALUE - 2})
+  void aForgedEpochDoesNotOutliveARestore(long forged) throws Exception {
+    FileSignState signer = one.firstSigns(one.take());
+    one.database().register("m1");
+    server().saveDump();
+    sign(signer, 2);
+    one.take().execute("UPDATE seat SET epoch = ?", forged);
+    try (MachinePoller second = two.looks("02")) {
+      seen(second, one);
+    }
+    server().restoreDump();
+
+    two.database().complete(two.database().look(two.home()).seat());
+    try (MachinePoller second = two.looks("02")) {
+      until(second, SeatWatch.Remind.class);
+    }
+    two.beside(two.take()).remind();
+
+    assertThat(two.database().look(two.home()).seat().doubt().exists()).isFalse();
+    assertThat(two.watermark()).as("the positions are still remembered").isEqualTo(position(2));
   }
 
   /** Without its prevote, a sole validator can never finish the round. */
