@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.Succession;
@@ -31,6 +32,9 @@ record AdmissionPolicy(
     List<UpgradeCertificate> certificates,
     Map<GenesisPairId, Long> activations)
     implements Admission {
+  /** See {@link #selectCertificates}. With a dial every 5 s, that is once in 80 s on average. */
+  private static final int DIALS_PER_FULL_REFUSAL = 16;
+
   AdmissionPolicy {
     networks = Set.copyOf(networks);
     scopes = Map.copyOf(scopes);
@@ -55,20 +59,27 @@ record AdmissionPolicy(
         yield scope == null
             ? new Decision.Refused(
                 HandshakeMessage.Refusal.wrongGenesis(
-                    wanted, current, selectCertificates(wanted.pair())))
+                    wanted, current, selectCertificates(wanted.pair(), dialer.nonce())))
             : new Decision.Granted(scope);
       }
     };
   }
 
   /**
-   * A node that has stayed behind leaves out the upgrade that the dialer has followed. Every node
-   * that has left dials it again and again, and each would get its own certificate back every time.
+   * A node that has stayed behind usually leaves out the upgrade that the dialer has followed.
+   * Every node that has left dials it again and again, and each would get its own certificate back
+   * every time.
+   *
+   * <p>But two contradicting certificates can name the same genesis, and a hello does not say which
+   * the dialer has. Some refusals therefore leave nothing out. The dialer's random nonce selects
+   * them, so this node need not remember its dialers.
    */
-  private List<UpgradeCertificate> selectCertificates(GenesisPairId wanted) {
-    boolean isBehind = current.filter(wanted::isLaterThan).isPresent();
+  private List<UpgradeCertificate> selectCertificates(GenesisPairId wanted, Bytes nonce) {
+    boolean isBrief =
+        current.filter(wanted::isLaterThan).isPresent()
+            && nonce.at(0) % DIALS_PER_FULL_REFUSAL != 0;
     return Succession.from(wanted, certificates).stream()
-        .filter(one -> !isBehind || !UpgradeCertificates.successor(one.terms()).equals(wanted))
+        .filter(one -> !isBrief || !UpgradeCertificates.successor(one.terms()).equals(wanted))
         .toList();
   }
 }

@@ -3,11 +3,13 @@ package org.alphadelta.p2p.mesh;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
@@ -26,6 +28,8 @@ import org.junit.jupiter.api.Test;
 class AdmissionPolicyTest {
   /** More certificates than fit into one refusal. */
   private static final int UPGRADES = 6;
+
+  private static final int DIALS = 256;
 
   @Test
   void aDialerThatIsManyUpgradesBehindLearnsOfAllOfThemFromRefusals() {
@@ -46,19 +50,19 @@ class AdmissionPolicyTest {
     GenesisPairId wanted = pairs.getFirst().id();
     int refusals = 0;
     while (!wanted.equals(newest)) {
-      known.addAll(refused(policy, wanted));
+      known.addAll(refused(policy, wanted, refusals));
       GenesisPairId next = newest(pairs.getFirst(), known);
       assertThat(next).as("refusal " + ++refusals + " leads on").isNotEqualTo(wanted);
       wanted = next;
     }
     assertThat(refusals).isEqualTo(2);
-    assertThat(refused(policy, pairs.get(5).id()))
+    assertThat(refused(policy, pairs.get(5).id(), 1))
         .as("the one that led to this generation may contradict what the dialer knows")
         .containsExactly(certificates.get(0), certificates.get(1));
   }
 
   @Test
-  void aNodeThatHasStayedTellsOnlyOfUpgradesThatTheDialerHasNotFollowed() {
+  void aNodeThatHasStayedRarelyTellsOfTheUpgradeThatTheDialerHasFollowed() {
     GenesisPair source = Pairs.testnet(3);
     GenesisPair target = Pairs.successor(source, 3, 1000);
     GenesisPair rival = Pairs.successor(source, 3, 2000);
@@ -71,8 +75,38 @@ class AdmissionPolicyTest {
             List.of(certificate),
             Map.of());
 
-    assertThat(refused(stayer, target.id())).isEmpty();
-    assertThat(refused(stayer, rival.id())).containsExactly(certificate);
+    assertThat(dialOften(stayer, target.id())).hasSizeLessThan(DIALS / 10);
+    assertThat(dialOften(stayer, rival.id())).hasSize(DIALS).containsOnly(certificate);
+  }
+
+  @Test
+  void aDialerLearnsOfARivalCertificateForItsOwnGenesis() {
+    GenesisPair source = Pairs.testnet(3);
+    GenesisPair target = Pairs.successor(source, 3, 1000);
+    UpgradeCertificate followed = Pairs.certificate(source, target, 40, List.of(1, 2, 3));
+    UpgradeCertificate rival = Pairs.certificate(source, target, 50, List.of(1, 2, 3));
+    AdmissionPolicy stayer =
+        new AdmissionPolicy(
+            Set.of(NetworkId.TESTNET),
+            Map.of(),
+            Optional.of(source.id()),
+            List.of(rival),
+            Map.of());
+
+    Trust dialer =
+        Trust.of(Pins.of(source))
+            .withCertificates(List.of(followed), Ed25519.verifier())
+            .withCertificates(dialOften(stayer, target.id()), Ed25519.verifier());
+
+    assertThat(dialer.contradiction()).isPresent();
+  }
+
+  /** Returns the certificates of all refusals. Each dial has another nonce. */
+  private static List<UpgradeCertificate> dialOften(AdmissionPolicy policy, GenesisPairId wanted) {
+    return IntStream.range(0, DIALS)
+        .mapToObj(dial -> refused(policy, wanted, dial))
+        .flatMap(List::stream)
+        .toList();
   }
 
   private static GenesisPairId newest(GenesisPair pinned, Set<UpgradeCertificate> known) {
@@ -83,13 +117,16 @@ class AdmissionPolicyTest {
         .orElse(pinned.id());
   }
 
-  private static List<UpgradeCertificate> refused(AdmissionPolicy policy, GenesisPairId wanted) {
+  private static List<UpgradeCertificate> refused(
+      AdmissionPolicy policy, GenesisPairId wanted, int dial) {
+    byte[] nonce = new byte[Hello.NONCE_BYTES];
+    Arrays.fill(nonce, (byte) dial);
     Hello hello =
         new Hello(
             Hello.OLDEST_PROTOCOL,
             Hello.NEWEST_PROTOCOL,
             new Wanted.Pair(wanted),
-            Bytes.of(new byte[Hello.NONCE_BYTES]),
+            Bytes.of(nonce),
             Actors.v(1),
             Optional.empty(),
             Optional.empty(),
