@@ -208,15 +208,21 @@ class SafetyPropertiesTest {
   /** A negative {@code afterSeconds} leaves the fault on. */
   @ParameterizedTest
   @CsvSource({
-    "hung-disk, 5, -1, 1, false, VALID",
+    "hung-disk, 5, -1, 1, false, INVALID",
+    "hung-disk, 60, -1, 1, false, VALID",
+    "hung-disk, 60, -1, 10, false, INVALID",
     "hung-disk, 60, 20, 1, false, VALID",
     "hung-disk, 59, 0, 1, false, INVALID",
     "hung-disk, 60, 21, 1, false, INVALID",
     "hung-disk, 60, 0, 10, false, INVALID",
     "hung-disk, 60, 0, 1, true, INVALID",
-    "full-disk, 5, -1, 1, true, VALID",
-    "full-disk, 5, 100, 1, false, VALID",
-    "full-disk, 5, 0, 1, true, INVALID",
+    "full-disk, 5, -1, 12, true, VALID",
+    "full-disk, 5, 100, 12, false, VALID",
+    "full-disk, 5, 0, 12, true, INVALID",
+    "full-disk, 5, -1, 1, false, INVALID",
+    "io-error, 5, -1, 10, false, VALID",
+    "io-error, 5, -1, 0, false, INVALID",
+    "torn-write, 5, -1, 137, false, VALID",
     "pause, 5, -1, 1, false, INVALID"
   })
   void theCheckerDecidesWhetherADiskFaultExplainsAStop(

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.HostFault;
@@ -21,7 +22,14 @@ final class NoCrash extends NamedProperty {
    */
   private static final long SHUTDOWN_MILLIS = 20_000;
 
-  private record Hang(String machine, long sinceMillis) {}
+  /** The exit code after SIGKILL, with which a torn write ends the process. */
+  private static final int KILLED = 137;
+
+  private record Hang(String machine, long sinceMillis) {
+    boolean isFatalAt(long millis) {
+      return millis - sinceMillis >= FATAL_HANG_MILLIS;
+    }
+  }
 
   /** The hung disks that hold calls back, by the ids of their rules. */
   private final Map<String, Hang> hangs = new HashMap<>();
@@ -35,7 +43,7 @@ final class NoCrash extends NamedProperty {
   NoCrash() {
     super(
         "no-crash",
-        "No honest node stops, unless a fault has killed it or has affected its disk. A node that stays on chains that an upgrade has left to liars may make a safety stop.");
+        "No honest node stops, unless a fault has killed it, has made its disk fail (exit code 10 or 12), or has made its disk hang for a minute (exit code 1). A node that stays on chains that an upgrade has left to liars may make a safety stop.");
   }
 
   @Override
@@ -49,7 +57,7 @@ final class NoCrash extends NamedProperty {
       case Event.RuleFired e -> noteStrike(e, run);
       case Event.RuleEnded e -> {
         Hang hang = hangs.remove(e.rule());
-        if (hang != null && run.millis() - hang.sinceMillis() >= FATAL_HANG_MILLIS) {
+        if (hang != null && hang.isFatalAt(run.millis())) {
           fatalHangEnds.put(hang.machine(), run.millis());
         }
       }
@@ -82,7 +90,9 @@ final class NoCrash extends NamedProperty {
     return switch (cause) {
       case PLANNED, KILLED, POWER_LOSS -> false;
       case DISK_FAULT ->
-          !run.isEngineOnly() && !hasBrokenDisk(node, run) && !hasHungDisk(node, detail, run);
+          !run.isEngineOnly()
+              && !(hasBrokenDisk(node, run) && isExitOfBrokenDisk(detail))
+              && !hasHungDisk(node, detail, run);
       case CRASHED -> !isRequired(node, detail, run);
     };
   }
@@ -98,12 +108,17 @@ final class NoCrash extends NamedProperty {
                         && run.scenario().targets(rule).contains(node));
   }
 
+  private static boolean isExitOfBrokenDisk(String detail) {
+    return IntStream.of(ExitCode.SAFETY_STOP, ExitCode.NO_ROOM, KILLED)
+        .anyMatch(code -> hasExitCode(detail, code));
+  }
+
   private boolean hasHungDisk(String node, String detail, RunFacts run) {
     Long endMillis = fatalHangEnds.get(node);
-    return hangs.values().stream().anyMatch(hang -> hang.machine().equals(node))
-        || (endMillis != null
-            && run.millis() - endMillis <= SHUTDOWN_MILLIS
-            && hasExitCode(detail, ExitCode.FAILURE));
+    return hasExitCode(detail, ExitCode.FAILURE)
+        && (hangs.values().stream()
+                .anyMatch(hang -> hang.machine().equals(node) && hang.isFatalAt(run.millis()))
+            || (endMillis != null && run.millis() - endMillis <= SHUTDOWN_MILLIS));
   }
 
   private static boolean hasExitCode(String detail, int exitCode) {
