@@ -43,6 +43,7 @@ class ExpectedObservationsTest {
           reports = { node = v1b, condition = chain-stalled }                  | INVALID
           never-reports = { node = v2, condition = node-stuck }                | VALID
           never-reports = { node = v2, condition = chain-stalled }             | INVALID
+          never-reports = { node = v3, condition = node-stuck }                | UNKNOWN
           misses-heights = { node = v2, cause = paused }                       | VALID
           misses-heights = { node = v2, cause = disk }                         | INVALID
           misses-heights = { node = v3, cause = paused }                       | INVALID

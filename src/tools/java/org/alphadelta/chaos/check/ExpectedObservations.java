@@ -123,6 +123,7 @@ final class ExpectedObservations {
 
   private static final class NeverReports extends NamedProperty {
     private final Observation.NeverReports expected;
+    private boolean hasAnswered;
 
     NeverReports(Observation.NeverReports expected) {
       super(
@@ -137,6 +138,7 @@ final class ExpectedObservations {
       if (event instanceof Event.HealthReported report
           && report.node().equals(expected.node())
           && run.stopCause().isEmpty()) {
+        hasAnswered = true;
         findings.checked();
         if (report.conditions().contains(expected.condition())) {
           findings.violation(
@@ -144,6 +146,16 @@ final class ExpectedObservations {
                   .formatted(report.node(), expected.condition()),
               report.node());
         }
+      }
+    }
+
+    @Override
+    public void atEnd(RunFacts run, PropertyFindings findings) {
+      if (!hasAnswered) {
+        findings.unknown(
+            "No status of %s was read, so nothing shows whether it reports %s."
+                .formatted(expected.node(), expected.condition()),
+            expected.node());
       }
     }
   }
