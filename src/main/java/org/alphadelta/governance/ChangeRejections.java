@@ -17,6 +17,8 @@ public final class ChangeRejections {
   public static final String ALREADY_OPEN = "change-already-open";
   public static final String ALREADY_VOTED = "already-voted";
   public static final String NOT_IN_SYNC = "not-in-sync";
+  public static final String TOO_MANY_ROTATIONS = "too-many-rotations";
+  public static final String COMMITTEE_FULL = "committee-full";
 
   private ChangeRejections() {}
 
@@ -63,7 +65,7 @@ public final class ChangeRejections {
 
   static Rejection rotatesTooOften(long nextHeight) {
     return Rejection.of(
-        "too-many-rotations",
+        TOO_MANY_ROTATIONS,
         "A validator may rotate its key "
             + ChangeRules.MAX_ROTATIONS
             + " times in one voting period. Try again at Alpha height "
@@ -109,7 +111,7 @@ public final class ChangeRejections {
 
   static Rejection committeeFull() {
     return Rejection.of(
-        "committee-full",
+        COMMITTEE_FULL,
         "The committee already has the maximum of "
             + Committee.MAX_MEMBERS
             + " members. Remove one first.");

@@ -13,8 +13,8 @@ import org.alphadelta.runtime.RequestDeadline;
 /**
  * Maps rejection codes to HTTP statuses: 409 if the current state of the chain or node prevents the
  * request, 429 if the mempool is full, 503 if it came too late or the node is not ready for it, and
- * 422 if the request can never be accepted. Clients should rely on the code, which is more precise
- * than the status.
+ * 422 if the request is invalid on the chain as this node has it. Clients should rely on the code,
+ * which is more precise than the status.
  */
 public final class Refusals {
   private static final List<String> CONFLICTS =
@@ -42,6 +42,8 @@ public final class Refusals {
           ChangeRejections.NOT_OPEN,
           ChangeRejections.ALREADY_OPEN,
           ChangeRejections.ALREADY_VOTED,
+          ChangeRejections.TOO_MANY_ROTATIONS,
+          ChangeRejections.COMMITTEE_FULL,
           ChangeOutlook.NO_QUORUM,
           ChangeVoterState.STILL_SENDING,
           LedgerRejections.WRONG_SEQUENCE,

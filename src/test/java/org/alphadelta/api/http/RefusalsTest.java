@@ -28,6 +28,8 @@ class RefusalsTest {
         "attestations-missing",
         "genesis-not-rebuilt",
         "already-decided",
+        "too-many-rotations",
+        "committee-full",
         "wrong-sequence",
         "insufficient-balance",
         "sequence-exhausted",
