@@ -55,8 +55,13 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
 
   private record FromPlugin(JournalProtocol.Response response) implements Command {}
 
+  /**
+   * An event with the Unix time of its arrival. Its record gets that time, however late the write.
+   */
+  private record Arrival(AdminEvent event, long millis) {}
+
   /** Events that are written together, and the callers that wait for them. */
-  private record Batch(List<AdminEvent> events, List<ActorRef<Boolean>> callers) {
+  private record Batch(List<Arrival> events, List<ActorRef<Boolean>> callers) {
     Batch() {
       this(new ArrayList<>(), new ArrayList<>());
     }
@@ -117,7 +122,8 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
   private void enqueue(Append append) {
     boolean hasRoom = waiting.events().size() < MAX_WAITING_EVENTS;
     if (hasRoom) {
-      waiting.events().addAll(append.events());
+      long millis = journaling.clock().millis();
+      append.events().forEach(event -> waiting.events().add(new Arrival(event, millis)));
     }
     if (!hasRoom || isPaused) {
       append.replyTo().tell(false);
@@ -174,11 +180,11 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
   }
 
   private void startWrite() {
-    long millis = journaling.clock().millis();
+
     List<PersistentRepr> records = new ArrayList<>();
     LinkChain at = end;
-    for (AdminEvent event : waiting.events()) {
-      Linked<AdminEvent> next = at.next(event, journaling.codecs(), millis);
+    for (Arrival arrival : waiting.events()) {
+      Linked<AdminEvent> next = at.next(arrival.event(), journaling.codecs(), arrival.millis());
       at = at.after(next);
       records.add(
           PersistentRepr.apply(next, at.sequence(), persistenceId, "", false, responses, ""));

@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import java.nio.file.Path;
-import java.time.InstantSource;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.read.Forgery;
 import org.alphadelta.journal.JournalAnchor;
@@ -25,12 +26,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AuditWriterTest {
   @TempDir private Path home;
   private final List<LinkChain> anchored = new CopyOnWriteArrayList<>();
+  private final AtomicLong nowMillis = new AtomicLong();
 
   private ActorRef<AuditWriter.Command> spawn(ActorSystemRun run, LinkChain... anchor) {
     StreamStates states = new StreamStates(JournalAnchor.of(Optional.empty(), List.of(anchor)));
     return run.kit.spawn(
         AuditWriter.create(
-            new Journaling(ActorSystemRun.CODECS, InstantSource.system(), anchored::add, states)));
+            new Journaling(
+                ActorSystemRun.CODECS,
+                () -> Instant.ofEpochMilli(nowMillis.get()),
+                anchored::add,
+                states)));
   }
 
   private static AuditWriter.Append append(int events, TestProbe<Boolean> replies) {
@@ -80,6 +86,28 @@ class AuditWriterTest {
       replies.expectTerminated(writer);
       assertThat(anchored.getLast().sequence()).isEqualTo(5_000);
     }
+  }
+
+  @Test
+  void datesAnEventThatWaitsForTheDiskByItsArrival() {
+    try (ActorSystemRun run = new ActorSystemRun(home)) {
+      TestProbe<Boolean> replies = run.probe();
+      var writer = spawn(run);
+      writer.tell(new AuditWriter.SetPaused(true));
+      for (long millis : List.of(1_000L, 30_000L)) {
+        nowMillis.set(millis);
+        writer.tell(append(1, replies));
+        replies.expectMessage(false);
+      }
+      nowMillis.set(75_000);
+      writer.tell(new AuditWriter.SetPaused(false));
+      writer.tell(new AuditWriter.Close());
+      replies.expectTerminated(writer);
+    }
+
+    assertThat(Forgery.read(home.resolve("journal")))
+        .extracting(JournalRecord::timeMillis)
+        .containsExactly(1_000L, 30_000L);
   }
 
   @Test
