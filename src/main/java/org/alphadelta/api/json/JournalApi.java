@@ -40,7 +40,12 @@ public interface JournalApi {
   record EventJson(
       @JsonPropertyDescription("The record's number in its stream, from 1.") long sequence,
       @JsonPropertyDescription("The kind and version of the event.") String manifest,
-      @JsonPropertyDescription("When this node journaled it.") @Numeric long timeMillis,
+      @JsonPropertyDescription("The record's stored time, which its hash covers.") @Numeric
+          long timeMillis,
+      @JsonPropertyDescription("When the event happened. Nodes up to 0.3.0 omit it.")
+          @JsonInclude(NON_ABSENT)
+          @Numeric
+          Optional<Long> occurredMillis,
       @JsonPropertyDescription("The link of the record before it.") Hash previous,
       @JsonPropertyDescription("The record's hash.") Hash link,
       @JsonPropertyDescription("The event's canonical bytes.") Bytes payload,

@@ -34,9 +34,9 @@ public interface JournalViewApi {
       String id,
       String stream,
       long sequence,
-      @JsonPropertyDescription("When it was journaled, or 0 if it is unreadable.") @Numeric
+      @JsonPropertyDescription("The record's stored time, or 0 if it is unreadable.") @Numeric
           long timeMillis,
-      @JsonPropertyDescription("Its block's time if that is known, or else `time_millis`.") @Numeric
+      @JsonPropertyDescription("When the event happened. Filters use this time.") @Numeric
           long occurredMillis,
       String type,
       Severity severity,

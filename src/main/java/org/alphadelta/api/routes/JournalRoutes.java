@@ -73,6 +73,7 @@ public final class JournalRoutes {
         record.sequence(),
         record.manifest(),
         record.timeMillis(),
+        Optional.of(named.occurredMillis(record)),
         record.previous(),
         record.link(),
         record.payload(),

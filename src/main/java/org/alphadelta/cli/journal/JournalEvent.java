@@ -55,11 +55,8 @@ final class JournalEvent extends JournalVerb {
     List<String> lines = new ArrayList<>();
     lines.add(recorded.at() + ", " + record.manifest() + ", " + recorded.severity(codecs()));
     String written = Timeline.time(record.timeMillis());
-    lines.add(
-        codecs()
-            .ownMillis(record)
-            .map(own -> Timeline.time(own) + ", recorded at " + written)
-            .orElse(written));
+    String occurred = Timeline.time(codecs().occurredMillis(record));
+    lines.add(occurred.equals(written) ? occurred : occurred + ", recorded at " + written);
     lines.add(codecs().sentence(record));
     record.correlation().map(Correlation::toString).ifPresent(s -> lines.add("belongs to " + s));
     recorded.cause().ifPresent(cause -> lines.add("caused by " + cause));

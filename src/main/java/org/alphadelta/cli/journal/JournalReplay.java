@@ -71,8 +71,8 @@ final class JournalReplay extends JournalVerb {
         to.filter(text -> event.isEmpty())
             .map(text -> EventFilterOptions.millis("--to", text, this::say))
             .orElse(Long.MAX_VALUE);
-    // Streams that have passed the --to time. They stay finished even if the clock was set back
-    // later.
+    // Streams that have passed the --to time. They stay finished even if a later event has an
+    // earlier time, because a replay cannot skip events.
     Set<String> past = new HashSet<>();
     Timeline timeline =
         event.filter(id -> Streams.isAudit(id.stream())).isPresent()
@@ -91,7 +91,7 @@ final class JournalReplay extends JournalVerb {
                           "Cannot replay: event "
                               + item.at()
                               + " is unreadable. Run 'adn journal verify'."));
-      if (record.timeMillis() > untilMillis) {
+      if (codecs().occurredMillis(record) > untilMillis) {
         past.add(item.at().stream());
       } else {
         replay(record);

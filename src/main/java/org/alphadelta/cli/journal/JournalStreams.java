@@ -13,6 +13,7 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
 import picocli.CommandLine.Command;
@@ -37,7 +38,7 @@ final class JournalStreams extends JournalVerb {
       String lastTime,
       Map<String, Long> types) {
     /** Summarizes the readable records of a stream. */
-    static Row of(RecordSource source, String stream) {
+    static Row of(RecordSource source, String stream, EventCodecs codecs) {
       LongSummaryStatistics times = new LongSummaryStatistics();
       Map<String, Long> types = new TreeMap<>();
       long bytes = 0;
@@ -45,7 +46,7 @@ final class JournalStreams extends JournalVerb {
       Iterator<JournalRecord> records = Timeline.of(source, List.of(stream)).records().iterator();
       while (records.hasNext()) {
         JournalRecord record = records.next();
-        times.accept(record.timeMillis());
+        times.accept(codecs.occurredMillis(record));
         types.merge(record.manifest(), 1L, Long::sum);
         bytes += record.payload().length();
         end = new LinkChain(stream, record.sequence(), record.link());
@@ -67,7 +68,7 @@ final class JournalStreams extends JournalVerb {
   @Override
   protected int show(Journal journal) {
     List<Row> rows =
-        Json.list(journal.source().allStreams(), name -> Row.of(journal.source(), name));
+        Json.list(journal.source().allStreams(), name -> Row.of(journal.source(), name, codecs()));
     List<String> lines = new ArrayList<>();
     for (Row row : rows) {
       lines.add(

@@ -145,8 +145,7 @@ public final class ConditionStory {
     Episode episode = new Episode(record, started);
     episodes.add(episode);
     open.put(started.key(), episode);
-    episode.say(
-        "From " + Timeline.time(started.sinceMillis()) + ": " + codecs.sentence(record), record);
+    episode.say("From " + time(record) + ": " + codecs.sentence(record), record);
     Episode before = interrupted.remove(started.key());
     if (before != null
         && started.code().equals(ConditionCode.CHAIN_STALLED.label())
@@ -168,11 +167,11 @@ public final class ConditionStory {
       episode.say(restart + ".", record);
       return;
     }
-    long end = episode.start.sinceMillis() + ended.lastedMillis().get();
+    long beforeRestartMillis = episode.start.sinceMillis() - episode.sinceMillis;
     episode.say(
         lenientFormat(
             "It ended at %s, after %s.",
-            Timeline.time(end), Durations.text(end - episode.sinceMillis)),
+            time(record), Durations.text(beforeRestartMillis + ended.lastedMillis().get())),
         record);
   }
 
@@ -182,12 +181,13 @@ public final class ConditionStory {
                 at ->
                     lenientFormat(
                         "It had lasted %s when %s.",
-                        Durations.text(at.record().timeMillis() - episode.sinceMillis), at.text()))
+                        Durations.text(codecs.occurredMillis(at.record()) - episode.sinceMillis),
+                        at.text()))
             .orElse("The journal records no end, so whether it still lasts is unknown."),
         stop.map(End::record).orElse(episode.first));
   }
 
-  private static String time(JournalRecord record) {
-    return Timeline.time(record.timeMillis());
+  private String time(JournalRecord record) {
+    return Timeline.time(codecs.occurredMillis(record));
   }
 }

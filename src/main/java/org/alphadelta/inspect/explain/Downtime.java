@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.governance.RatifierEvent;
 import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.JournalRecord;
@@ -20,6 +21,7 @@ import org.alphadelta.journal.NodeEvent;
 final class Downtime {
   private final Story.Draft draft;
   private final BlockTimes times;
+  private final EventCodecs codecs;
   private Optional<EventId> lastOfProcess = Optional.empty();
   private Optional<JournalRecord> lastStart = Optional.empty();
 
@@ -43,9 +45,10 @@ final class Downtime {
 
   private Optional<JournalRecord> pendingLoss = Optional.empty();
 
-  Downtime(Story.Draft draft, BlockTimes times) {
+  Downtime(Story.Draft draft, BlockTimes times, EventCodecs codecs) {
     this.draft = draft;
     this.times = times;
+    this.codecs = codecs;
   }
 
   void see(JournalRecord record, NodeEvent event) {
@@ -58,7 +61,7 @@ final class Downtime {
         pendingStarts++;
         String text =
             "The node started again at "
-                + Timeline.time(record.timeMillis())
+                + Timeline.time(codecs.occurredMillis(record))
                 + (pendingStarts > 1 ? " (started " + pendingStarts + " times)" : "")
                 + ". Previous run: "
                 + started.previousRun()
@@ -74,7 +77,7 @@ final class Downtime {
           lenientFormat(
               "Machine %s took the seat at %s%s: %s.",
               taken.machine(),
-              Timeline.time(record.timeMillis()),
+              Timeline.time(codecs.occurredMillis(record)),
               pendingTakeovers > 1 ? " (the last of " + pendingTakeovers + " takeovers)" : "",
               taken.reason());
       pendingTakeover = Optional.of(new Story.Sentence(text, List.of(record.id())));
@@ -115,10 +118,10 @@ final class Downtime {
     if (lastStart.isEmpty()) {
       return;
     }
-    long started = lastStart.get().timeMillis();
+    long started = codecs.occurredMillis(lastStart.get());
     List<EventId> events = List.of(lastStart.get().id(), record.id());
     Optional<Long> made = blockMillis.or(() -> times.millis(decision));
-    if (made.isPresent() && loss.isPresent() && made.get() < loss.get().timeMillis()) {
+    if (made.isPresent() && loss.isPresent() && made.get() < codecs.occurredMillis(loss.get())) {
       draft.say(
           lenientFormat(
               "Whether the node ran when height %s was decided is unknown, because its journal may have lost events since.",
@@ -136,7 +139,7 @@ final class Downtime {
           lenientFormat(
               "The node recorded the decision %s s after that start. It may have been down at"
                   + " height %s, but the block that would show this is not available.",
-              (record.timeMillis() - started) / 1_000, decision.height()),
+              (codecs.occurredMillis(record) - started) / 1_000, decision.height()),
           events);
     }
   }

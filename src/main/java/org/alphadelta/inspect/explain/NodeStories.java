@@ -165,7 +165,7 @@ public final class NodeStories {
               draft.say(
                   lenientFormat(
                       "The last event before that was at %s: %s",
-                      Timeline.time(last.timeMillis()), codecs.sentence(last)),
+                      Timeline.time(codecs.occurredMillis(last)), codecs.sentence(last)),
                   last.id()));
       if (inferred.isPresent()) {
         draft.say(record);
@@ -201,7 +201,10 @@ public final class NodeStories {
               }
               proofs.add(record.id());
               draft.say(
-                  "At " + Timeline.time(record.timeMillis()) + ": " + codecs.sentence(record),
+                  "At "
+                      + Timeline.time(codecs.occurredMillis(record))
+                      + ": "
+                      + codecs.sentence(record),
                   record.id());
             });
     if (!proofs.isEmpty()) {

@@ -73,7 +73,7 @@ public final class ProposalStory {
     this.codecs = codecs;
     this.draft = new Story.Draft(codecs);
     this.requests = new CitedRequests(draft);
-    this.downtime = new Downtime(draft, times);
+    this.downtime = new Downtime(draft, times, codecs);
   }
 
   public static Story of(Hash proposal, RecordSource source, EventCodecs codecs, BlockTimes times) {

@@ -50,8 +50,14 @@ public final class RecordJson {
   public static ObjectNode write(Timeline.Recorded recorded, EventCodecs codecs) {
     ObjectNode json = write(recorded.record(), codecs).put("stream", recorded.at().stream());
     recorded.cause().ifPresent(cause -> json.put("cause", cause.toString()));
-    return json.put("type", EventCodecs.kind(recorded.record().manifest()))
+    return putOccurred(json, codecs.occurredMillis(recorded.record()))
+        .put("type", EventCodecs.kind(recorded.record().manifest()))
         .put("severity", recorded.severity(codecs).label());
+  }
+
+  private static ObjectNode putOccurred(ObjectNode json, long millis) {
+    return json.put("occurred", Timeline.time(millis))
+        .put("occurred_millis", Long.toString(millis));
   }
 
   /** Converts a line of {@code adn journal show}. */
@@ -60,9 +66,7 @@ public final class RecordJson {
     ObjectNode json =
         switch (copy.item()) {
           case Timeline.Recorded recorded ->
-              write(recorded, copy.origin().codecs())
-                  .put("occurred", Timeline.time(copy.occurredMillis()))
-                  .put("occurred_millis", Long.toString(copy.occurredMillis()));
+              putOccurred(write(recorded, copy.origin().codecs()), copy.occurredMillis());
           case Timeline.Skipped(EventId at, long last, String why) ->
               JsonNodeFactory.instance
                   .objectNode()

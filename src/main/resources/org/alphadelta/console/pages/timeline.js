@@ -167,7 +167,7 @@ function summary(upgrade, pace) {
 function swapTime(upgrade) {
   const start = upgrade.last('activated');
   if (!start) return '';
-  const millis = upgrade.last('completed').time_millis - start.time_millis;
+  const millis = upgrade.last('completed').occurred_millis - start.occurred_millis;
   return ` The swap took ${millis < 1000 ? 'less than a second' : format.duration(millis)}.`;
 }
 

@@ -35,9 +35,9 @@ function details(record) {
 function summary(event) {
   return html`<p class="journal-lead">${readingBadge(event)} ${foreign(event.sentence)}</p>
     ${facts([
-      event.occurred_millis !== event.time_millis && ['Happened', format.time(event.occurred_millis)],
-      event.time_millis > 0 && ['Recorded', html`${format.time(event.time_millis)}
-        <span class="muted">(${format.ago(event.time_millis)})</span>`],
+      event.occurred_millis > 0 && ['Happened', html`${format.time(event.occurred_millis)}
+        <span class="muted">(${format.ago(event.occurred_millis)})</span>`],
+      event.time_millis !== event.occurred_millis && ['Recorded', format.time(event.time_millis)],
       event.cause && ['Caused by', eventLink(event.cause)],
       event.correlation && ['Belongs to', subject(event.correlation)],
     ])}`;
