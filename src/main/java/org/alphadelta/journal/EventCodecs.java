@@ -148,6 +148,13 @@ public final class EventCodecs {
     };
   }
 
+  /** Like {@link #severity}, but rates a recovery like the trouble that it ends. */
+  public Severity troubleSeverity(JournalRecord record) {
+    return read(record) instanceof EventReading.Known known
+        ? EventSeverity.ofTrouble(kind(record.manifest()), known.event())
+        : severity(record);
+  }
+
   public EventReading read(JournalRecord record) {
     return read(record.manifest(), record.payload());
   }

@@ -11,9 +11,15 @@ import org.alphadelta.governance.GovernorEvent;
 final class EventSeverity {
   private EventSeverity() {}
 
+  /** Rates an event for display. The end of a trouble is good news. */
   static Severity of(String kind, Canonical event) {
+    boolean isRecovery = event instanceof NodeEvent.ConditionEnded || kind.equals("resumed");
+    return isRecovery ? Severity.INFO : ofTrouble(kind, event);
+  }
+
+  /** Rates the trouble that an event begins, continues or ends. */
+  static Severity ofTrouble(String kind, Canonical event) {
     return switch (event) {
-      // An end is rated like its start, so that no filter shows a trouble without its end.
       case NodeEvent.OfCondition e ->
           Labeled.of(ConditionCode.class, e.code())
               .map(ConditionCode::severity)

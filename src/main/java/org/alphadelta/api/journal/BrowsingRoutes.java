@@ -67,7 +67,9 @@ public final class BrowsingRoutes {
             .with("since_millis", "The earliest time, in Unix milliseconds.")
             .with("until_millis", "The latest time, in Unix milliseconds.")
             .with("text", "A part of the event's sentence. Case is ignored.")
-            .with("severity", "The least urgent severity: critical, warning or info (default).")
+            .with(
+                "severity",
+                "The least urgent severity: critical, warning or info (default). A recovery matches if its trouble does.")
             .with("order", "Which events come first: newest (default) or oldest.")
             .with("cursor", "The `start` or `next` of an earlier page with the same filters.")
             .with("limit", "The maximum number of events, up to 200. Default: 50.")

@@ -72,7 +72,8 @@ final class EventFilterOptions {
   @Option(
       names = "--severity",
       paramLabel = "critical|warning|info",
-      description = "Show only events of this severity or a more urgent one (default: info).")
+      description =
+          "Show only events of this severity or a more urgent one, and the recoveries from them (default: info).")
   private Severity severity = Severity.INFO;
 
   /**

@@ -17,7 +17,8 @@ import org.alphadelta.journal.Streams;
  * @param types event kinds, see {@link EventCodecs#kind}
  * @param subject a proposal id, a change id or an Alpha genesis hash, or its first digits
  * @param text a part of the event's sentence, in any case
- * @param severity the least urgent severity that matches
+ * @param severity the least urgent severity that matches. A recovery matches if its trouble does,
+ *     so that no trouble is shown without its end.
  */
 public record EventFilter(
     Set<String> streams,
@@ -51,12 +52,14 @@ public record EventFilter(
 
   /** Unreadable records match every filter, because they may have been wanted events. */
   public boolean matches(Timeline.Item item, EventCodecs codecs) {
-    return matches(item, codecs, List::of)
-        && (severity == Severity.INFO || admits(item.severity(codecs)));
+    return matches(item, codecs, List::of) && isUrgentEnough(item, codecs);
   }
 
-  boolean admits(Severity found) {
-    return found.compareTo(severity) <= 0;
+  boolean isUrgentEnough(Timeline.Item item, EventCodecs codecs) {
+    return severity == Severity.INFO
+        || item.readable()
+            .map(record -> codecs.troubleSeverity(record).compareTo(severity) <= 0)
+            .orElse(true);
   }
 
   /** Ignores the severity. The text may also be in the sentence as any of the names shows it. */

@@ -123,7 +123,7 @@ public final class MergedTimeline {
       return filter.includes(shown().item().at().stream())
           && copies.stream()
               .anyMatch(copy -> filter.matches(copy.item(), copy.origin().codecs(), names))
-          && filter.admits(severity());
+          && (isDisputed || filter.isUrgentEnough(shown().item(), shown().origin().codecs()));
     }
   }
 
