@@ -45,7 +45,12 @@ public record MergedRoutes(
       List<NameJson> names,
       List<String> problems) {}
 
-  record LineJson(JournalEntryJson event, List<String> origins, boolean disputed) {}
+  /** The line's time replaces the event's, because another copy may know the block's time. */
+  record LineJson(
+      JournalEntryJson event,
+      @Json.Numeric long occurredMillis,
+      List<String> origins,
+      boolean disputed) {}
 
   /** A cursor is the number of older lines. */
   record LinesJson(List<LineJson> events, long start, long next, boolean more, long searched) {}
@@ -144,7 +149,10 @@ public record MergedRoutes(
             new EventDetails(RecordSource.of(List.of()), Map.of(), line.shown().origin().codecs());
         found.add(
             new LineJson(
-                details.brief(line.shown().item(), false), line.origins(), line.isDisputed()));
+                details.brief(line.shown().item(), false),
+                line.shown().item().readable().isPresent() ? line.occurredMillis() : 0,
+                line.origins(),
+                line.isDisputed()));
       }
     }
     int next = isForward ? start + searched : start - searched;

@@ -3,12 +3,11 @@ package org.alphadelta.cli.journal;
 import com.google.common.base.Stopwatch;
 import com.google.common.base.Throwables;
 import com.google.common.base.Ticker;
-import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -178,10 +177,9 @@ final class FollowedJournal {
   }
 
   /**
-   * Returns the events of the wanted streams, which are read on demand. A journal by itself keeps
-   * its order of recording, in one iterator. Otherwise each stream has its own.
+   * Returns the events of the wanted streams, which are read on demand, in the journal's own order.
    */
-  List<Iterator<Copy>> read(Predicate<String> isWanted, Start start, ProgressLine progress) {
+  Iterator<Copy> read(Predicate<String> isWanted, Start start, ProgressLine progress) {
     unusedStart = isPolled ? unusedStart : Optional.of(start);
     return attempt(
             () -> {
@@ -189,30 +187,26 @@ final class FollowedJournal {
               RecordSource records =
                   isPolled ? open.records() : ReadingProgress.of(open.records(), progress);
               List<String> streams = records.allStreams().stream().filter(isWanted).toList();
-              List<Iterator<Copy>> feeds = new ArrayList<>();
-              for (List<String> some : isAlone ? List.of(streams) : Lists.partition(streams, 1)) {
-                Map<String, Long> from =
-                    unusedStart.orElse(start).position(records, open.origin(), some);
-                from.forEach(
-                    (stream, last) -> {
-                      position.put(stream, last);
-                      if (last > 0 && unusedStart.isPresent()) {
-                        links.put(stream, records.link(new EventId(stream, last)));
-                      }
-                    });
-                Timeline timeline = Timeline.after(records, from, Map.of());
-                feeds.add(
-                    open.origin()
-                        .copies(
-                            Stream.generate(() -> next(timeline))
-                                .takeWhile(Optional::isPresent)
-                                .map(Optional::orElseThrow)
-                                .iterator()));
-              }
+
+              Map<String, Long> from =
+                  unusedStart.orElse(start).position(records, open.origin(), streams);
+              from.forEach(
+                  (stream, last) -> {
+                    position.put(stream, last);
+                    if (last > 0 && unusedStart.isPresent()) {
+                      links.put(stream, records.link(new EventId(stream, last)));
+                    }
+                  });
+              Timeline timeline = Timeline.after(records, from, Map.of());
               unusedStart = Optional.empty();
-              return feeds;
+              return open.origin()
+                  .copies(
+                      Stream.generate(() -> next(timeline))
+                          .takeWhile(Optional::isPresent)
+                          .map(Optional::orElseThrow)
+                          .iterator());
             })
-        .orElse(List.of());
+        .orElse(Collections.emptyIterator());
   }
 
   private Optional<Timeline.Item> next(Timeline timeline) {
@@ -226,17 +220,17 @@ final class FollowedJournal {
   }
 
   /** Returns the events that were written since the last reading. */
-  List<Iterator<Copy>> poll(Predicate<String> isWanted, ProgressLine progress) {
+  Iterator<Copy> poll(Predicate<String> isWanted, ProgressLine progress) {
     isPolled = true;
     if (System.nanoTime() - retryNanos < 0) {
-      return List.of();
+      return Collections.emptyIterator();
     }
     lastError = hasFailed ? lastError : "";
     hasFailed = false;
     spent.reset();
     if (attempt(() -> journal().filter(known -> !known.running() && isStopped(known)).isPresent())
         .orElse(true)) {
-      return List.of();
+      return Collections.emptyIterator();
     }
     open();
     return read(

@@ -4,14 +4,14 @@ import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.alphadelta.api.JournalServer;
 import org.alphadelta.api.http.BindFailure;
 import org.alphadelta.api.http.HttpServer;
@@ -118,13 +118,14 @@ final class JournalServe extends AdnCommand {
       Newest others = new Newest(MERGED_BYTES / journals.size());
       Newest audit = new Newest(MERGED_AUDIT_BYTES / journals.size());
       Iterator<Copy> copies =
-          MergedTimeline.inOrder(
-              journal.read(
-                  stream -> true,
-                  (records, origin, streams) -> Maps.toMap(streams, stream -> 0L),
-                  progress()));
-      copies.forEachRemaining(
-          copy -> (Streams.isAudit(copy.item().at().stream()) ? audit : others).add(copy));
+          journal.read(
+              stream -> true,
+              (records, origin, streams) -> Maps.toMap(streams, stream -> 0L),
+              progress());
+      for (long place = 0; copies.hasNext(); place++) {
+        Copy copy = copies.next();
+        (Streams.isAudit(copy.item().at().stream()) ? audit : others).add(place, copy);
+      }
       long dropped = others.dropped + audit.dropped;
       if (dropped > 0) {
         problems.add(
@@ -134,16 +135,17 @@ final class JournalServe extends AdnCommand {
                 + (others.dropped == 0 ? " audit" : "")
                 + " events are not merged. Select it as the origin to see them.");
       }
-      feeds.add(others.copies.iterator());
-      feeds.add(audit.copies.iterator());
+      SortedMap<Long, Copy> kept = new TreeMap<>(others.copies);
+      kept.putAll(audit.copies);
+      feeds.add(kept.values().iterator());
     }
     progress().erase();
     return MergedTimeline.all(feeds);
   }
 
-  /** Keeps the newest copies that fit into a number of bytes. */
+  /** Keeps the newest copies that fit into a number of bytes, by their place in the journal. */
   private static final class Newest {
-    private final Deque<Copy> copies = new ArrayDeque<>();
+    private final SortedMap<Long, Copy> copies = new TreeMap<>();
     private long freeBytes;
     private long dropped;
 
@@ -151,11 +153,11 @@ final class JournalServe extends AdnCommand {
       this.freeBytes = maxBytes;
     }
 
-    private void add(Copy copy) {
-      copies.add(copy);
+    private void add(long place, Copy copy) {
+      copies.put(place, copy);
       freeBytes -= copy.bytes();
       while (freeBytes < 0) {
-        freeBytes += copies.remove().bytes();
+        freeBytes += copies.sequencedValues().removeFirst().bytes();
         dropped++;
       }
     }

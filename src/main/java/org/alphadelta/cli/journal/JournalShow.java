@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.core.Durations;
@@ -98,9 +97,6 @@ final class JournalShow extends AdnCommand {
 
   /** The newest matches, which wait until the existing events have been read. */
   private final Deque<Line> newest = new ArrayDeque<>();
-
-  /** The same for matches that are dated in the future, which must not displace the others. */
-  private final Deque<Line> future = new ArrayDeque<>();
 
   private final Map<String, String> namesByKey = new HashMap<>();
   private List<ValidatorNames> claimedNames = List.of();
@@ -188,24 +184,35 @@ final class JournalShow extends AdnCommand {
     boolean goesOn =
         read(journal -> journal.read(filter::includes, start, progress()), merged, filter)
             && merged.release(merged.lines())
-            && Stream.concat(newest.stream(), future.stream()).allMatch(this::printEvent);
+            && newest.stream().allMatch(this::printEvent);
     if (hasOmittedAudit && format() != OutputFormat.JSON) {
       say(
           "note: admin requests do not count among the newest events. To see them, name the stream 'audit'.");
     }
-    if (!newest.isEmpty() && !future.isEmpty()) {
-      say(
-          "note: events that are dated in the future are counted separately. Check the clock of "
-              + future.getLast().shown().origin().name()
-              + ".");
+    if (isMerged()) {
+      noteFutureEvents();
     }
     tail = Optional.empty();
     newest.clear();
-    future.clear();
+
     if (isDocument()) {
       printLine("]}");
     }
     return goesOn;
+  }
+
+  private void noteFutureEvents() {
+    long latestMillis = System.currentTimeMillis() + LATE_MILLIS;
+    newest.stream()
+        .filter(line -> line.occurredMillis() > latestMillis)
+        .map(line -> line.shown().origin().name())
+        .distinct()
+        .forEach(
+            name ->
+                say(
+                    "note: "
+                        + name
+                        + " has events that are dated in the future, which may have displaced newer events of the others. Check its clock, and use --since in place of -n."));
   }
 
   /** A merge begins a page earlier, to find the copies of what another journal recorded late. */
@@ -239,14 +246,13 @@ final class JournalShow extends AdnCommand {
 
   /** Returns false if the limit is reached or stdout is closed. */
   private boolean read(
-      Function<FollowedJournal, List<Iterator<Copy>>> reading,
+      Function<FollowedJournal, Iterator<Copy>> reading,
       MergedTimeline merged,
       EventFilter filter) {
-    List<Iterator<Copy>> feeds = journals.stream().map(reading).flatMap(List::stream).toList();
+    List<Iterator<Copy>> feeds = journals.stream().map(reading).toList();
     return isMerged()
         ? merged.read(feeds)
-        : feeds.stream()
-            .allMatch(feed -> Iterators.all(feed, copy -> take(new Line(copy), filter)));
+        : Iterators.all(feeds.getFirst(), copy -> take(new Line(copy), filter));
   }
 
   private boolean take(Line line, EventFilter filter) {
@@ -259,11 +265,9 @@ final class JournalShow extends AdnCommand {
     if (!filter.includesWhenLimited(line.shown().item().at().stream())) {
       return !follow || printEvent(line); // it was written while the others were read
     }
-    boolean isFuture = line.shown().occurredMillis() > System.currentTimeMillis() + LATE_MILLIS;
-    Deque<Line> kept = isMerged() && isFuture ? future : newest;
-    kept.add(line);
-    if (kept.size() > tail.get()) {
-      kept.remove();
+    newest.add(line);
+    if (newest.size() > tail.get()) {
+      newest.remove();
     }
     return true;
   }
@@ -284,7 +288,7 @@ final class JournalShow extends AdnCommand {
     return String.format(
         Locale.ROOT,
         "%-24s  %s%-20s  %s%s%s",
-        copy.item().readable().isPresent() ? Timeline.time(copy.occurredMillis()) : "",
+        copy.item().readable().isPresent() ? Timeline.time(line.occurredMillis()) : "",
         isMerged() ? origins(line) + "  " : "",
         copy.item().at(),
         severity == Severity.INFO ? "" : mark,

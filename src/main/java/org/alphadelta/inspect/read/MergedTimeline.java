@@ -3,12 +3,13 @@ package org.alphadelta.inspect.read;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.Iterators;
 import com.google.common.collect.ListMultimap;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
-import java.util.NavigableSet;
-import java.util.TreeSet;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.alphadelta.consensus.message.Offence;
@@ -27,8 +28,11 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Streams;
 
 /**
- * Merges the events of several journals by the time at which they happened. Copies of a fact of the
- * chain share a line, and so do copies of one record, as in a cluster.
+ * Interleaves the events of several journals. Each journal keeps its own order, even where its
+ * times step back. The times only decide which journal's next event comes first.
+ *
+ * <p>Copies of a fact of the chain share a line, and so do copies of one record, as in a cluster.
+ * The line has the place and the event id of the copy that came first.
  *
  * <p>No journal is trusted. Copies are compared by content, each is read once, and each ends up in
  * exactly one line. Lines wait in a window of limited size. Copies that are further apart get a
@@ -99,9 +103,18 @@ public final class MergedTimeline {
       copies.add(first);
     }
 
-    /** Returns the copy to show: the first with a block time, or else the first. */
+    /** Returns the copy to show, which is the first. */
     public Copy shown() {
       return copies.getFirst();
+    }
+
+    /** Returns the event's Unix time, from a copy that has a block time if there is one. */
+    public long occurredMillis() {
+      return findDated().orElse(shown()).occurredMillis();
+    }
+
+    private Optional<Copy> findDated() {
+      return copies.stream().filter(Copy::isDated).findFirst();
     }
 
     /** Returns the journals' names, beginning with that of {@link #shown}. */
@@ -132,18 +145,15 @@ public final class MergedTimeline {
 
   private record Waiting(Line line, Claim claim, long number) {
     private boolean agrees(Claim other, Copy copy) {
-      Copy shown = line.shown();
+
       return claim.equals(other)
-          && (!shown.isDated()
+          && (line.findDated().isEmpty()
               || !copy.isDated()
-              || shown.occurredMillis() == copy.occurredMillis());
+              || line.occurredMillis() == copy.occurredMillis());
     }
   }
 
-  private final NavigableSet<Waiting> window =
-      new TreeSet<>(
-          Comparator.comparingLong((Waiting one) -> one.line().shown().occurredMillis())
-              .thenComparingLong(Waiting::number));
+  private final Deque<Waiting> window = new ArrayDeque<>();
   private final ListMultimap<List<?>, Waiting> bySubject = ArrayListMultimap.create();
   private final Predicate<Line> output;
   private long bytes;
@@ -157,31 +167,25 @@ public final class MergedTimeline {
     this.output = output;
   }
 
-  /** Returns all lines of streams that fit in memory. */
-  public static List<Line> all(List<Iterator<Copy>> streams) {
+  /** Returns all lines of journals that fit in memory. */
+  public static List<Line> all(List<Iterator<Copy>> journals) {
     List<Line> all = new ArrayList<>();
     MergedTimeline merged = new MergedTimeline(all::add);
-    merged.read(streams);
+    merged.read(journals);
     merged.release(merged.lines());
     return all;
   }
 
-  /** Interleaves streams by time, without comparing their events. */
-  public static Iterator<Copy> inOrder(List<Iterator<Copy>> streams) {
-    return Iterators.mergeSorted(
-        streams,
-        Comparator.comparingLong(Copy::occurredMillis)
-            .thenComparing(copy -> copy.origin().name())
-            .thenComparingLong(Copy::recordedMillis)
-            .thenComparing(copy -> copy.item().at().stream()));
-  }
-
   /**
-   * Reads streams to their ends, and passes on what the window cannot hold. Returns false if
+   * Reads journals to their ends, and passes on what the window cannot hold. Returns false if
    * stopped.
    */
-  public boolean read(List<Iterator<Copy>> streams) {
-    Iterator<Copy> copies = inOrder(streams);
+  public boolean read(List<Iterator<Copy>> journals) {
+    Iterator<Copy> copies =
+        Iterators.mergeSorted(
+            journals,
+            Comparator.comparingLong(Copy::occurredMillis)
+                .thenComparing(copy -> copy.origin().name()));
     while (copies.hasNext()) {
       add(copies.next());
       while (bytes > WINDOW_BYTES) {
@@ -222,10 +226,7 @@ public final class MergedTimeline {
       if (other.number() >= released
           && other.agrees(claim, copy)
           && !other.line().origins().contains(copy.origin().name())) {
-        List<Copy> copies = other.line().copies;
-        window.remove(other); // its time may change
-        copies.add(copy.isDated() && !copies.getFirst().isDated() ? 0 : copies.size(), copy);
-        window.add(other);
+        other.line().copies.add(copy);
         return;
       }
     }

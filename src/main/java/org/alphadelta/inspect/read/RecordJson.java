@@ -66,7 +66,7 @@ public final class RecordJson {
     ObjectNode json =
         switch (copy.item()) {
           case Timeline.Recorded recorded ->
-              putOccurred(write(recorded, copy.origin().codecs()), copy.occurredMillis());
+              putOccurred(write(recorded, copy.origin().codecs()), line.occurredMillis());
           case Timeline.Skipped(EventId at, long last, String why) ->
               JsonNodeFactory.instance
                   .objectNode()

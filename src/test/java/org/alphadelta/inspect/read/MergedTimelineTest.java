@@ -34,8 +34,8 @@ class MergedTimelineTest {
   void aFactIsShownOnceAtItsBlockTimeEvenIfOneCopyHasNone() {
     List<Line> lines = merge(copy("old", YES, 3, 3), copy("a", YES, 5, 6), copy("b", YES, 5, 900));
 
-    assertThat(told(lines)).containsExactly("[a, old, b]");
-    assertThat(lines.getFirst().shown().occurredMillis()).isEqualTo(5);
+    assertThat(told(lines)).containsExactly("[old, a, b]");
+    assertThat(lines.getFirst().occurredMillis()).isEqualTo(5);
   }
 
   @Test
@@ -50,6 +50,12 @@ class MergedTimelineTest {
       assertThat(told(merge(lie, copy("b", YES, 5, 6), copy("c", YES, 5, 6))))
           .containsExactly("[a]!", "[b, c]!");
     }
+  }
+
+  @Test
+  void aCopyWithoutABlockTimeHidesNoDisputeAboutIt() {
+    assertThat(told(merge(copy("old", YES, 3, 3), copy("a", YES, 4, 6), copy("b", YES, 5, 6))))
+        .containsExactly("[old, a]!", "[b]!");
   }
 
   @Test
