@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.math.LongMath;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Credits;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.BlockId;
@@ -45,12 +46,12 @@ public sealed interface Payload extends Canonical {
    */
   record TransferPublic(
       @Field(1) PublicKey recipient,
-      @Field(2) long amount,
+      @Field(2) @Credits long amount,
       @Field(3) Bytes memo,
       @Field(4) Bytes nonce,
       @Field(5) long lastValidHeight,
       @Field(6) boolean idempotent,
-      @Field(7) long maxFee)
+      @Field(7) @Credits long maxFee)
       implements Payload {
     public static final int NONCE_BYTES = 16;
 

@@ -1,6 +1,5 @@
 package org.alphadelta.cli.journal;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Strings;
 import com.google.common.collect.Iterators;
 import com.google.common.collect.Maps;
@@ -313,8 +312,8 @@ final class JournalShow extends AdnCommand {
 
   private String json(Line line) {
     lookUpNames();
-    ObjectNode json = RecordJson.write(line);
-    return (nested ? json : RecordJson.flat(json, namesByKey)).toString();
+
+    return (nested ? RecordJson.write(line) : RecordJson.flat(line, namesByKey)).toString();
   }
 
   @Override

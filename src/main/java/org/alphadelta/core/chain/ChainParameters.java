@@ -1,5 +1,6 @@
 package org.alphadelta.core.chain;
 
+import org.alphadelta.core.Credits;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
@@ -36,10 +37,10 @@ public record ChainParameters(
     @Field(4) long freeze,
     @Field(5) long horizon,
     @Field(6) long resubmissionPause,
-    @Field(7) long transferFee,
+    @Field(7) @Credits long transferFee,
     @Field(8) long minBlockIntervalMillis,
-    @Field(9) long memoByteFee,
-    @Field(10) long newAccountFee,
+    @Field(9) @Credits long memoByteFee,
+    @Field(10) @Credits long newAccountFee,
     @Field(11) int rulesVersion,
     @Field(12) int maxBlockBytes)
     implements Canonical {

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
+import org.alphadelta.core.Credits;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
@@ -36,6 +37,15 @@ public final class EventJson {
   private EventJson() {}
 
   public static JsonNode of(Object value) {
+    return render(value, false);
+  }
+
+  /** Like {@link #of}, but 64-bit numbers are JSON numbers unless they are {@link Credits}. */
+  static JsonNode withNumbers(Object value) {
+    return render(value, true);
+  }
+
+  private static JsonNode render(Object value, boolean hasNumbers) {
     return switch (value) {
       case Bytes bytes -> JSON.textNode(bytes.hex());
       case Hash hash -> JSON.textNode(hash.hex());
@@ -44,22 +54,25 @@ public final class EventJson {
       case Signature signature -> JSON.textNode(signature.bytes().hex());
       case Cid cid -> JSON.textNode(cid.toString());
       case Integer number -> JSON.numberNode(number);
+      case Long number when hasNumbers -> JSON.numberNode(number);
       case Boolean truth -> JSON.booleanNode(truth);
-      case Optional<?> optional -> optional.map(EventJson::of).orElse(JSON.nullNode());
-      case Iterable<?> list -> array(list);
-      case CastBallot cast -> object(cast).without("changes"); // the journal does not record it
-      case Record record -> object(record);
+      case Optional<?> optional ->
+          optional.map(inner -> render(inner, hasNumbers)).orElse(JSON.nullNode());
+      case Iterable<?> list -> array(list, hasNumbers);
+      case CastBallot cast ->
+          object(cast, hasNumbers).without("changes"); // the journal does not record it
+      case Record record -> object(record, hasNumbers);
       default -> JSON.textNode(value.toString());
     };
   }
 
-  private static ArrayNode array(Iterable<?> list) {
+  private static ArrayNode array(Iterable<?> list, boolean hasNumbers) {
     ArrayNode array = JSON.arrayNode();
-    list.forEach(element -> array.add(of(element)));
+    list.forEach(element -> array.add(render(element, hasNumbers)));
     return array;
   }
 
-  private static ObjectNode object(Record value) {
+  private static ObjectNode object(Record value, boolean hasNumbers) {
     ObjectNode object = JSON.objectNode();
     Class<?> type = value.getClass();
     if (IS_OF_A_FAMILY.computeIfAbsent(
@@ -68,7 +81,11 @@ public final class EventJson {
     }
     COMPONENTS
         .computeIfAbsent(type, EventJson::components)
-        .forEach((name, component) -> object.set(name, of(component(value, component))));
+        .forEach(
+            (name, component) -> {
+              boolean isCredits = component.isAnnotationPresent(Credits.class);
+              object.set(name, render(component(value, component), hasNumbers && !isCredits));
+            });
     return object;
   }
 

@@ -82,13 +82,26 @@ public final class RecordJson {
   }
 
   /**
-   * Removes all nesting: {@code event.cast.ballot} becomes {@code event_cast_ballot}. A list of
-   * plain values is joined with commas, and one of objects is numbered from 0.
+   * Converts a line for tools such as jq. All numbers but credits are JSON numbers, and nothing is
+   * nested: {@code event.cast.ballot} becomes {@code event_cast_ballot}. A list of plain values is
+   * joined with commas, and one of objects is numbered from 0.
    *
    * @param names validators' names by their keys in hexadecimal; a field with such a key gets a
    *     sibling {@code _name}
    */
-  public static ObjectNode flat(ObjectNode json, Map<String, String> names) {
+  public static ObjectNode flat(MergedTimeline.Line line, Map<String, String> names) {
+    ObjectNode json = write(line);
+    Timeline.Item item = line.shown().item();
+    json.put("sequence", item.at().sequence());
+    switch (item) {
+      case Timeline.Recorded(EventId at, JournalRecord record) -> {
+        json.put("time_millis", record.timeMillis()).put("occurred_millis", line.occurredMillis());
+        if (line.shown().origin().codecs().read(record) instanceof EventReading.Known known) {
+          json.set("event", EventJson.withNumbers(known.event()));
+        }
+      }
+      case Timeline.Skipped skipped -> json.put("last", skipped.last());
+    }
     ObjectNode flat = json.objectNode();
     json.forEachEntry((key, value) -> flatten(key, value, names, flat));
     return flat;
