@@ -12,48 +12,60 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Reads the times that people type, such as {@code 90s}, {@code 24h} or {@code 1d12h}. */
 public final class TimeInput {
+  private static final Duration YEAR = Duration.ofDays(365).plusHours(6);
+
+  /** The units by the patterns of their names, which are those of systemd.time(7). */
   private static final Map<String, Duration> UNITS =
       Map.of(
-          "ms",
+          "ms|msec",
           Duration.ofMillis(1),
-          "s",
+          "s|secs?|seconds?",
           Duration.ofSeconds(1),
-          "m",
+          "m|mins?|minutes?",
           Duration.ofMinutes(1),
-          "min",
-          Duration.ofMinutes(1),
-          "h",
+          "h|hrs?|hours?",
           Duration.ofHours(1),
-          "d",
+          "d|days?",
           Duration.ofDays(1),
-          "day",
-          Duration.ofDays(1),
-          "days",
-          Duration.ofDays(1),
-          "w",
-          Duration.ofDays(7));
-  private static final Pattern PART = Pattern.compile("([0-9]{1,9}) ?([a-z]+) ?");
+          "w|weeks?",
+          Duration.ofDays(7),
+          "months?",
+          YEAR.dividedBy(12),
+          "y|years?",
+          YEAR);
 
-  /** Six parts of nine digits cannot overflow a count of milliseconds. */
+  private static final Pattern PART = Pattern.compile("([0-9]{1,9}(?:[.][0-9]{1,9})?) ?([a-z]+) ?");
   private static final Pattern TIME = Pattern.compile("(" + PART + "){1,6}");
+
+  /** A caller can add this to the current time without an overflow. */
+  private static final long MAX_MILLIS = Long.MAX_VALUE / 2;
 
   private TimeInput() {}
 
-  /** Returns the time, or empty unless the text consists of whole numbers with units. */
+  /**
+   * Returns the time in whole milliseconds, or empty unless the text consists of numbers with
+   * units.
+   */
   public static Optional<Duration> parse(String text) {
     if (!TIME.matcher(text).matches()) {
       return Optional.empty();
     }
-    Duration sum = Duration.ZERO;
+    double millis = 0;
     Matcher part = PART.matcher(text);
     while (part.find()) {
-      Duration unit = UNITS.get(part.group(2));
-      if (unit == null) {
+      Optional<Duration> unit =
+          UNITS.entrySet().stream()
+              .filter(named -> part.group(2).matches(named.getKey()))
+              .map(Map.Entry::getValue)
+              .findAny();
+      if (unit.isEmpty()) {
         return Optional.empty();
       }
-      sum = sum.plus(unit.multipliedBy(Digits.toLong(part.group(1))));
+      millis += Double.parseDouble(part.group(1)) * unit.get().toMillis();
     }
-    return Optional.of(sum);
+    return millis > (double) MAX_MILLIS
+        ? Optional.empty()
+        : Optional.of(Duration.ofMillis(Math.round(millis)));
   }
 
   /** Reads an option's value. Throws picocli's {@link TypeConversionException} if it is no time. */

@@ -2,8 +2,8 @@ package org.alphadelta.cli.journal;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import java.nio.file.Path;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +38,7 @@ final class EventFilterOptions {
       names = "--since",
       paramLabel = "TIME",
       description =
-          "Show only events that happened at or after this time, such as 1h (ago), 10:02, yesterday, '2026-01-31 03:12' or 2026-01-31T03:12Z. A time without a zone is local.")
+          "Show only events that happened at or after this time, such as '1 hour ago', 1h, 10:02, yesterday, '2026-01-31 03:12' or 2026-01-31T03:12Z. A time without a zone is local.")
   private Optional<String> since = Optional.empty();
 
   @Option(
@@ -159,7 +159,9 @@ final class EventFilterOptions {
    */
   static long millis(String option, String text, Consumer<String> notes) {
     return new TypedTime(
-            Instant.ofEpochMilli(System.currentTimeMillis()).atZone(ZoneId.systemDefault()), notes)
+            Instant.ofEpochMilli(System.currentTimeMillis()),
+            LocalZone.find(Optional.ofNullable(System.getenv("TZ")), Path.of("/etc/localtime")),
+            notes)
         .millis(option, text);
   }
 }
