@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.core.Durations;
@@ -97,6 +98,13 @@ final class JournalShow extends AdnCommand {
   /** The newest matches, which wait until the existing events have been read. */
   private final Deque<Line> newest = new ArrayDeque<>();
 
+  /**
+   * The same from the first line that is dated in the future on. Such a line, and the rest of its
+   * journal, come last in a merge, and must not displace the events of the other journals.
+   */
+  private final Deque<Line> future = new ArrayDeque<>();
+
+  private Optional<Line> firstFromFuture = Optional.empty();
   private final Map<String, String> namesByKey = new HashMap<>();
   private List<ValidatorNames> claimedNames = List.of();
   private ValidatorNames agreedNames = ValidatorNames.NONE;
@@ -183,35 +191,25 @@ final class JournalShow extends AdnCommand {
     boolean goesOn =
         read(journal -> journal.read(filter::includes, start, progress()), merged, filter)
             && merged.release(merged.lines())
-            && newest.stream().allMatch(this::printEvent);
+            && Stream.concat(newest.stream(), future.stream()).allMatch(this::printEvent);
     if (hasOmittedAudit && format() != OutputFormat.JSON) {
       say(
           "note: admin requests do not count among the newest events. To see them, name the stream 'audit'.");
     }
-    if (isMerged()) {
-      noteFutureEvents();
+    if (!newest.isEmpty() && !future.isEmpty()) {
+      say(
+          "note: events that are dated in the future are counted separately. Check the clock of "
+              + firstFromFuture.orElseThrow().shown().origin().name()
+              + ".");
     }
     tail = Optional.empty();
     newest.clear();
+    future.clear();
 
     if (isDocument()) {
       printLine("]}");
     }
     return goesOn;
-  }
-
-  private void noteFutureEvents() {
-    long latestMillis = System.currentTimeMillis() + LATE_MILLIS;
-    newest.stream()
-        .filter(line -> line.occurredMillis() > latestMillis)
-        .map(line -> line.shown().origin().name())
-        .distinct()
-        .forEach(
-            name ->
-                say(
-                    "note: "
-                        + name
-                        + " has events that are dated in the future, which may have displaced newer events of the others. Check its clock, and use --since in place of -n."));
   }
 
   /** A merge begins a page earlier, to find the copies of what another journal recorded late. */
@@ -255,6 +253,11 @@ final class JournalShow extends AdnCommand {
   }
 
   private boolean take(Line line, EventFilter filter) {
+    if (isMerged()
+        && firstFromFuture.isEmpty()
+        && line.shown().occurredMillis() > System.currentTimeMillis() + LATE_MILLIS) {
+      firstFromFuture = Optional.of(line);
+    }
     if (!line.matches(filter, this::claimedNames)) {
       return true;
     }
@@ -264,9 +267,10 @@ final class JournalShow extends AdnCommand {
     if (!filter.includesWhenLimited(line.shown().item().at().stream())) {
       return !follow || printEvent(line); // it was written while the others were read
     }
-    newest.add(line);
-    if (newest.size() > tail.get()) {
-      newest.remove();
+    Deque<Line> kept = firstFromFuture.isPresent() ? future : newest;
+    kept.add(line);
+    if (kept.size() > tail.get()) {
+      kept.remove();
     }
     return true;
   }
