@@ -117,6 +117,22 @@ class JournalServeTest {
         .isEqualTo("audit 4200");
   }
 
+  @Test
+  void servesTheTimesOrderAndSeveritiesOfTheCommandLine(@TempDir Path others) throws IOException {
+    arguments.add(
+        "--home=" + JournalHome.of(others.resolve("two"), JournalViewsTest.createRecords()));
+    serve();
+
+    for (String route : List.of("/console/merged?", "/v1/journal/events?origin=two&")) {
+      String query = route + "order=oldest&stream=node,audit";
+      assertThat(json(query).path("events"))
+          .extracting(event -> event.path("occurred_millis").longValue() / 1_000)
+          .containsExactly(10L, 80L, 100L, 90L, 30L);
+      assertThat(json(query + "&severity=critical").findValuesAsText("severity"))
+          .containsExactly("critical", "info");
+    }
+  }
+
   private void run() {
     new Cli()
         .root(new PrintWriter(out, true), new PrintWriter(err, true))

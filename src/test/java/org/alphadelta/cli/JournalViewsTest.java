@@ -1,0 +1,144 @@
+package org.alphadelta.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.inspect.Histories;
+import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.journal.HomeEvent;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.LinkChain;
+import org.alphadelta.journal.NodeEvent;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Compares the views of a journal whose events were recorded late, and whose clock was set back.
+ */
+class JournalViewsTest {
+  @TempDir private Path directory;
+  private Path home;
+
+  /** Each event has its own second. The clock goes back after the audit's event. */
+  static List<JournalRecord> createRecords() {
+    List<JournalRecord> records = new ArrayList<>();
+    append(
+        records,
+        75,
+        new NodeEvent.ConditionStarted(
+            "chain-stalled", "alpha g0", 10_000, "why", List.of(), Optional.empty(), 0));
+    append(
+        records,
+        80,
+        new NodeEvent.ConditionEnded("chain-stalled", "alpha g0", Optional.of(67_000L)));
+    records.addAll(Histories.audit(1));
+    append(records, 110, new HomeEvent.Moved(90_000, "in", "m1"));
+    append(records, 30, new NodeEvent.NodeStopped(0, "told to stop"));
+    return records;
+  }
+
+  private static void append(List<JournalRecord> records, long second, NodeEvent event) {
+    LinkChain end =
+        records.reversed().stream()
+            .filter(record -> record.stream().equals("node"))
+            .findFirst()
+            .map(last -> new LinkChain("node", last.sequence(), last.link()))
+            .orElse(LinkChain.start("node"));
+    records.add(end.next(event, Histories.CODECS, 1_000 * second).record());
+  }
+
+  @BeforeEach
+  void writeAJournal() throws IOException {
+    home = JournalHome.of(directory.resolve("one"), createRecords());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"node 1, 10, conditions", "node 2, 80, stall", "node 3, 90, stop"})
+  void everyViewGivesAnEventTheSameTime(String id, long second, String topic) {
+    String time = Timeline.time(1_000 * second);
+    String show = "show --since " + time + " --until " + time;
+
+    assertThat(run(show)).hasLineCount(1).startsWith(time + "  " + id);
+    assertThat(query(show, "occurred")).containsExactly(time);
+    assertThat(run("event " + id)).contains("\n" + time);
+    assertThat(Json.parse(run("event -o json " + id)).path("occurred").asText()).isEqualTo(time);
+    assertThat(run("explain " + topic).lines().filter(line -> line.endsWith("[" + id + "]")))
+        .isNotEmpty()
+        .allMatch(line -> line.startsWith(time, line.indexOf("1970")));
+  }
+
+  @Test
+  void streamsAndReplayUseThatTimeToo() {
+    assertThat(run("streams")).contains(Timeline.time(10_000) + " to " + Timeline.time(90_000));
+    assertThat(run("replay --to @10")).startsWith("node 1,");
+  }
+
+  @Test
+  void aRecoveryIsInformationButStaysWithItsTrouble() {
+    assertThat(query("show --severity critical", "severity")).containsExactly("critical", "info");
+  }
+
+  @Test
+  void onlyTheFlatOutputHasNumbers() {
+    String show = "show -o json --type condition-ended";
+
+    assertThat(run(show))
+        .contains(
+            "\"sequence\":2",
+            "lasted_millis\":67000",
+            "time_millis\":80000",
+            "occurred_millis\":80000");
+    assertThat(run(show + " --nested")).doesNotContainPattern("\":[0-9]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"show", "show -n 9", "show -f --from 1 --limit 6"})
+  void aMergeKeepsEachJournalsOwnOrder(String show) throws IOException {
+    Path other =
+        JournalHome.of(
+            directory.resolve("two"),
+            List.of(
+                Histories.linked("ratifier", Histories.ratifier(), 50_000).getFirst().record()));
+
+    assertThat(
+            query(
+                show + " --stream node --stream audit --stream ratifier --home " + other,
+                "occurred_millis"))
+        .containsExactly("10000", "50000", "80000", "100000", "90000", "30000");
+  }
+
+  @Test
+  void eventsBehindOneFromTheFutureKeepTheirOrderAndDisplaceNoOthers() throws IOException {
+    List<JournalRecord> records = new ArrayList<>();
+    for (long second : List.of(1L << 35, 1L, 2L)) {
+      append(records, second, new NodeEvent.NodeStopped(0, "told to stop"));
+    }
+    Path other = JournalHome.of(directory.resolve("two"), records);
+
+    assertThat(query("show -n 1 --home " + other, "occurred_millis"))
+        .containsExactly("30000", "2000");
+  }
+
+  private List<String> query(String words, String field) {
+    return run(words + " -o json")
+        .lines()
+        .map(line -> Json.parse(line).path(field).asText())
+        .toList();
+  }
+
+  private String run(String words) {
+    return new Cli()
+        .run((Object[]) ("journal " + words + " --home " + home).split(" "))
+        .exitsWith(0)
+        .out();
+  }
+}

@@ -1,0 +1,30 @@
+package org.alphadelta.inspect.read;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.wire.Samples;
+import org.junit.jupiter.api.Test;
+
+class EventJsonTest {
+  @Test
+  void onlyCreditsStayStringsAmongNumbers() {
+    Samples samples = new Samples(1);
+    for (Object value :
+        List.of(samples.of(ChainParameters.class), samples.of(Payload.TransferPublic.class))) {
+      EventJson.withNumbers(value)
+          .forEachEntry(
+              (name, field) ->
+                  assertThat(field.isTextual())
+                      .as(name)
+                      .isEqualTo(name.matches("amount|.*_fee|type|recipient|memo|nonce")));
+    }
+  }
+
+  @Test
+  void theGreatestHeightKeepsItsTypeAndItsDigits() {
+    assertThat(EventJson.withNumbers(Long.MAX_VALUE)).hasToString("9223372036854775807");
+  }
+}
