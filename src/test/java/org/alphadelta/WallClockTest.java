@@ -43,8 +43,7 @@ class WallClockTest {
               "org.alphadelta.runtime.RequestDeadline",
               "only it shows that the machine was suspended"),
           Map.entry("org.alphadelta.cli.node.TokenCommand$Create", "sets that date"),
-          Map.entry(
-              "org.alphadelta.runtime.AuditWriter", "when a request was recorded, for people"),
+          Map.entry("org.alphadelta.runtime.AuditWriter", "when a request arrived, for people"),
           Map.entry("org.alphadelta.signer.serve.SignerHome", "supplies the signer's clock"),
           Map.entry(
               "org.alphadelta.signer.serve.SignerLog", "when a decision was made, for people"),
@@ -75,6 +74,7 @@ class WallClockTest {
           Map.entry("org.alphadelta.cli.node.CertifiedHeights", "whether a block is new"),
           Map.entry("org.alphadelta.cli.journal.EventFilterOptions", "what an hour ago means"),
           Map.entry("org.alphadelta.cli.wallet.AccountShow", "how old a balance is, for people"),
+          Map.entry("org.alphadelta.chain.ChainPair", "when evidence was found, for people"),
           Map.entry("org.alphadelta.chain.ChainLedger", "the time of a block"),
           Map.entry("org.alphadelta.chain.PairMonitor", "the age of the newest block"),
           Map.entry(

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import org.alphadelta.consensus.message.Offence;
 import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.consensus.signing.VoteGaps;
 import org.alphadelta.core.Hash;
@@ -36,6 +37,7 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.runtime.ChildFailures;
 import org.alphadelta.runtime.CommandResult;
 import org.alphadelta.runtime.LocalMessage;
+import org.alphadelta.runtime.Observed;
 import org.alphadelta.runtime.Replies;
 import org.alphadelta.runtime.RequestDeadline;
 import org.alphadelta.runtime.Stop;
@@ -230,7 +232,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private final SnapshotWriter.Alarm snapshotAlarm = new SnapshotWriter.Alarm();
   private final PairMonitor monitor;
   private final TermRelease release = new TermRelease();
-  private final List<Consensus.EvidenceFound> unkept = new ArrayList<>();
+  private final List<Observed<Offence>> unkept = new ArrayList<>();
   private final Runnable unsubscribe;
   private final ActorRef<SnapshotWriter.Command> snapshots;
 
@@ -485,7 +487,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     switch (notification) {
       case Consensus.EvidenceFound found -> {
         if (unkept.size() < MAX_UNKEPT) {
-          unkept.add(found);
+          Offence offence = new Offence(id.chain(found.kind()), found.evidence());
+          unkept.add(new Observed<>(offence, environment.clock().millis()));
         }
         keepEvidence();
       }

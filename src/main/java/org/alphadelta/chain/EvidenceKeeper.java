@@ -25,6 +25,7 @@ import org.alphadelta.runtime.Journaled;
 import org.alphadelta.runtime.JournaledBehavior;
 import org.alphadelta.runtime.Journaling;
 import org.alphadelta.runtime.LocalMessage;
+import org.alphadelta.runtime.Observed;
 
 /**
  * Verifies and journals evidence of misbehaviour on Alpha or on Delta. Each offence is stored once,
@@ -40,8 +41,10 @@ public final class EvidenceKeeper
    *
    * @param retired whether the chain is older than the pinned generation; its keys may then use
    *     only half of each limit, so that they cannot crowd out evidence about the current chains
+   * @param foundMillis the Unix time for its record, because a command may wait for a hung disk
    */
-  public record Keep(ChainId chain, Evidence evidence, boolean retired) implements Command {}
+  public record Keep(ChainId chain, Evidence evidence, boolean retired, long foundMillis)
+      implements Command {}
 
   /**
    * Reports all stored evidence of misbehaviour on one chain to the node. Sent after the journal is
@@ -117,11 +120,14 @@ public final class EvidenceKeeper
   protected Effect<Linked<Offence>, Journaled<Offence, State>> onCommand(
       Journaled<Offence, State> journal, Command command) {
     return switch (command) {
-      case Keep(ChainId chain, Evidence found, boolean retired) ->
+      case Keep(ChainId chain, Evidence found, boolean retired, long foundMillis) ->
           journal.state().wants(found, retired)
                   && chain.kind() == kind
                   && found.proves(chain, verifier)
-              ? persist(journal, List.of(new Offence(chain, bare(found))), this::tell)
+              ? persistObserved(
+                  journal,
+                  List.of(new Observed<>(new Offence(chain, bare(found)), foundMillis)),
+                  this::tell)
               : Effect().none();
     };
   }

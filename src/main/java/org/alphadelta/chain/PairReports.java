@@ -2,10 +2,12 @@ package org.alphadelta.chain;
 
 import akka.actor.typed.ActorRef;
 import java.util.Optional;
+import org.alphadelta.consensus.message.Offence;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.ledger.GovernanceSnapshots;
+import org.alphadelta.runtime.Observed;
 import org.alphadelta.runtime.UpgradeProtocol;
 
 /**
@@ -84,12 +86,14 @@ final class PairReports {
   }
 
   /** Sends evidence of misbehaviour to the actor that journals it. */
-  void keep(Consensus.EvidenceFound found, boolean retired) {
-    Optional.ofNullable(links.evidence().get(found.kind()))
+  void keep(Observed<Offence> found, boolean retired) {
+    Offence offence = found.event();
+    Optional.ofNullable(links.evidence().get(offence.chain().kind()))
         .ifPresent(
             to ->
                 to.tell(
-                    new EvidenceKeeper.Keep(pair.chain(found.kind()), found.evidence(), retired)));
+                    new EvidenceKeeper.Keep(
+                        offence.chain(), offence.evidence(), retired, found.atMillis())));
   }
 
   /** Asks for an upgrade that this validator carries out without a Yes. */

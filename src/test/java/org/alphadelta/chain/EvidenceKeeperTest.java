@@ -26,6 +26,8 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.inspect.read.Forgery;
+import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.runtime.ActorSystemRun;
 import org.alphadelta.runtime.Journaling;
@@ -37,6 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests which evidence is journaled, including across restarts. */
 class EvidenceKeeperTest extends RestartedActorTest {
+  private static final long FOUND_MILLIS = 5_000;
   private static final ChainId ALPHA = chain("alpha", ChainKind.ALPHA);
   private static final ChainId OTHER = chain("other", ChainKind.ALPHA);
 
@@ -88,12 +91,24 @@ class EvidenceKeeperTest extends RestartedActorTest {
   }
 
   private void tells(Evidence evidence) {
-    keeper.tell(new EvidenceKeeper.Keep(ALPHA, evidence, false));
+    keeper.tell(new EvidenceKeeper.Keep(ALPHA, evidence, false, FOUND_MILLIS));
   }
 
   /** Returns the evidence in the keeper's next notification. */
   private List<Evidence> kept() {
     return node.expectMessageClass(EvidenceKeeper.Notification.class).evidence();
+  }
+
+  @Test
+  void datesEvidenceWhenItWasFound() {
+    kept();
+    tells(twice(1, 1));
+    kept();
+    life.close();
+
+    assertThat(Forgery.read(home.resolve("journal")))
+        .extracting(JournalRecord::timeMillis)
+        .containsExactly(FOUND_MILLIS);
   }
 
   @Test
@@ -162,7 +177,7 @@ class EvidenceKeeperTest extends RestartedActorTest {
   void evidenceOfARetiredChainLeavesRoomForTheCurrentOne() {
     int half = Evidence.MAX_PER_OFFENDER / 2;
     for (int height = 1; height <= half + 1; height++) {
-      keeper.tell(new EvidenceKeeper.Keep(ALPHA, twice(1, height), true));
+      keeper.tell(new EvidenceKeeper.Keep(ALPHA, twice(1, height), true, FOUND_MILLIS));
     }
     tells(twice(1, 99));
     assertThat(node.receiveSeveralMessages(half + 2).getLast().evidence().getLast())
@@ -201,8 +216,9 @@ class EvidenceKeeperTest extends RestartedActorTest {
   @Test
   void signaturesOfAnotherChainProveNothingHere() {
     kept();
-    keeper.tell(new EvidenceKeeper.Keep(OTHER, twice(1, 7), false));
-    keeper.tell(new EvidenceKeeper.Keep(chain("alpha", ChainKind.DELTA), twice(1, 7), false));
+    keeper.tell(new EvidenceKeeper.Keep(OTHER, twice(1, 7), false, FOUND_MILLIS));
+    keeper.tell(
+        new EvidenceKeeper.Keep(chain("alpha", ChainKind.DELTA), twice(1, 7), false, FOUND_MILLIS));
     tells(twice(4, 7));
     assertThat(kept()).containsExactly(twice(4, 7));
   }
