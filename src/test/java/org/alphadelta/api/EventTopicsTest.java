@@ -26,6 +26,7 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.inspect.Histories;
+import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.ledger.SplitChains;
 import org.alphadelta.node.RecentChanges;
@@ -115,6 +116,16 @@ class EventTopicsTest {
     grow(world.pair, 1, 2, 2);
     node.feed().evaluated(List.of(STALLED), 1);
     peerLeaves();
+  }
+
+  @Test
+  void aRecordHasBothItsStoredTimeAndThatOfItsEvent() {
+    node.journal =
+        Optional.of(Histories.stream("node", List.of(new HomeEvent.Moved(7, "in", "m1"))));
+
+    assertThat(after("journal", "0"))
+        .extracting(e -> e.text("time_millis") + " " + e.text("occurred_millis"))
+        .containsExactly("1000 7");
   }
 
   @Test

@@ -10,7 +10,6 @@ import java.util.Optional;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.read.Timeline;
-import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.NodeEvent;
@@ -41,7 +40,11 @@ class JournalViewsTest {
         80,
         new NodeEvent.ConditionEnded("chain-stalled", "alpha g0", Optional.of(67_000L)));
     records.addAll(Histories.audit(1));
-    append(records, 110, new HomeEvent.Moved(90_000, "in", "m1"));
+    append(
+        records,
+        110,
+        new NodeEvent.ConditionStarted(
+            "disk-low", "the home", 90_000, "why", List.of(), Optional.empty(), 0));
     append(records, 30, new NodeEvent.NodeStopped(0, "told to stop"));
     return records;
   }

@@ -71,7 +71,7 @@ class ConditionStoryTest {
             verdict -> assertThat(verdict).startsWith("None is active"),
             start -> assertThat(start).contains(Timeline.time(10 * MINUTE), "why"),
             change -> assertThat(change).contains(seven.stream().map(PublicKey::brief).toList()),
-            over -> assertThat(over).contains(Timeline.time(100 * MINUTE), "1 h 30 min"));
+            over -> assertThat(over).contains(Timeline.time(101 * MINUTE), "1 h 30 min"));
   }
 
   private void takes(long minute, String machine) {
