@@ -49,6 +49,9 @@ import org.alphadelta.wire.ListenAddress;
  * fails.
  */
 public final class MachinePoller implements MachinePort, AutoCloseable {
+  /** Precedes the reason in the heartbeat of a standby that is not ready. */
+  static final String NOT_READY = "not ready to take over: ";
+
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
   private static final Duration LEAVING = Duration.ofSeconds(2);
 
@@ -274,7 +277,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
                 () ->
                     lack.filter(last -> last.heights().equals(heights.heights())).map(Lack::reason))
             .or(() -> heights.whyNotReady(identity.keys(), olderHolderHeights));
-    return obstacle().or(() -> why.map(reason -> "not ready to take over: " + reason));
+    return obstacle().or(() -> why.map(reason -> NOT_READY + reason));
   }
 
   private Optional<String> defect() {

@@ -185,7 +185,12 @@ public record MachineSession(Connection open, String name, String process) {
             open,
             "SELECT (1000 * signature_age())::bigint",
             row -> Optional.ofNullable(row.getObject(1, Long.class))),
-        List.copyOf(Sql.rows(open, TAKEOVERS, MachineSession::takeover)));
+        readTakeovers(open));
+  }
+
+  /** Returns the latest 20 takeovers, newest first. */
+  static List<SeatStatus.Takeover> readTakeovers(Connection open) throws SQLException {
+    return List.copyOf(Sql.rows(open, TAKEOVERS, MachineSession::takeover));
   }
 
   private static SeatStatus.Takeover takeover(ResultSet row) throws SQLException {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.node.SeatStatus;
 
 /**
  * The status of a clustered validator: the seat (the right to sign), every known machine, and the
@@ -17,6 +18,7 @@ import java.util.Optional;
  *
  * @param since when the seat was last taken or released, by the database's clock
  * @param warnings the warnings with which the server greets a session
+ * @param takeovers the latest takeovers, newest first
  */
 public record Overview(
     Seat seat,
@@ -25,7 +27,8 @@ public record Overview(
     Map<String, String> settings,
     Signing signing,
     Replication replication,
-    List<String> warnings) {
+    List<String> warnings,
+    List<SeatStatus.Takeover> takeovers) {
   /**
    * The maximum number of blocks by which a standby machine may be behind the signing machine and
    * still count as up to date. It could fetch that many blocks quickly in a failover.
@@ -67,7 +70,23 @@ public record Overview(
       boolean joined,
       String trouble,
       long lag,
-      boolean keepsUp) {}
+      boolean keepsUp) {
+
+    /** Returns why a running machine is not ready, or no reason if it is. */
+    public List<String> whyNotReady() {
+      List<String> reasons = new ArrayList<>();
+      if (!trouble.isEmpty()) {
+        reasons.add(trouble.replaceFirst("^" + MachinePoller.NOT_READY, ""));
+      }
+      if (!joined) {
+        reasons.add("it has not found the other machines");
+      }
+      if (!keepsUp) {
+        reasons.add("it is more than " + MAX_LAG + " blocks behind");
+      }
+      return reasons;
+    }
+  }
 
   /**
    * Reads the status in an open session. It takes three seconds to find that a machine is silent.
@@ -83,7 +102,9 @@ public record Overview(
     var settings = Sql.rows(open, SETTINGS, row -> Map.entry(row.getString(1), row.getString(2)));
     long since =
         Sql.row(
-            open, "SELECT extract(epoch FROM taken_at)::bigint FROM seat", row -> row.getLong(1));
+            open,
+            "SELECT floor(extract(epoch FROM taken_at))::bigint FROM seat",
+            row -> row.getLong(1));
     return new Overview(
         poll.seat(),
         Instant.ofEpochSecond(since),
@@ -91,7 +112,8 @@ public record Overview(
         ImmutableSortedMap.copyOf(settings),
         Signing.of(open, heartbeats),
         replication,
-        warnings);
+        warnings,
+        MachineSession.readTakeovers(open));
   }
 
   private static Machine machine(ResultSet row, Heartbeats heartbeats) throws SQLException {
@@ -104,16 +126,6 @@ public record Overview(
         row.getString(5),
         row.getLong(6),
         row.getLong(7) <= MAX_LAG);
-  }
-
-  /**
-   * Returns whether all machines are running, up to date and connected to each other, and one of
-   * them is signing.
-   */
-  public boolean complete() {
-    return whyNotSigning().isEmpty()
-        && machines.stream().allMatch(machine -> machine.joined() && machine.trouble().isEmpty())
-        && machines.stream().allMatch(Machine::keepsUp);
   }
 
   /** Returns whether a machine holds the seat and signatures are being stored. */

@@ -72,7 +72,7 @@ class ClusterCommandsIT extends OnClusterHome {
   @Test
   void aDatabaseThatDoesNotAnswerIsOneLineAndExitCode5() throws Exception {
     init(home, "m1");
-    assertThat(at(home, "cluster status").out()).startsWith("epoch");
+    assertThat(at(home, "cluster status").out()).startsWith("Not signing:");
     RecordSource open =
         DatabaseRecords.journal(
             HomeFiles.config(HomeFiles.existing(home), Main.context(new Typed().shell())));
@@ -85,7 +85,7 @@ class ClusterCommandsIT extends OnClusterHome {
       Outcome status = at(home, "cluster status");
 
       assertThat(status.exitCode()).as(status.err()).isEqualTo(ExitCode.UNREACHABLE);
-      assertThat(status.err()).hasLineCount(1);
+      assertThat(status.err()).hasLineCount(1).contains("Unknown whether");
     } finally {
       server().begin();
     }
@@ -405,20 +405,31 @@ class ClusterCommandsIT extends OnClusterHome {
         DriverManager.getConnection(
             "jdbc:postgresql://127.0.0.1:" + server().port() + "/adn", "adn", "")) {
       holder.setClientInfo("ApplicationName", "adn seat " + query("SELECT epoch FROM adn.seat"));
-      assertThat(at(home, "cluster status").exitCode()).isZero();
+      query(
+          "INSERT INTO adn.takeover VALUES (101, 'm2', 'vacant', now(), NULL), (102, 'm1', 'silent', now(), 7)");
+      Outcome inOrder = at(home, "cluster status");
+      assertThat(inOrder.exitCode()).isZero();
+      assertThat(inOrder.out())
+          .startsWith("In order: m1")
+          .containsPattern("m1 +0 +Holds the seat\nm2 +0 +Ready")
+          .containsPattern("102 .* 7 +m2 -> m1: silent\n101 .* Unknown ");
 
       query(signed + "'-1 hour'");
       Outcome stale = at(home, "cluster status -o json");
       JsonNode report = new JsonMapper().readTree(stale.out());
       assertThat(stale.exitCode()).as("nothing is signed").isEqualTo(ExitCode.NO);
       assertThat(report.path("signed_seconds_ago").asDouble()).isBetween(3600.0, 3900.0);
+      assertThat(report.path("verdict").asText()).isEqualTo("not-signing");
+      assertThat(report.at("/takeovers/0/missed_heights").longValue()).isEqualTo(7);
       assertThat(report.path("not_signing").isTextual()).isTrue();
       assertThat(report.findValuesAsText("signs")).containsOnly("false");
 
       query(signed + "'0 s'");
       query(
           "UPDATE adn.machine SET heights = jsonb_build_object('a', CASE name WHEN 'm3' THEN 1 ELSE 102 END)");
-      assertThat(at(home, "cluster status").exitCode()).as("far behind").isEqualTo(ExitCode.NO);
+      Outcome behind = at(home, "cluster status");
+      assertThat(behind.exitCode()).isEqualTo(ExitCode.NO);
+      assertThat(behind.out()).startsWith("At risk:").containsPattern("m3 +101 +Not ready");
     }
 
     CompletableFuture<Outcome> move =
