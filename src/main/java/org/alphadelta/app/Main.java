@@ -13,6 +13,7 @@ import org.alphadelta.cli.root.Commands;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.log.CapturedOutput;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.node.JournaledActors;
 import org.alphadelta.p2p.Dial;
 import picocli.CommandLine;
@@ -26,6 +27,8 @@ public final class Main {
     boolean isNode = args.length > 0 && args[0].equals("start");
     if (isNode) {
       CapturedOutput.captureJdkLogging();
+    } else if (args.length > 1 && args[0].equals("signer") && args[1].equals("serve")) {
+      ProcessLog.watchSignals(LogCode.SIGNER_STOPPING);
     }
     Dial.disableNameCache();
     Shell shell = Shell.ofProcess();

@@ -24,8 +24,6 @@ import org.alphadelta.runtime.Stop;
  * signal, or an unexpected end of the actor system. Only the first cause is kept.
  */
 final class NodeShutdown {
-  static final Stop TOLD_TO_STOP = new Stop(ExitCode.DONE, PublicText.of("told to stop"));
-
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final Duration JOURNAL_TIMEOUT = Duration.ofSeconds(2);
 
@@ -41,6 +39,13 @@ final class NodeShutdown {
   /** {@code explain} refines the first cause once, so that the journal and the exit code agree. */
   NodeShutdown(UnaryOperator<Stop> explain) {
     this.explained = Suppliers.memoize(() -> explain.apply(reason.join()));
+  }
+
+  /** Returns the reason for a stop from outside, which names the signal if there was one. */
+  static Stop toldToStop() {
+    return new Stop(
+        ExitCode.DONE,
+        StopSignal.received().map(StopSignal::describeStop).orElse(PublicText.of("told to stop")));
   }
 
   /** Gives a holder a moment to end its term before the stop is journaled. */
@@ -134,7 +139,7 @@ final class NodeShutdown {
     boolean signal =
         phases.getShutdownReason().filter(CoordinatedShutdown.jvmExitReason()::equals).isPresent();
     return signal
-        ? TOLD_TO_STOP
+        ? toldToStop()
         : new Stop(ExitCode.FAILURE, PublicText.of("the actor system terminated unexpectedly"));
   }
 

@@ -1,7 +1,6 @@
 package org.alphadelta.app;
 
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.NodeConfig;
@@ -16,7 +15,7 @@ import org.alphadelta.log.LogCode;
 import org.alphadelta.wire.ListenAddress;
 import picocli.CommandLine;
 
-/** Logs the start and the end of a node's process. */
+/** Logs the start and the end of a node's process, and the signal that stops a signer. */
 final class ProcessLog {
   private ProcessLog() {}
 
@@ -27,18 +26,22 @@ final class ProcessLog {
   static int run(CommandLine start, String... args) {
     start.setExecutionExceptionHandler((failure, failed, parsed) -> report(failure));
     CapturedOutput.install();
-    AtomicBoolean isOver = new AtomicBoolean();
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> signalled(isOver.get()), "log-signal"));
-    int exitCode = start.execute(args);
-    isOver.set(true);
-    return exitCode;
+    watchSignals(LogCode.NODE_STOPPING);
+    return start.execute(args);
   }
 
-  private static void signalled(boolean isOver) {
-    if (!isOver) {
-      LogCode.NODE_STOPPING.log("stopping, because the process was told to end");
-      LogAppender.flush();
-    }
+  /** Lets only a {@link StopSignal} stop this process, and logs that signal with this code. */
+  static void watchSignals(LogCode stopping) {
+    StopSignal.installHandlers();
+    Runnable hook = () -> StopSignal.received().ifPresent(signal -> logSignal(stopping, signal));
+    Runtime.getRuntime().addShutdownHook(new Thread(hook, "log-signal"));
+  }
+
+  private static void logSignal(LogCode stopping, StopSignal signal) {
+    stopping
+        .with("signal", signal.name())
+        .log("stopping, because the process received {}", signal.name());
+    LogAppender.flush();
   }
 
   private static int report(Exception failure) {

@@ -102,7 +102,7 @@ final class SeatLoop {
     wakeUps.release();
     if (isCandidate) {
       // The reason comes first, because an interrupted read looks like a failure of the disk.
-      shutdown.begin(NodeShutdown.TOLD_TO_STOP);
+      shutdown.begin(NodeShutdown.toldToStop());
       thread.interrupt();
     }
   }
@@ -126,7 +126,7 @@ final class SeatLoop {
         }
       }
     } catch (InterruptedException e) {
-      shutdown.begin(NodeShutdown.TOLD_TO_STOP);
+      shutdown.begin(NodeShutdown.toldToStop());
     } catch (RuntimeException | Error failure) {
       shutdown.begin(reasonOf(failure));
     } finally {
@@ -234,7 +234,7 @@ final class SeatLoop {
       return shutdown.await().why();
     }
     return stopping
-        ? NodeShutdown.TOLD_TO_STOP.why()
+        ? NodeShutdown.toldToStop().why()
         : PublicText.of("handing the seat to machine %s", PublicText.vouchFor(successor));
   }
 

@@ -39,7 +39,7 @@ public enum LogCode {
   NODE_LISTENING(INFO, ALL, "The ports are open. Gives their addresses."),
   NODE_JAVA_SIGNATURES(WARN, FEW, "The native Ed25519 library cannot be loaded."),
   NODE_WAITING(WARN, FEW, "The start waits for a port, the home's lock, disk space or a database."),
-  NODE_STOPPING(INFO, ALL, "The process has received a signal to stop."),
+  NODE_STOPPING(INFO, ALL, "The process has received a signal to stop. Names the signal."),
   NODE_STOPPED(INFO, ALL, "The node has stopped as planned. Gives the reason."),
   NODE_FAILED(ERROR, ALL, "The node cannot start or continue, and exits. Gives the next step."),
   NODE_UNCLEAN_STOP(WARN, FEW, "The shutdown did not finish. The next start recovers."),
@@ -203,6 +203,8 @@ public enum LogCode {
       FEW,
       "The node waits for its remote signer to attest a genesis, or to accept an upgrade certificate."),
   SIGNER_SERVING(INFO, ALL, "In the signer's log: it has loaded a key, and signs with it."),
+  SIGNER_STOPPING(
+      INFO, ALL, "In the signer's log: it has received a signal to stop. Names the signal."),
   SIGNER_KEY_UNUSABLE(WARN, MANY, "In the signer's log: it cannot load a key, or a token is away."),
   SIGNER_NODE_CONNECTED(INFO, MANY, "In the signer's log: a node has accepted its connection."),
   SIGNER_NODE_AWAY(

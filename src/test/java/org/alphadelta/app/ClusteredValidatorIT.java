@@ -116,7 +116,7 @@ class ClusteredValidatorIT extends OnPostgres {
     assertThat(sql("SELECT holder FROM adn.seat")).as("given up at the end").isEmpty();
     SoleValidator.command("journal", "verify", "--home", home.toString());
     assertThat(Adn.run("journal", "show", "node", "--home", home.toString(), "-o", "json").out())
-        .containsPattern("(?s)SeatLost[^}]*told to stop");
+        .containsPattern("(?s)SeatLost[^}]*told to stop by SIGTERM");
 
     Files.writeString(new HomeLayout(home).current(), "damaged");
     assertThat(Adn.run("journal", "verify", "--home", home.toString()).out())

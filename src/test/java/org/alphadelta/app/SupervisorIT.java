@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.SystemCommand;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,6 +80,20 @@ class SupervisorIT {
     process.destroy();
     assertThat(end(process)).isEqualTo(143);
     assertThat(starts()).hasSize(2).endsWith("told");
+  }
+
+  @Test
+  void aHangupStopsNeitherTheScriptNorItsChildren() throws Exception {
+    Process process = start();
+    await().atMost(Duration.ofSeconds(PATIENCE_SECONDS)).until(() -> !starts().isEmpty());
+    long node = process.children().findFirst().orElseThrow().pid();
+
+    SystemCommand.run(List.of("sh", "-c", "kill -HUP " + process.pid() + " " + node));
+    process.destroy();
+
+    assertThat(end(process)).isEqualTo(143);
+    assertThat(starts()).hasSize(2).endsWith("told");
+    assertThat(lines("out")).singleElement().asString().contains("SIGTERM");
   }
 
   @Test

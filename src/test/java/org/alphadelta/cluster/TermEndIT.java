@@ -48,7 +48,7 @@ class TermEndIT extends OnSimulatedCluster {
 
     await("m2 takes over", 4, () -> holder().equals(m2));
     await("m1 stops", () -> !network.simulated(m1).isAlive());
-    assertThat(network.log(m1)).content().contains("stopped: told to stop");
+    assertThat(network.log(m1)).content().contains("stopped: told to stop by SIGTERM");
   }
 
   @Test

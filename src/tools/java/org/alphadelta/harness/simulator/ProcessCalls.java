@@ -14,6 +14,7 @@ import java.lang.management.OperatingSystemMXBean;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.app.StopSignal;
 import org.alphadelta.core.ProcessLocal;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +60,15 @@ public final class ProcessCalls {
   public static void halt(Runtime self, int code) {
     SimulatedProcess.current().halt(code);
     neverReturn();
+  }
+
+  /** The real signals belong to the JVM that runs the simulation. */
+  @Replaces(StopSignal.class)
+  public static void installHandlers() {}
+
+  @Replaces(StopSignal.class)
+  public static Optional<StopSignal> received() {
+    return SimulatedProcess.current().stopSignal;
   }
 
   static void neverReturn() {

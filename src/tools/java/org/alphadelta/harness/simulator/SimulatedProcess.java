@@ -23,6 +23,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.alphadelta.app.StopSignal;
 
 /**
  * A JVM on the simulated machine. A kill drops its threads where they are, so no {@code finally}
@@ -62,6 +63,7 @@ public final class SimulatedProcess extends Process {
       (thread, failure) -> failure.printStackTrace(ProcessCalls.err());
 
   Optional<Computer> computer = Optional.empty();
+  Optional<StopSignal> stopSignal = Optional.empty();
 
   long peerBytesSent;
   long peerBytesReceived;
@@ -313,7 +315,11 @@ public final class SimulatedProcess extends Process {
 
   @Override
   public void destroy() {
-    execute(() -> exit(TERMINATED));
+    execute(
+        () -> {
+          stopSignal = Optional.of(StopSignal.SIGTERM);
+          exit(TERMINATED);
+        });
   }
 
   @Override
